@@ -71,7 +71,9 @@ fn the_page_has_no_circle() {
         "web/bundler",
         "web/class-protocol",
         "web/documents",
+        "web/hosting",
         "web/languages",
+        "web/launcher",
         "web/layers/formats",
         "web/layers/model",
         "web/layers/texts",
@@ -155,6 +157,15 @@ fn a_library_that_is_not_tested_has_no_unit_test() {
             "{file} has a test, so remove `test = false` from its crate's manifest"
         );
     }
+}
+
+#[test]
+fn the_tests_check_the_invariants_of_the_core() {
+    let manifest: toml::Table = Sources::tracked()["Cargo.toml"]
+        .parse()
+        .expect("cargo has read it");
+    let base = &manifest["profile"]["dev"]["package"]["glassraft-base"];
+    assert_eq!(base["debug-assertions"].as_bool(), Some(true));
 }
 
 #[test]

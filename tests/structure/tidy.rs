@@ -85,6 +85,13 @@ pub(crate) fn forbidden_in_core(core: &Sources) -> Vec<String> {
             }
         }
     }
+    for (file, text) in core.rust() {
+        if text.contains("debug_assert!(") || text.contains("debug_assert_") {
+            complaints.push(format!(
+                "{file}: the tests skip `debug_assert!`, so use `invariant!`"
+            ));
+        }
+    }
     for (file, text) in core.rust().filter(|(_, text)| text.contains("disallowed")) {
         for lint in lints(&parse(text)).filter(|lint| lint.name.starts_with("clippy::disallowed")) {
             complaints.push(format!(
@@ -404,6 +411,7 @@ mod tests {
         );
         for text in [
             "use std::fs;",
+            "fn f() { debug_assert!(x) }",
             "use std::{fmt, net::TcpStream};",
             "fn f() { std::thread::sleep(x) }",
             "fn f() { println!(\"{:?}\", std::env::args()) }",

@@ -9,10 +9,12 @@
 mod behaviour;
 mod clock;
 mod contents;
+mod date;
 mod deprecated;
 #[cfg(target_arch = "wasm32")]
 mod entropy;
 pub mod etcd_api;
+mod invariant;
 pub mod json;
 pub mod kubernetes;
 pub mod markers;
@@ -28,6 +30,8 @@ mod wording;
 pub use behaviour::{Behaviour, Change};
 pub use clock::{Clock, LocalTime, MAX_TIME_US, Micros, shown_us, virtual_us};
 pub use contents::{Contents, Fact, NodeContents};
+pub use date::Date;
+pub use invariant::CHECKS_INVARIANTS;
 pub use node::{HaltReason, MAX_NODES, MAX_PROGRAM_NODES, NodeId};
 pub use options::{NodeOptions, ReadMode};
 pub use request::RequestId;

@@ -4,6 +4,7 @@
 use std::sync::Arc;
 
 use glassraft_base::etcd_api::{AlarmAction, AlarmMember, AlarmRequest, AlarmResponse, AlarmType};
+use glassraft_base::invariant;
 
 use super::Catalog;
 
@@ -54,7 +55,7 @@ impl Catalog {
         if let Err(position) = self.alarm_position(&alarm) {
             let alarms = &mut Arc::make_mut(&mut self.metadata).alarms;
             alarms.insert(position, alarm);
-            debug_assert!(alarms.is_sorted_by_key(|raised| (raised.alarm, raised.member_id)));
+            invariant!(alarms.is_sorted_by_key(|raised| (raised.alarm, raised.member_id)));
         }
     }
 

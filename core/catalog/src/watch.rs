@@ -14,6 +14,7 @@
 use std::sync::Arc;
 
 use bytes::Bytes;
+use glassraft_base::invariant;
 use prost::Message as _;
 
 use glassraft_base::etcd_api::{
@@ -264,7 +265,7 @@ impl WatchStream {
             sent_since_progress: false,
         };
         self.watchers.insert(position, watcher);
-        debug_assert!(self.watchers.is_sorted_by(|a, b| a.id < b.id));
+        invariant!(self.watchers.is_sorted_by(|a, b| a.id < b.id));
         Ok(id)
     }
 

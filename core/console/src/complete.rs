@@ -1,7 +1,6 @@
 //! Completion of a line: commands, flags, keys and nodes.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use glassraft_run::Frame;
 use glassraft_world::SystemKind;
 
@@ -84,13 +83,13 @@ fn complete_etcdctl(frame: &Frame, tool: Tool, typed: &[String], prefix: &str) -
 }
 
 /// The keys of all nodes with a prefix that need no quotes.
-fn keys(frame: &Frame, prefix: &str) -> BTreeSet<String> {
+fn keys(frame: &Frame, prefix: &str) -> SortedSet<String> {
     let is_plain = |key: &&str| {
         let is_plain = |c: char| c.is_alphanumeric() || "/_-.,:@+=%".contains(c);
         !key.is_empty() && !key.starts_with('-') && key.chars().all(is_plain)
     };
     let versions = frame.nodes.iter().flat_map(|node| node.keyspace.values());
-    let mut found = BTreeSet::new();
+    let mut found = SortedSet::new();
     for version in versions {
         let key = std::str::from_utf8(&version.kv.key)
             .ok()

@@ -1,15 +1,16 @@
 //! The lines typed at a console, with their output.
 
 use std::borrow::Cow;
-use std::collections::{BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use glassraft_base::NodeId;
 use glassraft_base::stdio::{
     CommandOutput, MAX_LINE_BYTES, OutputLine, StdStream, displayed, truncate,
 };
+use glassraft_base::{NodeId, invariant};
+use glassraft_collections::SortedSet;
 
 /// The maximum number of entries that are kept. The oldest finished entry is dropped first.
 pub(super) const MAX_ENTRIES: usize = 200;
@@ -128,7 +129,7 @@ pub(crate) struct Entries {
     /// Ascending by [`ConsoleEntry::id`].
     entries: VecDeque<Rc<ConsoleEntry>>,
     /// The entries with a failure that no `||` has handled.
-    failed: BTreeSet<EntryId>,
+    failed: SortedSet<EntryId>,
     next_id: u64,
     /// How many jobs were started so far.
     jobs: u32,
@@ -193,7 +194,7 @@ impl Entries {
             exit: None,
             is_paused: false,
         }));
-        debug_assert!(self.entries.iter().is_sorted_by(|a, b| a.id < b.id));
+        invariant!(self.entries.iter().is_sorted_by(|a, b| a.id < b.id));
         id
     }
 

@@ -1,6 +1,6 @@
 //! The console: runs typed lines and keeps their output.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_base::stdio::{
@@ -8,6 +8,7 @@ use glassraft_base::stdio::{
     displayed,
 };
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_collections::SortedMap;
 use glassraft_run::Run;
 use glassraft_run::check::{MissedEvents, RunObserver};
 
@@ -59,7 +60,7 @@ struct SharedState {
     requests: Vec<Request>,
     entries: Entries,
     files: Files,
-    sessions: BTreeMap<NodeId, RequestId>,
+    sessions: SortedMap<NodeId, RequestId>,
     variables: Variables,
     observer: RunObserver,
     /// Whether the user can type standard input for a running command.

@@ -2,9 +2,8 @@
 //!
 //! The agent keeps them in files, and writes changes to the catalog of the servers (anti-entropy).
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use glassraft_base::NodeId;
+use glassraft_collections::{SortedMap, SortedSet};
 
 use super::http::ServiceDefinition;
 use super::state::{Catalog, Check, CheckStatus, Command, NodeEntry, Registration, Service};
@@ -31,11 +30,11 @@ struct TtlCheck {
 #[derive(Clone, Debug)]
 pub(super) struct Agent {
     node: NodeId,
-    services: BTreeMap<String, Service>,
+    services: SortedMap<String, Service>,
     /// By the identifier of the check.
-    checks: BTreeMap<String, TtlCheck>,
+    checks: SortedMap<String, TtlCheck>,
     /// The services of which the catalog may not know the newest state.
-    changed: BTreeSet<String>,
+    changed: SortedSet<String>,
     compare_at_ms: u64,
     retry_at_ms: u64,
 }
@@ -44,15 +43,15 @@ impl Agent {
     pub(super) fn new(node: NodeId) -> Self {
         Self {
             node,
-            services: BTreeMap::new(),
-            checks: BTreeMap::new(),
-            changed: BTreeSet::new(),
+            services: SortedMap::new(),
+            checks: SortedMap::new(),
+            changed: SortedSet::new(),
             compare_at_ms: COMPARE_MS,
             retry_at_ms: 0,
         }
     }
 
-    pub(super) fn services(&self) -> &BTreeMap<String, Service> {
+    pub(super) fn services(&self) -> &SortedMap<String, Service> {
         &self.services
     }
 

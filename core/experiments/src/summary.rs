@@ -1,6 +1,7 @@
 //! What is kept of a trial, and the statistics of many.
 
 use glassraft_base::Micros;
+use glassraft_collections::DynSort as _;
 
 /// The result of one trial.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -61,7 +62,7 @@ impl Summary {
                 summary.first_disturbed.get_or_insert(trial);
             }
         }
-        summary.points.sort_unstable();
+        summary.points.sort_dyn();
         summary
     }
 

@@ -1,6 +1,7 @@
 //! A table of logs, its limits, and the ways to edit it.
 
 use glassraft_base::{Configuration, NodeId, Wording, wording};
+use glassraft_collections::DynSort as _;
 
 use crate::covered::{self, Guess};
 use crate::error::TableError;
@@ -109,7 +110,7 @@ impl Table {
             .values_mut()
             .flat_map(|own| [&mut own.voters, &mut own.outgoing]);
         for list in lists.chain(&mut self.members) {
-            list.sort_unstable();
+            list.sort_dyn();
             list.dedup();
         }
         if let Some(problem) = self.exceeded_limit().or_else(|| self.unfit_members()) {

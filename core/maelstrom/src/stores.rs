@@ -1,10 +1,11 @@
 //! What Maelstrom's services answer (`github.com/jepsen-io/maelstrom/blob/main/doc/services.md`).
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 
 use serde_json::Value;
 
 use glassraft_base::NodeId;
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{RandomStream, Service, Staleness};
 
 use super::exact::{Exact, Fields};
@@ -44,7 +45,7 @@ impl Reply {
 /// The state of all services.
 #[derive(Debug, Default)]
 pub(super) struct Stores {
-    linearizable: BTreeMap<String, Exact>,
+    linearizable: SortedMap<String, Exact>,
     sequential: Sequential,
     /// Maelstrom has two.
     copies: [LastWrites; 2],
@@ -126,12 +127,12 @@ fn execute(
 /// A store in which all nodes see the changes in one order, each at its own pace.
 #[derive(Debug, Default)]
 struct Sequential {
-    values: BTreeMap<String, Exact>,
+    values: SortedMap<String, Exact>,
     /// The last changes, newest first: the key, and its value before.
     undo: VecDeque<(String, Option<Exact>)>,
     changes: usize,
     /// How many changes each node has seen.
-    seen: BTreeMap<NodeId, usize>,
+    seen: SortedMap<NodeId, usize>,
 }
 
 impl Sequential {
@@ -176,9 +177,9 @@ impl Sequential {
 #[derive(Debug, Default)]
 struct LastWrites {
     clock: u64,
-    values: BTreeMap<String, (u64, Exact)>,
+    values: SortedMap<String, (u64, Exact)>,
     /// The keys that were written here since the other copy last merged this one. No other key can change that copy.
-    unmerged: BTreeSet<String>,
+    unmerged: SortedSet<String>,
 }
 
 impl LastWrites {

@@ -3,6 +3,7 @@
 use std::fmt;
 
 use glassraft_base::{NodeId, Wording, wording};
+use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
 
 use crate::error::PracticeError;
@@ -63,7 +64,7 @@ impl Answer {
     pub fn new(mut values: Vec<Value>) -> Self {
         for value in &mut values {
             if let Value::Nodes(nodes) = value {
-                nodes.sort_unstable();
+                nodes.sort_dyn();
                 nodes.dedup();
             }
         }

@@ -1,7 +1,6 @@
 //! What a student has answered so far, and which question comes next.
 
-use std::collections::BTreeMap;
-
+use glassraft_collections::SortedMap;
 use serde::{Deserialize, Serialize};
 
 use crate::dice::Dice;
@@ -21,7 +20,7 @@ const MAX_DRAWS: usize = 8;
 #[serde(default)]
 pub struct Record {
     /// By [`Topic::key`], so that the topics of a later release are kept.
-    topics: BTreeMap<String, Tally>,
+    topics: SortedMap<String, Tally>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,7 +4,7 @@
 //! faster, and real nodes play only the one that is chosen. The choice consults no changed rule, so the feedback can
 //! improve without changing the questions that a seed gives.
 
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, invariant};
 
 use crate::cluster::{Cluster, logs_of};
 use crate::dice::Dice;
@@ -133,7 +133,7 @@ impl Sketch {
                 Move::Replicate(to, last) => _ = cluster.replicate(node, to, last),
             }
         }
-        debug_assert_eq!(logs_of(&cluster.state()), self.logs, "{:?}", self.moves);
+        invariant!(logs_of(&cluster.state()) == self.logs, "{:?}", self.moves);
         Played {
             cluster,
             first_commit,

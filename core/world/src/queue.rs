@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId, invariant};
 
 use super::{Connection, Slot};
 
@@ -103,7 +103,7 @@ impl<T> Default for EventQueue<T> {
 impl<T: Copy> EventQueue<T> {
     /// Schedules an event for a time.
     pub fn push(&mut self, at: Micros, event: ScheduledEvent<T>) {
-        debug_assert!(at >= self.now, "due at {at}, before {}", self.now);
+        invariant!(at >= self.now, "due at {at}, before {}", self.now);
         let sequence = self.sequence;
         self.sequence += 1;
         let item = Item {

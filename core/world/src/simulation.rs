@@ -4,7 +4,7 @@ use std::any::Any;
 use std::fmt::Debug;
 use std::rc::Rc;
 
-use glassraft_base::{Clock, Micros, NodeId, RequestId};
+use glassraft_base::{Clock, Micros, NodeId, RequestId, invariant};
 
 use super::action_error::ensure;
 use super::environment::Environment;
@@ -253,7 +253,7 @@ impl<S: System> World<S> {
     /// Adds the program of the next node.
     pub fn add_member(&mut self, member: S::Node) {
         self.members.push(member);
-        debug_assert!(self.members.len() <= self.environment.nodes.len());
+        invariant!(self.members.len() <= self.environment.nodes.len());
     }
 
     /// A node's member, for the check of an action.

@@ -1,20 +1,23 @@
 //! Dates as Java prints them. A run begins on 1 January 1970.
 
-use time::OffsetDateTime;
+use glassraft_base::Date;
 
-/// The date of a time in ms since the run began.
+const WEEKDAYS: [&str; 7] = ["Mon", "Tue", "Wed", "Thu", "Fri", "Sat", "Sun"];
+const MONTHS: [&str; 12] = [
+    "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
+];
+
+/// The date of a time in ms since the run began. One after the year 9999 is shown as that beginning.
 pub(super) fn date(ms: u64) -> String {
-    let date = i64::try_from(ms / 1_000)
-        .ok()
-        .and_then(|seconds| OffsetDateTime::from_unix_timestamp(seconds).ok())
-        .unwrap_or(OffsetDateTime::UNIX_EPOCH);
-    let (hour, minute, second) = date.to_hms();
+    let Some(date) = i64::try_from(ms / 1_000).ok().and_then(Date::from_unix) else {
+        return date(0);
+    };
+    let (weekday, month) = (WEEKDAYS[date.weekday], MONTHS[date.month - 1]);
     format!(
-        "{:.3} {:.3} {:02} {hour:02}:{minute:02}:{second:02} UTC {}",
-        date.weekday(),
-        date.month(),
-        date.day(),
-        date.year()
+        "{weekday} {month} {:02} {} UTC {}",
+        date.day,
+        date.clock(),
+        date.year
     )
 }
 

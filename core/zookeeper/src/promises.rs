@@ -1,8 +1,7 @@
 //! The promises of ZooKeeper.
 
-use std::collections::BTreeMap;
-
 use glassraft_base::NodeId;
+use glassraft_collections::SortedMap;
 use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
@@ -15,7 +14,7 @@ const MAX_REMEMBERED: usize = 1_000;
 /// Checks the promises of ZooKeeper at every event.
 #[derive(Clone, Debug, Default)]
 pub struct ZooKeeperChecker {
-    servers: BTreeMap<NodeId, ServerHistory>,
+    servers: SortedMap<NodeId, ServerHistory>,
     /// The committed changes by their place in the log.
     committed: FirstSeen<u64, LogEntry, MAX_REMEMBERED>,
     /// The nodes after a change.
@@ -25,7 +24,7 @@ pub struct ZooKeeperChecker {
 /// What a server has said of itself.
 #[derive(Clone, Debug, Default)]
 struct ServerHistory {
-    log: BTreeMap<u64, LogEntry>,
+    log: SortedMap<u64, LogEntry>,
     /// The place of the last committed change.
     commit: u64,
     /// The place up to which the log has been checked. Unlike `commit`, it survives a restart.

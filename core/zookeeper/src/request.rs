@@ -1,10 +1,9 @@
 //! What clients ask their server, and what they hear.
 
-use std::collections::BTreeSet;
-
 use bytes::Bytes;
 
 use glassraft_base::RequestId;
+use glassraft_collections::SortedSet;
 
 use super::ids::{SessionId, Zxid};
 use super::tree::{Path, Stat};
@@ -160,13 +159,13 @@ pub(crate) struct Socket {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WatchList {
     /// On the data of nodes.
-    pub(super) data: BTreeSet<Path>,
+    pub(super) data: SortedSet<Path>,
     /// On nodes that did not exist.
-    pub(super) exists: BTreeSet<Path>,
+    pub(super) exists: SortedSet<Path>,
     /// On lists of children.
-    pub(super) children: BTreeSet<Path>,
+    pub(super) children: SortedSet<Path>,
     /// Those of `addWatch`.
-    pub(super) lasting: BTreeSet<(Path, WatchMode)>,
+    pub(super) lasting: SortedSet<(Path, WatchMode)>,
 }
 
 /// What a client sends to a server.

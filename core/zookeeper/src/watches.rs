@@ -1,7 +1,6 @@
 //! The watches of the clients that are connected to a server.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use imbl::OrdMap;
 
 use super::ids::SessionId;
@@ -79,9 +78,9 @@ impl Watches {
     }
 
     /// The sessions that hear of an event. Their usual watches are spent. Each hears of it once.
-    pub(super) fn fire(&mut self, (event, path): &Fired) -> BTreeSet<SessionId> {
+    pub(super) fn fire(&mut self, (event, path): &Fired) -> SortedSet<SessionId> {
         let is_about_children = *event == WatchEvent::NodeChildrenChanged;
-        let mut heard = BTreeSet::new();
+        let mut heard = SortedSet::new();
         if !is_about_children {
             heard.extend(take(&mut self.data, path, false));
         }
@@ -93,8 +92,9 @@ impl Watches {
 
     /// The number of sessions with watches on data, and the number of paths that they watch.
     pub(super) fn summary(&self) -> (usize, usize) {
-        let watched: BTreeSet<&Path> = self.on_data().map(|(path, ..)| path).collect();
-        let sessions: BTreeSet<SessionId> = self.on_data().map(|(_, session, _)| session).collect();
+        let watched: SortedSet<&Path> = self.on_data().map(|(path, ..)| path).collect();
+        let sessions: SortedSet<SessionId> =
+            self.on_data().map(|(_, session, _)| session).collect();
         (sessions.len(), watched.len())
     }
 }

@@ -1,7 +1,6 @@
 //! The stems of a language, and its lists of words.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use rust_stemmers::{Algorithm, Stemmer};
 
 use crate::words::{Script, folded, listed};
@@ -26,9 +25,9 @@ const SPELLINGS: [(&str, &str); 13] = [
 pub(crate) struct Language {
     pub(crate) tag: String,
     stemmer: Option<Stemmer>,
-    ignored: BTreeSet<String>,
-    vague: BTreeSet<String>,
-    technical: BTreeSet<String>,
+    ignored: SortedSet<String>,
+    vague: SortedSet<String>,
+    technical: SortedSet<String>,
 }
 
 impl Language {
@@ -53,8 +52,8 @@ impl Language {
             ignored: own(include_str!("../words/ignored.txt"))
                 .map(folded)
                 .collect(),
-            vague: BTreeSet::new(),
-            technical: BTreeSet::new(),
+            vague: SortedSet::new(),
+            technical: SortedSet::new(),
         };
         language.vague = own(include_str!("../words/vague.txt"))
             .map(|word| language.stem(word))

@@ -1,7 +1,6 @@
 //! Works out what each word of a query may stand for.
 
-use std::collections::{BTreeMap, BTreeSet};
-
+use glassraft_collections::{SortedMap, SortedSet};
 use unicode_normalization::UnicodeNormalization as _;
 
 use crate::language::Language;
@@ -33,7 +32,7 @@ pub(crate) enum Role {
 pub(crate) struct Concept {
     pub(crate) role: Role,
     /// The terms of the index that express it, each with a likelihood up to 1. An unknown word has none.
-    pub(crate) terms: BTreeMap<String, f32>,
+    pub(crate) terms: SortedMap<String, f32>,
     /// Less than 1 if it takes several such concepts to make a word.
     pub(crate) share: f32,
 }
@@ -51,7 +50,7 @@ impl Concept {
 struct Word {
     text: String,
     /// Its stems in both languages, or those of the words that it was probably meant to be.
-    stems: BTreeSet<String>,
+    stems: SortedSet<String>,
     is_ignored: bool,
     concept: Concept,
 }
@@ -132,7 +131,7 @@ impl Reader<'_> {
         concepts
     }
 
-    fn stems(&self, word: &str) -> BTreeSet<String> {
+    fn stems(&self, word: &str) -> SortedSet<String> {
         let computed = self.languages.iter().map(|language| language.stem(word));
         computed
             .chain(self.vocabulary.stems(word).cloned())
@@ -184,7 +183,7 @@ impl Reader<'_> {
         let completions = if is_open && bare.len() > 1 {
             self.vocabulary.stems_where(|word| word.starts_with(&bare))
         } else {
-            BTreeSet::new()
+            SortedSet::new()
         };
         if !is_known && !completions.is_empty() {
             (stems, likelihood) = (completions.clone(), COMPLETION);
@@ -211,7 +210,7 @@ impl Reader<'_> {
             } else {
                 Role::Subject
             },
-            terms: BTreeMap::new(),
+            terms: SortedMap::new(),
             share: 1.0,
         };
         self.extend(&mut concept, stems.clone(), likelihood);
@@ -322,7 +321,7 @@ impl Reader<'_> {
             .any(|word| word.concept.role == Role::Vague);
         let mut phrase = Concept {
             role: Role::Phrase,
-            terms: BTreeMap::new(),
+            terms: SortedMap::new(),
             share: if has_vague { 0.4 } else { 1.0 },
         };
         for (one, likelihood) in &first.concept.terms {

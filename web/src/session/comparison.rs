@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::{Micros, NodeId, Role};
 use glassraft_core::narration::Sentence;
 use glassraft_core::trace::{BranchId, NodeComparison, NodeState, Run, TimelineSpan};
@@ -97,7 +98,7 @@ fn leaderless(run: &Run, after: Micros) -> Micros {
     let starts = lanes.iter().flatten().map(|span| span.since);
     let mut changes: Vec<Micros> = starts.filter(|since| *since > after).collect();
     changes.extend([after, run.now()]);
-    changes.sort_unstable();
+    changes.sort_dyn();
     let leads_at = |time: Micros| {
         lanes.iter().any(|lane| {
             let count = lane.partition_point(|span| span.since <= time);

@@ -6,9 +6,9 @@
 //!
 //! A step can begin the run anew. Then the scene has several runs, and the session shows that of the present pause.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_core::base::Micros;
 use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
 use glassraft_core::share::{Position, RunStart, link};
@@ -91,7 +91,7 @@ impl Session {
             self.playback.wait_mut().request_pause();
             return Err(CommandError::Scene(error));
         }
-        let mut branches: BTreeMap<usize, Branches> = (0..)
+        let mut branches: SortedMap<usize, Branches> = (0..)
             .zip(runs)
             .map(|(number, run)| Ok((number, Branches::new(run, FIRST_BRANCH)?)))
             .collect::<Result<_, CommandError>>()?;
@@ -113,7 +113,7 @@ impl Session {
         };
         self.lesson.open_scene(SceneProgress {
             asked,
-            counted: BTreeSet::new(),
+            counted: SortedSet::new(),
             played: Rc::new(played),
             pauses,
             focus,

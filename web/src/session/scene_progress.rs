@@ -1,8 +1,8 @@
 //! How far a scene has come.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_core::base::Micros;
 use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_core::trace::{BranchId, Branches};
@@ -19,7 +19,7 @@ pub(super) struct SceneProgress {
     /// The step whose question a quiz asks; `None` for the whole scene.
     pub(super) asked: Option<usize>,
     /// The steps whose first answer has counted.
-    pub(super) counted: BTreeSet<usize>,
+    pub(super) counted: SortedSet<usize>,
     pub(super) played: Rc<PlayedScene>,
     pub(super) pauses: Rc<[Pause]>,
     /// What the views keep in sight at each pause, if the scene declares it.
@@ -31,7 +31,7 @@ pub(super) struct SceneProgress {
     /// The number of the run that the session shows: a step can begin the run anew.
     pub(super) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.
-    pub(super) other_runs: BTreeMap<usize, Branches>,
+    pub(super) other_runs: SortedMap<usize, Branches>,
     /// The branch of the scene's own run.
     pub(super) branch: BranchId,
     pub(super) current: usize,
@@ -40,7 +40,7 @@ pub(super) struct SceneProgress {
     pub(super) furthest: Option<usize>,
     /// The fragment of a URL that opens the scene, without its pause.
     pub(super) fragment: Option<String>,
-    pub(super) guesses: Rc<BTreeMap<usize, usize>>,
+    pub(super) guesses: Rc<SortedMap<usize, usize>>,
     pub(super) pace: Pace,
 }
 

@@ -1,8 +1,8 @@
 //! The part of the view that shows the open scene.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use glassraft_collections::SortedMap;
 use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene};
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::Named;
@@ -25,7 +25,7 @@ pub(crate) struct SceneView {
     /// Whether the user has left the script: by an action, or by moving to another moment.
     pub(crate) left: bool,
     /// The chosen answers, by the index of their step.
-    pub(crate) guesses: Rc<BTreeMap<usize, usize>>,
+    pub(crate) guesses: Rc<SortedMap<usize, usize>>,
 }
 
 impl SceneView {

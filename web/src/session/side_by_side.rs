@@ -3,6 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::{Micros, NodeId};
 use glassraft_core::console::{ConsoleEntry, is_client_line_of};
 use glassraft_core::scene::{
@@ -142,7 +143,7 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
             }
         })
         .collect();
-    nodes.sort_by_key(|node| (Some(node.node) != first, node.node));
+    nodes.sort_dyn_by_key(|node| (Some(node.node) != first, node.node));
     for right in 1..nodes.len() {
         let (before, node) = (&nodes[right - 1], &nodes[right]);
         let are_up = !before.state.is_down() && !node.state.is_down();

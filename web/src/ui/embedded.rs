@@ -6,6 +6,7 @@ use crate::browser;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
+use crate::ui::hooks::use_state_eq;
 use crate::ui::rules::{RuleLine, RulesPanel};
 use crate::ui::scenes::ScenePanel;
 use crate::ui::tasks::TaskPanel;

@@ -39,6 +39,7 @@ const SCROLLING: &str = ".scroller, .output";
 
 /// The action of a shortcut.
 #[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "there is one for each key press")]
 pub(crate) enum KeyAction {
     /// Send a command.
     Send(SessionCommand),

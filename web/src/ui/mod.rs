@@ -32,6 +32,7 @@ mod futures;
 mod header;
 mod headline;
 mod help;
+mod hooks;
 mod inspected;
 mod kept;
 mod key_line;

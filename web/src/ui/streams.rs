@@ -1,8 +1,8 @@
 //! The tables of leases and watches.
 
-use std::collections::BTreeMap;
 use std::rc::Rc;
 
+use glassraft_collections::SortedMap;
 use glassraft_core::base::{Micros, NodeId, RequestId};
 use glassraft_core::etcd_api::{WatchCreateRequest, prefix_range_end};
 use glassraft_core::trace::{Frame, LeaseTimer};
@@ -32,8 +32,8 @@ struct Lease {
     kept_alive_at: Vec<String>,
 }
 
-fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
-    let mut leases: BTreeMap<i64, Lease> = BTreeMap::new();
+fn leases(frame: &Frame) -> SortedMap<i64, Lease> {
+    let mut leases: SortedMap<i64, Lease> = SortedMap::new();
     if let Some(leader) = frame.leader() {
         for (id, timer) in leader.lease_timers.iter() {
             leases.entry(id).or_default().timer = Some(*timer);

@@ -1,7 +1,6 @@
 //! The columns and arrows of the sequence diagram around a line.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use glassraft_diagnosis::{Event, Request, Test, What};
 
 use crate::moment::{Arrow, Column, Role, Sign, Tone};
@@ -88,7 +87,7 @@ fn arrows(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Arrow> {
             previous,
         })
     };
-    let calls: BTreeSet<usize> = events.iter().copied().filter_map(call_of).collect();
+    let calls: SortedSet<usize> = events.iter().copied().filter_map(call_of).collect();
     let mut all = Vec::new();
     for position in calls {
         let (call, fate) = (&test.calls[position], steps.fates[position]);

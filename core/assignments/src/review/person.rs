@@ -1,5 +1,7 @@
 //! Compares the names and numbers by which students are known.
 
+use glassraft_collections::DynSort as _;
+
 use super::accents::{transliterated, without_accents};
 
 /// The longest name or number of a student. A student cannot type more, and a longer one in a teacher's table is
@@ -48,7 +50,7 @@ impl Name {
     #[must_use]
     pub fn key(&self) -> String {
         let mut sorted = self.words.clone();
-        sorted.sort();
+        sorted.sort_dyn();
         sorted.join(" ")
     }
 

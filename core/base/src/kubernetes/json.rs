@@ -3,8 +3,8 @@
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::{Map, Value};
-use time::OffsetDateTime;
-use time::format_description::well_known::Rfc3339;
+
+use crate::date::Date;
 
 use super::envelope::Stored;
 use super::schema::{self, Field};
@@ -120,7 +120,9 @@ fn number(message: Raw<'_>, of: u32) -> Option<i64> {
 
 /// A time in whole seconds, without its zone. One that was never set has no fields.
 fn time(raw: Raw<'_>) -> Option<String> {
-    let time = OffsetDateTime::from_unix_timestamp(number(raw, 1)?).ok()?;
-    let text = time.format(&Rfc3339).ok()?;
-    Some(text.trim_end_matches('Z').to_owned())
+    let date = Date::from_unix(number(raw, 1)?)?;
+    let Date {
+        year, month, day, ..
+    } = date;
+    Some(format!("{year:04}-{month:02}-{day:02}T{}", date.clock()))
 }

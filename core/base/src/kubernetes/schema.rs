@@ -1,7 +1,8 @@
 //! The types of Kubernetes 1.37: `fields.txt`, which `tests/kubernetes/fields` prints.
 
-use std::collections::BTreeMap;
 use std::sync::LazyLock;
+
+use glassraft_collections::SortedMap;
 
 /// `apps/v1 Deployment = apps/v1.Deployment`, and then `apps/v1.Deployment: 1 metadata meta/v1.ObjectMeta …`.
 const TABLE: &str = include_str!("fields.txt");
@@ -27,10 +28,10 @@ pub(super) fn fields(name: &str) -> &'static [Field] {
     TYPES.1.get(name).map_or(&[], Vec::as_slice)
 }
 
-type Kinds = BTreeMap<(&'static str, &'static str), &'static str>;
+type Kinds = SortedMap<(&'static str, &'static str), &'static str>;
 
-static TYPES: LazyLock<(Kinds, BTreeMap<&'static str, Vec<Field>>)> = LazyLock::new(|| {
-    let (mut kinds, mut types) = (Kinds::new(), BTreeMap::new());
+static TYPES: LazyLock<(Kinds, SortedMap<&'static str, Vec<Field>>)> = LazyLock::new(|| {
+    let (mut kinds, mut types) = (Kinds::new(), SortedMap::new());
     for line in TABLE.lines() {
         if let Some((kind, name)) = line.split_once(" = ") {
             let (api_version, kind) = kind.split_once(' ').unwrap_or_default();

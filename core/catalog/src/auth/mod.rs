@@ -19,6 +19,7 @@ pub use access::AuthInfo;
 pub use password::hash_password;
 
 use glassraft_base::etcd_api::{Error, Permission};
+use glassraft_base::invariant;
 
 use password::Password;
 
@@ -109,7 +110,7 @@ impl AuthStore {
     /// Ends a change.
     fn finish_change(&mut self) {
         self.revision += 1;
-        debug_assert!(self.has_names_in_order());
+        invariant!(self.has_names_in_order());
     }
 
     fn user_index(&self, name: &str) -> Result<usize, usize> {

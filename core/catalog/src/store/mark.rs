@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use glassraft_base::etcd_api::{Key, Version};
+use glassraft_base::invariant;
 
 use super::Catalog;
 use super::metadata::Metadata;
@@ -30,7 +31,7 @@ impl Catalog {
     /// The store as it was at a mark. There must be no compaction since. Visits only the changes since the mark.
     #[doc(hidden)]
     pub fn back_to(&self, mark: &CatalogMark) -> Self {
-        debug_assert!(self.compacted <= mark.revision, "the mark is compacted");
+        invariant!(self.compacted <= mark.revision, "the mark is compacted");
         let mut earlier = self.clone();
         let is_later = |change: &Arc<Version>| change.kv.mod_revision > mark.revision;
         while let Some(change) = earlier.recent.last().filter(|change| is_later(change)) {

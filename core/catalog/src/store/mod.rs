@@ -24,6 +24,7 @@ pub(super) use shared::Draft;
 use std::sync::Arc;
 
 use bytes::Bytes;
+use glassraft_base::invariant;
 use imbl::{OrdMap, Vector};
 
 use crate::quota::version_cost_bytes;
@@ -219,7 +220,7 @@ impl Catalog {
 
     /// Sets the revision, at the end of a transaction with changes.
     pub(super) fn set_revision(&mut self, revision: i64) {
-        debug_assert!(revision >= self.revision, "revisions never go back");
+        invariant!(revision >= self.revision, "revisions never go back");
         self.revision = revision;
     }
 }

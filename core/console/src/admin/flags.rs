@@ -1,10 +1,9 @@
 //! The flags of `etcd`, which `ETCD_*` variables can set too (`etcdmain/config.go`).
 
-use std::collections::BTreeMap;
-
 use glassraft_base::NodeOptions;
 use glassraft_base::etcd_api::parse_urls;
 use glassraft_base::stdio::displayed;
+use glassraft_collections::SortedMap;
 use glassraft_world::validate_options;
 
 use crate::etcdctl::{named_members, parse_bool, parse_duration_us};
@@ -70,7 +69,7 @@ pub(super) fn help() -> String {
 /// The flags of one start. A service has none, and starts as it did before.
 #[derive(Debug, Default)]
 pub(super) struct Flags {
-    values: BTreeMap<&'static str, String>,
+    values: SortedMap<&'static str, String>,
     /// The members in `--initial-cluster`.
     pub(super) cluster: Vec<NamedMember>,
 }

@@ -14,7 +14,7 @@ use glassraft_base::etcd_api::{
     client_url,
 };
 use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
-use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId};
+use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId, invariant};
 use glassraft_run::Run;
 use glassraft_world::{Action, ProgramAction};
 
@@ -128,7 +128,7 @@ pub(crate) struct ClientState {
 
 impl ClientState {
     pub(crate) fn new(options: ClientOptions, stdin: Stdin) -> Self {
-        debug_assert!(!options.endpoints.is_empty());
+        invariant!(!options.endpoints.is_empty());
         Self {
             options,
             stdin,

@@ -2,6 +2,7 @@
 
 use crate::notation;
 use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode};
+use glassraft_collections::DynSort as _;
 use glassraft_raft::RuleChange;
 use glassraft_run::{NodeFrame, NodeState, Run};
 use glassraft_world::{Action, ClockChange, DiskChange, ProgramAction, TimeoutRange};
@@ -184,7 +185,7 @@ pub(crate) fn restore(args: &mut Arguments<'_>) -> LabResult {
         let message = "no node is down; only stopped nodes can be restored";
         return Err(LabError::failed(message));
     }
-    nodes.sort();
+    nodes.sort_dyn();
     Ok(LabCommand::Restore { file, nodes })
 }
 

@@ -1,12 +1,11 @@
 //! The commands about services, nodes, members and servers.
 
-use std::collections::BTreeMap;
-
 use serde::Deserialize;
 
 use crate::http::{NodeHealth, Peers, Request, to_json};
 use crate::state::{NodeEntry, Service};
 use glassraft_base::NodeId;
+use glassraft_collections::{DynSort as _, SortedMap};
 
 use super::command::{Command, Printed};
 use super::flags::Flags;
@@ -165,13 +164,13 @@ fn list_services(words: &[String], beside: NodeId) -> Result<Command, String> {
 }
 
 /// The tags of each service.
-type Tags = BTreeMap<String, Vec<String>>;
+type Tags = SortedMap<String, Vec<String>>;
 
 /// The services of a node (`/v1/catalog/node/NAME`).
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct NodeServices {
-    services: BTreeMap<String, Service>,
+    services: SortedMap<String, Service>,
 }
 
 impl NodeServices {
@@ -192,7 +191,7 @@ fn services_text(services: Tags, shows_tags: bool) -> String {
     }
     let width = services.keys().map(String::len).max().unwrap_or(0) + 6;
     let lines = services.into_iter().map(|(name, mut tags)| {
-        tags.sort_unstable();
+        tags.sort_dyn();
         if shows_tags {
             format!("{name:width$}{}", tags.join(","))
                 .trim_end()

@@ -1,12 +1,13 @@
 //! Running programs: their requests, responses and ends.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use crate::Consul;
 use crate::INFO;
 use crate::call::CallId;
 use crate::http::{Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_collections::SortedMap;
 use glassraft_world::{
     Environment, EventId, Node, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
 };
@@ -77,7 +78,7 @@ pub(super) fn launch(
     };
     let process = Process {
         client,
-        calls: BTreeMap::new(),
+        calls: SortedMap::new(),
         calls_made: 0,
         responses: VecDeque::new(),
         task,

@@ -128,9 +128,7 @@ impl Server {
         let reads: Vec<ForwardedCall> = self
             .calls
             .forwarded
-            .extract_if(.., |_, call| there(call) && is_read(call))
-            .map(|(_, call)| call)
-            .collect();
+            .take_values_if(|call| there(call) && is_read(call));
         for forwarded in reads {
             self.hold(forwarded, effects);
         }
@@ -279,9 +277,7 @@ impl Server {
         let lost: Vec<ForwardedCall> = self
             .calls
             .forwarded
-            .extract_if(.., |_, call| call.until_ms <= now_ms)
-            .map(|(_, call)| call)
-            .collect();
+            .take_values_if(|call| call.until_ms <= now_ms);
         for call in lost {
             let problem = if call.is_closed {
                 "rpc error making call: EOF"

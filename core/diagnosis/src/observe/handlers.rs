@@ -1,6 +1,6 @@
 //! Handlers that end late or never.
 
-use std::collections::BTreeMap;
+use glassraft_collections::SortedMap;
 
 use super::causes::{self, Causes};
 use super::notes::Strength::{Strong, Telling, Weak};
@@ -24,7 +24,7 @@ const SNAPSHOT_INTERVAL: Index = 10;
 /// One life of a node.
 #[derive(Clone, Default)]
 struct Life {
-    open: BTreeMap<usize, Event>,
+    open: SortedMap<usize, Event>,
     /// The requests that have arrived since its last reply.
     unanswered: Option<Streak>,
     replied: Option<Event>,

@@ -1,7 +1,6 @@
 //! Reads the values of a save, also from within structs.
 
-use std::collections::BTreeMap;
-
+use glassraft_collections::{DynSort as _, SortedMap};
 use serde_json::value::RawValue;
 
 use super::fields::{Field, FieldNames, Vocabulary, simplified};
@@ -18,12 +17,12 @@ const MAX_DEPTH: usize = 4;
 /// The places of the values that a trace has saved so far, by their paths, such as `2` or `1.VotedFor`.
 #[derive(Debug, Default)]
 pub(super) struct Places {
-    numbers: BTreeMap<String, usize>,
-    lists: BTreeMap<String, usize>,
+    numbers: SortedMap<String, usize>,
+    lists: SortedMap<String, usize>,
 }
 
 fn put<T: Clone>(
-    places: &mut BTreeMap<String, usize>,
+    places: &mut SortedMap<String, usize>,
     path: &str,
     values: &mut Vec<Option<T>>,
     value: T,
@@ -37,9 +36,9 @@ fn put<T: Clone>(
     }
 }
 
-fn paths(places: &BTreeMap<String, usize>) -> Vec<String> {
+fn paths(places: &SortedMap<String, usize>) -> Vec<String> {
     let mut all: Vec<_> = places.keys().cloned().collect();
-    all.sort_by_key(|path| places[path]);
+    all.sort_dyn_by_key(|path| places[path]);
     all
 }
 

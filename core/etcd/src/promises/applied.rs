@@ -1,9 +1,8 @@
 //! The applied entries of a cluster, for State Machine Safety.
 
-use std::collections::BTreeMap;
-
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, Version};
+use glassraft_collections::SortedMap;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, RestoredState};
 
@@ -131,7 +130,7 @@ impl AppliedEntries {
 #[derive(Clone, Debug)]
 struct KeyspaceDigest {
     /// The digest of each key, and that of its newest version.
-    versions: BTreeMap<u64, u64>,
+    versions: SortedMap<u64, u64>,
     /// The wrapping sum of the digests of the versions, which does not depend on their order.
     sum: u64,
     revision: i64,
@@ -143,7 +142,7 @@ struct KeyspaceDigest {
 impl Default for KeyspaceDigest {
     fn default() -> Self {
         Self {
-            versions: BTreeMap::new(),
+            versions: SortedMap::new(),
             sum: 0,
             revision: 1,
             is_unknown: false,

@@ -1,11 +1,12 @@
 //! The revisions of a cluster's store: what each changed, and what clients were told.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use bytes::Bytes;
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, HashKvResponse, KeyValue, Request, Response, Version};
+use glassraft_collections::SortedMap;
 use glassraft_world::EventId;
 use glassraft_world::promises::{Promise, Reporter};
 
@@ -50,13 +51,13 @@ pub(super) struct RevisionLog {
     forgotten: i64,
     revisions: VecDeque<Revision>,
     bytes: usize,
-    acknowledged: BTreeMap<i64, AcknowledgedPut>,
+    acknowledged: SortedMap<i64, AcknowledgedPut>,
     /// The highest revision in a response to a client, and the event of the response.
     newest_told: Option<(i64, EventId)>,
     /// The last revision that a client has compacted. Its deletions, and older ones, may be gone.
     compacted: i64,
     /// The first hash of each pair of a revision and the compacted revision.
-    hashes: BTreeMap<(i64, i64), (u32, NodeId)>,
+    hashes: SortedMap<(i64, i64), (u32, NodeId)>,
 }
 
 impl RevisionLog {

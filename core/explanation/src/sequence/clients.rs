@@ -1,10 +1,9 @@
 //! What clients ask and hear.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use glassraft_base::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_base::markers::WORKER;
 use glassraft_base::{NodeId, RequestId};
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
@@ -22,8 +21,8 @@ pub(super) struct Exchange {
 /// The requests that wait for their responses. The world limits their number.
 #[derive(Default)]
 pub(super) struct Clients {
-    requests: BTreeMap<RequestId, Party>,
-    programs: BTreeSet<RequestId>,
+    requests: SortedMap<RequestId, Party>,
+    programs: SortedSet<RequestId>,
 }
 
 impl Clients {
@@ -94,7 +93,9 @@ impl Clients {
             }
             ProgramEvent::Printed(output) => {
                 let outcome = output.outcome?;
-                self.programs.take(&id)?;
+                if !self.programs.remove(&id) {
+                    return None;
+                }
                 let line = output.text.lines().next().unwrap_or_default();
                 Some(match outcome {
                     Outcome::Unknown => (Remark::Hears(Answer::Unknown), None),

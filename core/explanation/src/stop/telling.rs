@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
+use glassraft_collections::DynSort as _;
 use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
@@ -207,7 +208,9 @@ impl Change<'_> {
                 )
             });
         }
-        all.sort_by_key(|part| matches!(part, Highlight::Narrated(Sentence::Program { .. }, _)));
+        all.sort_dyn_by_key(|part| {
+            matches!(part, Highlight::Narrated(Sentence::Program { .. }, _))
+        });
         all
     }
 

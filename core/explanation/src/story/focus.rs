@@ -3,6 +3,7 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
+use glassraft_collections::DynSort as _;
 use glassraft_world::{Action, Event, EventKind, ProgramEvent, SystemKind};
 
 use super::course::{Course, Story};
@@ -53,7 +54,7 @@ pub(super) fn choose<'a>(
         Vec::from_iter(courses.filter_map(|course| Some((course.last_news(events)?, course))));
     // The other stories mention an election that interrupts them.
     let rank = |course: &Course| (course.topic != Topic::Election, course.start);
-    recent.sort_by_key(|(news, course)| Reverse((*news, rank(course))));
+    recent.sort_dyn_by_key(|(news, course)| Reverse((*news, rank(course))));
     recent.truncate(MAX_CANDIDATES);
     let mut stories = Vec::from_iter(
         recent
@@ -70,7 +71,7 @@ pub(super) fn choose<'a>(
         .map(|_| 0);
     let told = own.or(latest).map(|place| stories.remove(place));
     // Those that were interrupted come first, and one of each topic is enough.
-    stories.sort_by_key(|story| story.ahead.is_empty() || story.topic == Topic::Election);
+    stories.sort_dyn_by_key(|story| story.ahead.is_empty() || story.topic == Topic::Election);
     let mut others: Vec<Story> = Vec::new();
     for story in stories {
         if others.len() < MAX_OTHERS

@@ -1,6 +1,7 @@
 //! Changes of etcd's members that wait until etcd accepts them.
 
 use glassraft_base::{Micros, NodeId};
+use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::HEALTH_INTERVAL_US;
 use glassraft_run::Run;
 
@@ -53,7 +54,7 @@ impl MembershipChange {
         }
         let peers = voters.iter().filter(|voter| **voter != leader.node);
         let mut times: Vec<Micros> = peers.filter_map(since).collect();
-        times.sort_unstable();
+        times.sort_dyn();
         let (connected, needed) = (times.len() + 1, needed_for_change(voters.len()));
         let last = times
             .get(needed - 2)

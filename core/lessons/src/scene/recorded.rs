@@ -3,9 +3,8 @@
 //! Such a program never does the same twice. So the scene names nodes by their part: the one that crashed as the leader is
 //! the leader again. And it waits for an election where the run had one.
 
-use std::collections::{BTreeMap, BTreeSet};
-
 use glassraft_base::{Micros, NodeId, RequestId, Role};
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_console::notation;
 use glassraft_maelstrom::{ENDED, RECOVERY_US, is_request, is_worker};
 use glassraft_run::Run;
@@ -52,17 +51,17 @@ pub struct FaultRecorder {
     /// When the leader was elected, if no line has waited for that.
     elected_at: Option<Micros>,
     /// The names of the nodes, and how many leaders had one.
-    names: BTreeMap<NodeId, String>,
+    names: SortedMap<NodeId, String>,
     named: u32,
     /// How often the followers got names.
     followers: u32,
-    down: BTreeSet<NodeId>,
+    down: SortedSet<NodeId>,
     /// The nodes whose programs have ended by themselves. Their crashes are not repeated.
-    ended: BTreeSet<NodeId>,
+    ended: SortedSet<NodeId>,
     /// Whether the present leader has a name.
     is_named: bool,
     /// The faults that have not ended.
-    open: BTreeSet<&'static str>,
+    open: SortedSet<&'static str>,
     /// The last changes of links, in their order. One line can name all links with the same change.
     changed: Vec<(LinkChange, Vec<(NodeId, NodeId)>)>,
     changed_at: Micros,
@@ -71,7 +70,7 @@ pub struct FaultRecorder {
     /// The latency with which the run began, as it is typed.
     latency: Option<String>,
     /// The clients of the workload, whose requests are not repeated one by one.
-    workers: BTreeSet<RequestId>,
+    workers: SortedSet<RequestId>,
     /// The typed request that has no answer yet, which is in the last line.
     asked: Option<(RequestId, Vec<String>)>,
     /// Whether the next request asks for what others were told, or clients do so all the time.
@@ -251,7 +250,7 @@ impl FaultRecorder {
 
     /// The largest group is the rest: its nodes have other names when another node leads.
     fn partition(&mut self, groups: &[Vec<NodeId>]) -> String {
-        let named: BTreeSet<&NodeId> = groups.iter().flatten().collect();
+        let named: SortedSet<&NodeId> = groups.iter().flatten().collect();
         let largest = (0..groups.len()).max_by_key(|place| groups[*place].len());
         let rest = largest.filter(|_| named.len() == usize::from(self.nodes));
         let groups = groups.iter().enumerate().map(|(place, group)| {

@@ -6,6 +6,7 @@
 use std::ops::Range;
 
 use glassraft_base::NodeId;
+use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
 use glassraft_logs::{Deed, Example, Passage, Round, Row, Sentence, Table};
 
@@ -336,7 +337,7 @@ fn receivers(round: &Round, through: u64) -> Vec<NodeId> {
 /// One line for each index up to which the leader replicates.
 fn replication(round: &Round) -> String {
     let mut ends: Vec<u64> = round.copies().iter().map(|(_, through)| *through).collect();
-    ends.sort_unstable();
+    ends.sort_dyn();
     ends.dedup();
     let lines = ends.iter().map(|&through| {
         let nodes = notation::nodes(&receivers(round, through));

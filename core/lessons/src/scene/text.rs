@@ -1,8 +1,9 @@
 //! A text of a scene or task, with its styles.
 
-use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
+
+use glassraft_collections::SortedMap;
 
 use super::renaming::Renaming;
 
@@ -40,7 +41,7 @@ pub struct Text {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Origin {
     pub(super) written: Vec<Span>,
-    pub(super) facts: BTreeMap<String, String>,
+    pub(super) facts: SortedMap<String, String>,
     pub(super) renaming: Rc<Renaming>,
 }
 
@@ -61,7 +62,7 @@ impl Text {
     pub(crate) fn renamed(text: &str, renaming: &Rc<Renaming>) -> Self {
         let origin = Origin {
             written: Self::plain(text).spans,
-            facts: BTreeMap::new(),
+            facts: SortedMap::new(),
             renaming: Rc::clone(renaming),
         };
         Self {

@@ -1,8 +1,7 @@
 //! What a student may do in a task.
 
-use std::collections::BTreeSet;
-
 use glassraft_base::etcd_api::{Request, StreamRequest};
+use glassraft_collections::SortedSet;
 use glassraft_raft::{Order, Setting};
 use glassraft_run::systems;
 use glassraft_world::{
@@ -57,7 +56,7 @@ const MEANS: [(&str, Means, bool); 18] = [
 
 /// The kinds of actions that a task allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Allowed(BTreeSet<Means>);
+pub(super) struct Allowed(SortedSet<Means>);
 
 impl Default for Allowed {
     fn default() -> Self {

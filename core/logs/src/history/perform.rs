@@ -2,6 +2,8 @@
 
 use std::cmp::Reverse;
 
+use glassraft_collections::DynSort as _;
+
 use super::cluster::Cluster;
 use super::planned::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
@@ -120,7 +122,7 @@ impl Performance<'_> {
             });
             candidates.extend(others.first());
         }
-        candidates.sort_by_key(|&row| Some(row) == leader);
+        candidates.sort_dyn_by_key(|&row| Some(row) == leader);
         for &candidate in &candidates {
             let is_leader = Some(candidate) == leader;
             let is_bound =
@@ -207,7 +209,7 @@ impl Performance<'_> {
             }
         }
         // The leader's commit index only rises, so those who are to know least of it come first.
-        copies.sort_by_key(|&(row, _)| match plan.parts[row].end.commit {
+        copies.sort_dyn_by_key(|&(row, _)| match plan.parts[row].end.commit {
             0 if self.state.commit(row) != Some(0) => reign.commits,
             index => index,
         });
@@ -232,7 +234,7 @@ impl Performance<'_> {
         ) {
             self.replicate_in_stages(plan, reign, &copies)?;
         }
-        copies.sort_unstable();
+        copies.sort_dyn();
         let planned = Move {
             leader,
             appends,

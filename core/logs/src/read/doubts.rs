@@ -1,7 +1,8 @@
 //! The points at which a text has two readings. The reader takes the documented one, and then tries each of the others.
 
 use std::cell::RefCell;
-use std::collections::BTreeSet;
+
+use glassraft_collections::SortedSet;
 
 /// A question that a text leaves open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -32,7 +33,7 @@ pub(super) enum Doubt {
 pub(super) struct Doubts {
     /// The one that gets the other answer in this attempt.
     reversed: Option<Doubt>,
-    met: RefCell<BTreeSet<Doubt>>,
+    met: RefCell<SortedSet<Doubt>>,
 }
 
 impl Doubts {

@@ -1,8 +1,7 @@
 //! Gives a table the configurations that its text describes.
 
-use std::collections::BTreeSet;
-
 use glassraft_base::{Configuration, NodeId, Wording, wording};
+use glassraft_collections::{DynSort as _, SortedSet};
 
 use super::phrases::{Change, Members, Names};
 use super::settings::Draft;
@@ -14,7 +13,7 @@ use crate::violation::Cell;
 
 pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableError> {
     let nodes = |names: &Names| -> Result<Vec<NodeId>, TableError> {
-        let rows: BTreeSet<usize> = names
+        let rows: SortedSet<usize> = names
             .iter()
             .map(|name| draft.find(name))
             .collect::<Result<_, _>>()?;
@@ -42,7 +41,7 @@ pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableE
     if let Some((place, _)) = target.as_ref().filter(|_| entries.is_empty()) {
         return Err(incomplete(*place));
     }
-    entries.sort_by_key(|entry| entry.0);
+    entries.sort_dyn_by_key(|entry| entry.0);
     if table.members.is_none() && !entries.is_empty() {
         // Undoing the changes, latest first, leaves the first members.
         let mut first: Vec<NodeId> = table.nodes().collect();
@@ -155,7 +154,7 @@ fn locate(
         .min()
         .unwrap_or(0);
     let index = stated.unwrap_or(table.first_index + common.saturating_sub(1) as u64);
-    let terms = BTreeSet::from_iter(
+    let terms = SortedSet::from_iter(
         meant().filter_map(|node| term.or(table.term_at(Cell { node, index }))),
     );
     match terms.last() {

@@ -4,7 +4,9 @@
 //! orders of a pair close a cycle, the search therefore reverses the latest guess on which these cycles depend, and
 //! keeps every choice that does not follow from that guess (*dynamic backtracking*).
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
+
+use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 /// How many steps the search may take: a fixed number, and more for each point of the graph.
 const MAX_STEPS: usize = 5_000_000;
@@ -19,7 +21,7 @@ pub(super) struct OpenPair {
 /// Why no choice was found.
 pub(super) enum Failure {
     /// Every order of the writes to these keys closes a cycle.
-    Impossible(BTreeSet<i64>),
+    Impossible(SortedSet<i64>),
     OutOfSteps,
 }
 
@@ -27,8 +29,8 @@ pub(super) enum Failure {
 #[derive(Clone, Default)]
 struct Grounds {
     /// The steps at which the guesses were made.
-    guesses: BTreeSet<usize>,
-    keys: BTreeSet<i64>,
+    guesses: SortedSet<usize>,
+    keys: SortedSet<i64>,
 }
 
 impl Grounds {
@@ -46,7 +48,7 @@ pub(super) struct Search<'a> {
     points: Vec<usize>,
     ranks: Vec<usize>,
     /// The pairs that have an order, with that order, by the step at which it was chosen.
-    chosen: BTreeMap<usize, (usize, usize)>,
+    chosen: SortedMap<usize, (usize, usize)>,
     /// The grounds of each pair's current order.
     grounds: Vec<Grounds>,
     /// The other pairs, the next one last.
@@ -69,7 +71,7 @@ impl<'a> Search<'a> {
                 .collect(),
             points,
             ranks,
-            chosen: BTreeMap::new(),
+            chosen: SortedMap::new(),
             grounds: vec![Grounds::default(); pairs.len()],
             pending: (0..pairs.len()).rev().collect(),
             steps: 0,
@@ -81,8 +83,8 @@ impl<'a> Search<'a> {
             self.step()?;
             let order = self.likelier_order(pair);
             let guess = Grounds {
-                guesses: BTreeSet::from([self.steps]),
-                keys: BTreeSet::new(),
+                guesses: SortedSet::from([self.steps]),
+                keys: SortedSet::new(),
             };
             if let Err(cycle) = self.choose(pair, order, guess) {
                 self.reverse(pair, order, cycle)?;
@@ -192,7 +194,7 @@ impl<'a> Search<'a> {
             return Err(grounds);
         }
         self.steps += high - low;
-        self.points[low..=high].sort_by_cached_key(|point| reached.contains_key(point));
+        self.points[low..=high].sort_dyn_by_cached_key(|point| reached.contains_key(point));
         for (rank, point) in (low..).zip(&self.points[low..=high]) {
             self.ranks[*point] = rank;
         }
@@ -200,8 +202,8 @@ impl<'a> Search<'a> {
     }
 
     /// The points up to `goal` that `start` leads to, each with the last edge of a path that uses the fewest choices.
-    fn explore(&mut self, start: usize, goal: usize) -> BTreeMap<usize, (usize, Option<usize>)> {
-        let mut reached = BTreeMap::new();
+    fn explore(&mut self, start: usize, goal: usize) -> SortedMap<usize, (usize, Option<usize>)> {
+        let mut reached = SortedMap::new();
         let mut queue = VecDeque::from([(start, (start, None))]);
         while let Some((point, edge)) = queue.pop_front() {
             if reached.contains_key(&point) {

@@ -1,9 +1,10 @@
 //! The graph of dependencies between transactions, and its shortest cycles.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
-use petgraph::algo::kosaraju_scc;
-use petgraph::graph::DiGraph;
+use glassraft_collections::SortedMap;
+
+use super::components::components;
 
 /// From how many edges a cycle is searched. Each search can visit all transactions of a component. The limit hides no
 /// violation, because in the most general kind of cycle that a model forbids, the first search succeeds.
@@ -47,15 +48,9 @@ pub(super) fn shortest(
         .iter()
         .filter(|link| begins(link.why) || continues(link.why));
     let pairs = usable.clone().map(|link| (link.from, link.to));
-    let graph = DiGraph::<(), (), usize>::from_edges(pairs);
-    let mut component = vec![0; graph.node_count()];
-    for (number, members) in kosaraju_scc(&graph).iter().enumerate() {
-        for member in members {
-            component[member.index()] = number;
-        }
-    }
+    let component = components(&Vec::from_iter(pairs));
     let inner = usable.filter(|link| component[link.from] == component[link.to]);
-    let mut onward = BTreeMap::<usize, Vec<Link>>::new();
+    let mut onward = SortedMap::<usize, Vec<Link>>::new();
     for link in inner.clone().filter(|link| continues(link.why)) {
         onward.entry(link.from).or_default().push(*link);
     }
@@ -101,8 +96,8 @@ pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
 }
 
 /// Searches breadth-first for the way back to the start of a link.
-fn close(first: Link, onward: &BTreeMap<usize, Vec<Link>>) -> Option<Vec<Link>> {
-    let mut reached = BTreeMap::from([(first.to, first)]);
+fn close(first: Link, onward: &SortedMap<usize, Vec<Link>>) -> Option<Vec<Link>> {
+    let mut reached = SortedMap::from([(first.to, first)]);
     let mut queue = VecDeque::from([first]);
     while !reached.contains_key(&first.from) {
         let last = queue.pop_front()?;

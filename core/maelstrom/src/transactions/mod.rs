@@ -12,6 +12,7 @@
 
 mod analysis;
 mod choices;
+mod components;
 mod cycles;
 mod dependencies;
 mod history;

@@ -1,8 +1,7 @@
 //! Answer this AppendEntries, and edit your log.
 
-use std::collections::BTreeSet;
-
 use glassraft_base::{Wording, wording};
+use glassraft_collections::SortedSet;
 use glassraft_raft::{Request, RuleChange};
 
 use super::delivery::Delivery;
@@ -175,7 +174,7 @@ impl Append {
 
     fn parts(&self) -> Vec<Part> {
         let (own, fields) = (self.delivery.own(), self.fields());
-        let terms: BTreeSet<u64> = own.log.iter().chain(fields.entries).copied().collect();
+        let terms: SortedSet<u64> = own.log.iter().chain(fields.entries).copied().collect();
         let log = Input::Log {
             start: own.log.clone(),
             terms: terms.into_iter().collect(),

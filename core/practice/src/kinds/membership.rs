@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
+use glassraft_collections::DynSort as _;
 
 use super::subject::{Case, Subject};
 use crate::answer::{Answer, Value, joined};
@@ -57,7 +58,7 @@ impl Case for Stage {
 
 fn sorted(nodes: &[NodeId]) -> Vec<NodeId> {
     let mut ordered = nodes.to_vec();
-    ordered.sort_unstable();
+    ordered.sort_dyn();
     ordered
 }
 

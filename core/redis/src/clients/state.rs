@@ -1,19 +1,20 @@
 //! The state of all clients.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use bytes::Bytes;
 
 use crate::address::Process;
 use crate::reply::Reply;
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_collections::SortedMap;
 
 use super::options::Options;
 
 /// The clients of the workload, by the number of their connection.
 #[derive(Debug, Default)]
 pub(crate) struct Clients {
-    pub(super) workers: BTreeMap<RequestId, Worker>,
+    pub(super) workers: SortedMap<RequestId, Worker>,
 }
 
 /// What a client does at a later time.

@@ -4,11 +4,12 @@
 //! promoted replica starts a new history and remembers up to which offset the old one is a part of
 //! it. So other replicas of the old primary can continue, and a primary that has gone on alone cannot.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 
 use crate::long_id::LongId;
 use crate::message::{CommandLine, encoded_len};
 use glassraft_base::NodeId;
+use glassraft_collections::SortedMap;
 
 use super::saved::Saved;
 
@@ -39,7 +40,7 @@ pub(crate) struct Replication {
     pub(super) last_ping_ms: u64,
     /// The primary; `None` if this server is one.
     pub(crate) primary: Option<Primary>,
-    pub(crate) replicas: BTreeMap<NodeId, Replica>,
+    pub(crate) replicas: SortedMap<NodeId, Replica>,
 }
 
 /// The primary of a replica.
@@ -96,7 +97,7 @@ impl Replication {
                     retry_at_ms: 0,
                 },
             }),
-            replicas: BTreeMap::new(),
+            replicas: SortedMap::new(),
         }
     }
 

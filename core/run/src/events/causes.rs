@@ -1,6 +1,7 @@
 //! Causes and effects of an event.
 
 use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_collections::DynSort as _;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::{Action, Event, EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
 
@@ -217,7 +218,7 @@ impl Trace {
                 counted.push(from);
             }
         }
-        counted.sort_unstable();
+        counted.sort_dyn();
         counted
     }
 }

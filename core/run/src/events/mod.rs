@@ -12,7 +12,7 @@ pub use timeline::{MarkKind, MarkedAction, Timeline, TimelineCut, TimelineMark, 
 
 use std::collections::VecDeque;
 
-use glassraft_base::Micros;
+use glassraft_base::{Micros, invariant};
 use glassraft_world::{Event, EventId, SystemKind};
 
 /// How much a trace keeps.
@@ -211,6 +211,6 @@ impl Trace {
             let oldest_chunk = self.pages.drain(..CHUNK_PAGES);
             self.spare.extend(oldest_chunk.map(|page| page.events));
         }
-        debug_assert!(self.pages.len() >= CHUNK_PAGES, "the newest chunk stays");
+        invariant!(self.pages.len() >= CHUNK_PAGES, "the newest chunk stays");
     }
 }

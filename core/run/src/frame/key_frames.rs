@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::RequestId;
+use glassraft_base::{RequestId, invariant};
 use glassraft_world::Slot;
 use glassraft_world::raft_log::LogEntry;
 
@@ -140,7 +140,7 @@ impl KeyFrames {
             rest[0].bytes = rest[0].unshared_bytes(before);
         }
         self.bytes = self.frames.iter().map(|key| key.bytes).sum();
-        debug_assert_eq!(self.frames[0].frame.events, 0);
+        invariant!(self.frames[0].frame.events == 0);
     }
 }
 

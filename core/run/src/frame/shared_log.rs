@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 use std::rc::Rc;
 
+use glassraft_base::invariant;
 use imbl::Vector;
 
 use glassraft_world::raft_log::LogEntry;
@@ -88,7 +89,7 @@ impl SharedLog {
 
     /// The number of entries in `base` that this node has compacted.
     fn compacted_in_base(&self) -> usize {
-        debug_assert!(self.before >= self.base.before);
+        invariant!(self.before >= self.base.before);
         let compacted = usize::try_from(self.before - self.base.before).unwrap_or(usize::MAX);
         compacted.min(self.base.entries.len())
     }

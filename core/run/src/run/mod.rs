@@ -25,6 +25,7 @@ use std::fmt;
 use crate::systems;
 use glassraft_base::etcd_api::{RequestResult, StatusResponse, StreamUpdate};
 use glassraft_base::{Behaviour, Micros, NodeId, RequestId};
+use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::{Member, MemberView};
 use glassraft_world::{
     Action, ActionError, EventId, Measurements, PeerProgress, Setup, SetupError, Simulation,
@@ -226,7 +227,7 @@ impl Run {
     #[must_use]
     pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
         let mut peers = self.world.progress(leader);
-        peers.sort_unstable_by_key(PeerProgress::peer);
+        peers.sort_dyn_by_key(PeerProgress::peer);
         peers
     }
 

@@ -7,6 +7,8 @@
 
 use std::collections::VecDeque;
 
+use glassraft_base::invariant;
+
 use crate::Slot;
 
 /// The limit of client requests in a backlog; further ones fail.
@@ -83,7 +85,7 @@ impl<I> Backlog<I> {
             return false;
         }
         self.requests += 1;
-        debug_assert!(self.requests <= MAX_REQUESTS);
+        invariant!(self.requests <= MAX_REQUESTS);
         self.items.push_back(BacklogItem::Input(request));
         true
     }

@@ -10,7 +10,7 @@
 
 use crate::random::{RandomPurpose, RandomStream};
 use crate::{DiskChange, DurationRange, EventId};
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId, invariant};
 
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct CompletedSync {
@@ -102,7 +102,7 @@ impl Disk {
 
     /// No write waits for an idle disk.
     fn check(&self) {
-        debug_assert!(self.syncing.writes > 0 || self.waiting.writes == 0);
+        invariant!(self.syncing.writes > 0 || self.waiting.writes == 0);
     }
 
     /// Ends the running sync, and starts the next one if writes are waiting.

@@ -3,6 +3,7 @@
 use raft::eraftpb::ConfState;
 
 use glassraft_base::{Configuration, NodeId};
+use glassraft_collections::DynSort as _;
 
 /// A snapshot, as far as a log knows it. Each system has a type of its own.
 pub trait LogSnapshot: Clone {
@@ -22,10 +23,10 @@ pub trait LogSnapshot: Clone {
 /// Sorts the lists of the raft crate's configuration. (The crate lists hash sets, whose order
 /// differs between 32 and 64 bits.)
 pub fn sorted_conf_state(mut conf_state: ConfState) -> ConfState {
-    conf_state.voters.sort_unstable();
-    conf_state.voters_outgoing.sort_unstable();
-    conf_state.learners.sort_unstable();
-    conf_state.learners_next.sort_unstable();
+    conf_state.voters.sort_dyn();
+    conf_state.voters_outgoing.sort_dyn();
+    conf_state.learners.sort_dyn();
+    conf_state.learners_next.sort_dyn();
     conf_state
 }
 
@@ -33,7 +34,7 @@ pub fn sorted_conf_state(mut conf_state: ConfState) -> ConfState {
 pub fn configuration(conf_state: &ConfState) -> Configuration {
     let nodes = |ids: &[u64]| {
         let mut nodes: Vec<NodeId> = ids.iter().copied().filter_map(NodeId::from_raft).collect();
-        nodes.sort_unstable();
+        nodes.sort_dyn();
         nodes
     };
     Configuration {

@@ -2,6 +2,8 @@
 
 use std::rc::Rc;
 
+use glassraft_base::invariant;
+
 use super::{Entries, LogEntry, LogSnapshot};
 
 /// The contents of a log, as the node sees it or as the disk holds it.
@@ -113,11 +115,11 @@ impl<S: LogSnapshot> LogState<S> {
         let Some(offset) = entries.first().and_then(|entry| self.offset(entry.index())) else {
             return;
         };
-        debug_assert!(offset <= self.entries.len(), "entries are missing");
+        invariant!(offset <= self.entries.len(), "entries are missing");
         self.entries.truncate(offset);
         self.entries.extend(entries.iter().cloned());
         let last = self.entries.last().map(LogEntry::index);
-        debug_assert_eq!(last, Some(self.last()), "an index is skipped");
+        invariant!(last == Some(self.last()), "an index is skipped");
     }
 
     /// Removes the entries after an index.
@@ -158,7 +160,7 @@ impl<S: LogSnapshot> LogState<S> {
             };
         }
         self.snapshot = Some(saved.state);
-        debug_assert!(self.snapshot_index() >= self.compacted_index);
+        invariant!(self.snapshot_index() >= self.compacted_index);
     }
 
     /// Applies the changes of a write. Moves the snapshots out of `change`.

@@ -1,6 +1,6 @@
 //! What a running server remembers.
 
-use std::collections::{BTreeMap, BTreeSet, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use crate::effects::Effects;
@@ -11,6 +11,7 @@ use crate::storage::Storage;
 use crate::tree::{Change, DataTree};
 use crate::watches::Watches;
 use glassraft_base::{NodeId, Role};
+use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 use glassraft_world::{Deadlines, NodeEvent};
 
 /// The settings of the sample configuration, in ms and in ticks.
@@ -33,7 +34,7 @@ pub(super) fn expiry_ms(now_ms: u64, timeout_ms: u64) -> u64 {
 pub(super) fn server_list(leader: NodeId, followers: &[NodeId]) -> String {
     let mut numbers: Vec<u8> = followers.iter().map(|node| node.number()).collect();
     numbers.push(leader.number());
-    numbers.sort_unstable();
+    numbers.sort_dyn();
     format!("{numbers:?}")
 }
 
@@ -57,9 +58,9 @@ pub(crate) struct Looking {
     /// Its own vote, which would be the one of a new round.
     pub(super) own: Vote,
     /// The last votes of this round.
-    pub(super) votes: BTreeMap<NodeId, Notification>,
+    pub(super) votes: SortedMap<NodeId, Notification>,
     /// The servers of other rounds that have a leader.
-    pub(super) settled: BTreeMap<NodeId, Notification>,
+    pub(super) settled: SortedMap<NodeId, Notification>,
     /// The pause before the vote is sent again.
     pub(super) pause_ms: u64,
     /// When that is, or when the vote is decided.
@@ -105,9 +106,9 @@ pub(crate) struct Following {
     pub(super) heard_ms: u64,
     pub(super) epoch: u64,
     /// The sessions that it has heard from since the leader's last ping.
-    pub(super) touched: BTreeSet<SessionId>,
+    pub(super) touched: SortedSet<SessionId>,
     /// The clients that wait until the leader has confirmed their session.
-    pub(super) revalidating: BTreeMap<SessionId, Socket>,
+    pub(super) revalidating: SortedMap<SessionId, Socket>,
 }
 
 /// A leader.
@@ -123,7 +124,7 @@ pub(crate) struct Leading {
     pub(super) has_epoch: bool,
     /// Whether the leader's own disk has its history.
     pub(super) has_history: bool,
-    pub(super) learners: BTreeMap<NodeId, Learner>,
+    pub(super) learners: SortedMap<NodeId, Learner>,
     /// The next half of a tick, and the number of halves so far.
     pub(super) next_half_ms: u64,
     pub(super) halves: u64,
@@ -166,7 +167,7 @@ pub(super) struct Learner {
 #[derive(Debug)]
 pub(super) struct Outstanding {
     pub(super) change: Rc<Change>,
-    pub(super) acks: BTreeSet<NodeId>,
+    pub(super) acks: SortedSet<NodeId>,
     /// The `sync` requests that wait for it: server, session and request.
     pub(super) syncs: Vec<(NodeId, SessionId, u64)>,
 }
@@ -212,8 +213,8 @@ pub(crate) struct Server {
     pub(crate) tree: DataTree,
     pub(crate) watches: Watches,
     pub(crate) phase: Phase,
-    pub(super) connections: BTreeMap<Socket, Connection>,
-    pub(super) peers: BTreeMap<NodeId, Peer>,
+    pub(super) connections: SortedMap<Socket, Connection>,
+    pub(super) peers: SortedMap<NodeId, Peer>,
     /// The number of the last election (`logicalclock`).
     pub(super) round: u64,
     pub(super) vote: Vote,
@@ -244,7 +245,7 @@ impl Server {
             phase: Phase::Starting {
                 until_ms: now_ms + START_MS,
             },
-            connections: BTreeMap::new(),
+            connections: SortedMap::new(),
             peers: others.map(|other| (other, Peer::default())).collect(),
             round: 0,
             vote: Vote {

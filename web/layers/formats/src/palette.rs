@@ -4,7 +4,8 @@
 //! exactly, and each other one becomes the nearest of them.
 
 use std::cmp::Reverse;
-use std::collections::BTreeMap;
+
+use glassraft_collections::{DynSort as _, SortedMap};
 
 /// Red, green and blue.
 pub(super) type Colour = [u8; 3];
@@ -19,18 +20,18 @@ const NEAR: u32 = 250;
 /// The chosen colours, and the one that stands for each colour of a picture.
 pub(super) struct Palette {
     pub(super) colours: Vec<Colour>,
-    indices: BTreeMap<Colour, u8>,
+    indices: SortedMap<Colour, u8>,
 }
 
 impl Palette {
     /// The palette for runs of pixels, each with its colour and its length.
     pub(super) fn of(runs: impl Iterator<Item = (Colour, usize)>) -> Self {
-        let mut counts: BTreeMap<Colour, usize> = BTreeMap::new();
+        let mut counts: SortedMap<Colour, usize> = SortedMap::new();
         for (colour, length) in runs {
             *counts.entry(colour).or_default() += length;
         }
         let mut by_count: Vec<(Colour, usize)> = counts.into_iter().collect();
-        by_count.sort_by_key(|(_, count)| Reverse(*count));
+        by_count.sort_dyn_by_key(|(_, count)| Reverse(*count));
         let mut colours: Vec<Colour> = Vec::new();
         for (colour, count) in &by_count {
             let is_new = || colours.iter().all(|kept| distance(*kept, *colour) > NEAR);

@@ -1,8 +1,8 @@
 //! What a student has done: finished lessons, solved tasks, work on assignments, and the questions that come back.
 
-use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_core::assignment::Work;
 use glassraft_core::practice::{self, Feedback, Record};
 use glassraft_core::scene::{BuiltInScene, built_in_scenes};
@@ -87,7 +87,7 @@ struct Mistake {
 pub struct Progress {
     /// The lessons that were played to their ends. They are stored apart from the rest.
     #[serde(skip)]
-    pub finished: BTreeSet<String>,
+    pub finished: SortedSet<String>,
     /// The answers to generated questions. They are stored apart, too.
     #[serde(skip)]
     pub practice: Record,
@@ -97,9 +97,9 @@ pub struct Progress {
     /// Whether the browser has refused to store some of this, so that only this page has it.
     #[serde(skip)]
     pub is_unstored: bool,
-    solved: BTreeSet<String>,
+    solved: SortedSet<String>,
     /// The lessons that were begun and not finished.
-    places: BTreeMap<String, Place>,
+    places: SortedMap<String, Place>,
     /// The lesson that was played last.
     last: Option<String>,
     /// Oldest first.

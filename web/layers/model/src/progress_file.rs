@@ -1,7 +1,6 @@
 //! A student's progress as a file, for another device.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use glassraft_core::assignment::Work;
 use glassraft_core::practice::Record;
 use glassraft_core::stdio::clean_text;
@@ -19,7 +18,7 @@ const MAX_BYTES: usize = 4 * 1024 * 1024;
 pub struct ProgressFile {
     #[serde(rename = "glassraft-progress")]
     version: u32,
-    finished: BTreeSet<String>,
+    finished: SortedSet<String>,
     course: Progress,
     practice: Record,
     assignments: Vec<Work>,

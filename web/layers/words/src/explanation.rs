@@ -1,7 +1,6 @@
 //! Why a student's program has broken a promise.
 
-use std::collections::BTreeSet;
-
+use glassraft_collections::SortedSet;
 use glassraft_core::base::NodeId;
 use glassraft_core::check::{Client, ClientOperation, Explanation, Heard, LostWrite, Moment, What};
 use glassraft_core::etcd_api::{Request, RequestUnion, TargetUnion};
@@ -135,7 +134,7 @@ fn named(entry: &str) -> Piece {
 
 /// Who leads in which terms, and the entry that the newest leader lacks.
 fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
-    let terms: BTreeSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
+    let terms: SortedSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
     match (leaders, without) {
         ([], _) => Phrase::default(),
         ([(node, term)], None) => phrase!(explanation::Leads, node, term),

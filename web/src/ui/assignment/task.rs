@@ -10,6 +10,7 @@ use crate::browser;
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts::{self, assignment, phrase};
+use crate::ui::hooks::use_memo;
 use crate::ui::scenes::paragraphs;
 
 use super::part::PartProps;

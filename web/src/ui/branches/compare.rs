@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::model::Voice;
 use crate::session::{BranchComparison, SessionCommand, use_branches, use_store, use_view};
 use crate::texts;
+use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Select, phrase_html};
 use crate::words;
 

@@ -11,6 +11,7 @@ use crate::model::{ClassReport, VotePhase};
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::headline::{headline, step_heading, step_text};
+use crate::ui::hooks::use_effect_with;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
 use crate::ui::scenes::{letter, text_html};

@@ -1,5 +1,6 @@
 //! The input of a form as commands of the console.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::NodeId;
 use glassraft_core::console::notation;
 use glassraft_core::systems::raft::Order;
@@ -280,7 +281,7 @@ impl<'a> FormInput<'a> {
         let mut voters = nodes
             .collect::<Option<Vec<_>>>()
             .filter(|all| !all.is_empty())?;
-        voters.sort_unstable();
+        voters.sort_dyn();
         voters.dedup();
         Some(Order::Reconfigure(voters).at(frame.leader()?.node))
     }

@@ -17,6 +17,7 @@ use yew::prelude::*;
 use crate::model::{FormField, FormSubject};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
+use crate::ui::hooks::use_state_eq;
 use crate::words;
 
 use input::{FieldProblem, FormInput};

@@ -1,5 +1,6 @@
 //! What a click on a catalog offers: to read, write or delete a key at that node.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::NodeId;
 use glassraft_core::etcd_api::Key;
 use glassraft_core::kubernetes::is_own_key;
@@ -11,6 +12,7 @@ use crate::browser;
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase};
 use crate::ui::actions::{first_key, fresh_value};
+use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Button, Select, phrase_html};
 use crate::words::ask::{Asked, KeyRequest, MAX_KEY_CHARS};
 use crate::words::ending;
@@ -67,7 +69,7 @@ fn keys(view: &View, clicked: Option<Key>) -> Vec<Key> {
     let first = clicked.unwrap_or_else(|| Key(first_key(view).into()));
     let mut others = recent_keys(&view.frame, MAX_KEYS);
     others.retain(|key| *key != first.0 && !is_own_key(key));
-    others.sort();
+    others.sort_dyn();
     [first]
         .into_iter()
         .chain(others.into_iter().map(Key))

@@ -1,5 +1,6 @@
 //! One bar for the whole cluster: whether it has a leader or is electing one.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::{Micros, Role};
 use glassraft_core::trace::{NodeState, TimelineSpan};
 use yew::prelude::*;
@@ -30,7 +31,7 @@ pub(super) fn ribbon(
 fn phases(past: &TimelineWindow, end: Micros) -> Vec<(Micros, Role)> {
     let starts = past.lanes.iter().flatten().map(|span| span.since);
     let mut changes: Vec<Micros> = starts.filter(|since| *since < end).collect();
-    changes.sort_unstable();
+    changes.sort_dyn();
     changes.dedup();
     let mut spans: Vec<(Micros, Role)> = Vec::new();
     for time in changes {

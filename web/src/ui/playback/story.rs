@@ -12,6 +12,7 @@ use crate::session::{
     Session, SessionCommand, Story as Drawn, StoryMessage, View, use_store, use_view,
 };
 use crate::texts;
+use crate::ui::hooks::use_memo;
 use crate::ui::widgets::px;
 use crate::words;
 

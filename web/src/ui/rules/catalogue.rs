@@ -2,6 +2,7 @@
 
 use std::cell::Cell;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
@@ -137,7 +138,7 @@ impl Lists {
 
     fn clients(&self) -> Option<Html> {
         let mut all = self.mistakes_of(None);
-        all.sort_by_key(|one| {
+        all.sort_dyn_by_key(|one| {
             one.in_paper()
                 .map_or(usize::MAX, |change| change.rule() as usize)
         });

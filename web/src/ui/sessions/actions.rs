@@ -12,6 +12,7 @@ use crate::model::{
     StorageError,
 };
 use crate::session::{SessionCommand, Store};
+use crate::ui::hooks::UseStateSetter;
 
 /// The list of the dialog.
 #[derive(Clone, Debug, Default, PartialEq)]

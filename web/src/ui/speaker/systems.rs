@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use crate::session::{Lane, use_store, use_view};
 use crate::ui::class::{SYSTEMS_QUESTION, question_on_systems};
+use crate::ui::hooks::use_memo;
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::systems::{use_played, verdicts};
 use crate::ui::widgets::PtrEq;

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::Role;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{LinkOverrides, NodeFrame};
@@ -12,6 +13,7 @@ use crate::model::{DisplayState, Voice};
 use crate::session::{View, use_view};
 use crate::texts::{self, Argument, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
+use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Meter, VisibleRows, callback, density_class, use_rows};
 use crate::words;
 
@@ -108,7 +110,7 @@ impl Entries {
                 .filter_map(|node| node.entry(index))
                 .map(LogEntry::term)
                 .collect();
-            terms.sort_unstable();
+            terms.sort_dyn();
             terms.dedup();
             terms.into_iter().map(move |term| EntryId { index, term })
         };

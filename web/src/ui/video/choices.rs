@@ -2,6 +2,8 @@
 
 use yew::prelude::*;
 
+use crate::ui::hooks::UseStateHandle;
+
 /// One of the things to choose from.
 pub(super) struct Choice<T> {
     pub(super) value: T,

@@ -2,6 +2,7 @@
 //!
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::scene::{Picture, PlayedScene};
 use glassraft_core::world::SystemKind;
 use yew::prelude::*;
@@ -9,6 +10,7 @@ use yew::prelude::*;
 use crate::model::StepName;
 use crate::session::{SceneView, Studio, Video, View, use_store};
 use crate::texts::{Phrase, handout, phrase};
+use crate::ui::hooks::use_memo;
 use crate::ui::scenes::{paragraphs, text_html};
 use crate::ui::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
 use crate::words::{self, video::phrase};
@@ -227,7 +229,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         .iter()
         .map(|each| ((each.number.unwrap_or(usize::MAX), false), question(each)));
     let mut cells: Vec<_> = told.chain(asked).collect();
-    cells.sort_by_key(|(place, _)| *place);
+    cells.sort_dyn_by_key(|(place, _)| *place);
     // The other views have their legends in the picture.
     let legend = drawing
         .pictures

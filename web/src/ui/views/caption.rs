@@ -7,6 +7,7 @@ use crate::model::PageView;
 use crate::session::{SceneView, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::headline::{headline, step_heading, step_text};
+use crate::ui::hooks::use_effect_with;
 use crate::ui::rules::stop_caption;
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};

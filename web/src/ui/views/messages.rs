@@ -3,9 +3,9 @@
 //! A leader says most things several times. Only messages that still change something are drawn; heartbeats
 //! when nothing else is under way.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
+use glassraft_collections::SortedSet;
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, InFlightMessage, LostMessage, News};
@@ -107,7 +107,7 @@ pub(super) fn moving(
         (shows_all || !is_routine) && !is_counted(loss)
     });
     // One cross on a way says all there is to say.
-    let mut ways = BTreeSet::new();
+    let mut ways = SortedSet::new();
     let newest = shown
         .rev()
         .filter(|loss| ways.insert((loss.packet.from, loss.packet.to)));

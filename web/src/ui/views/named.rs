@@ -10,6 +10,7 @@ use glassraft_lessons::in_sight::in_texts;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};
+use crate::ui::hooks::use_memo;
 use crate::ui::widgets::PtrEq;
 
 /// The lesson or task whose text is shown.

@@ -1,8 +1,7 @@
 //! The logs of the workload `kafka`, as clients have heard of them up to the shown moment. Two messages at one offset
 //! meet in one place.
 
-use std::collections::BTreeMap;
-
+use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_core::base::RequestId;
 use glassraft_core::promises::Promise;
 use glassraft_core::systems::maelstrom::kafka::{Log, Placed};
@@ -29,7 +28,7 @@ struct Excerpt {
     offsets: Vec<(i64, Vec<Placed>)>,
     committed: Option<i64>,
     /// The last offset that each client has polled.
-    positions: BTreeMap<RequestId, i64>,
+    positions: SortedMap<RequestId, i64>,
     anomaly: Option<i64>,
 }
 
@@ -125,7 +124,7 @@ pub(crate) fn Logs() -> Html {
                 .map(|(_, offset, _)| *offset)
         };
         let mut logs = Vec::from_iter(&all.logs);
-        logs.sort_by_key(|(key, _)| offset_in(key).is_none());
+        logs.sort_dyn_by_key(|(key, _)| offset_in(key).is_none());
         let shown = logs
             .iter()
             .take(MAX_LOGS)

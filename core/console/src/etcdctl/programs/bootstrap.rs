@@ -7,6 +7,7 @@ use crate::machines::{Machines, NamedMember};
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, node_of_peer_url, parse_urls, peer_url};
 use glassraft_base::stdio::CommandOutput;
+use glassraft_collections::DynSort as _;
 use glassraft_world::MAX_NODES;
 
 /// The name of a member, and one of its peer URLs.
@@ -32,7 +33,7 @@ impl Bootstrap {
             let advertised = parse_urls(advertised.split(','))?;
             let cluster = flag("initial-cluster", "default=http://localhost:2380");
             let mut members = parse_members(cluster)?;
-            members.sort();
+            members.sort_dyn();
             let bootstrap = Self {
                 name: flag("name", "default").to_owned(),
                 members,
@@ -61,7 +62,7 @@ impl Bootstrap {
         }
         self.verify_advertised(advertised, &own)?;
         let mut urls: Vec<&String> = self.members.iter().map(|(_, url)| url).collect();
-        urls.sort();
+        urls.sort_dyn();
         if urls.windows(2).any(|pair| pair[0] == pair[1]) {
             let members = joined(&self.members);
             return Err(format!("initial cluster {members} has duplicate url"));
@@ -130,7 +131,7 @@ impl Bootstrap {
             }
             members.push((node, member.urls.clone()));
         }
-        members.sort();
+        members.sort_dyn();
         Ok((own, members))
     }
 }

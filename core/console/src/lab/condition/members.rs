@@ -3,6 +3,7 @@
 use std::fmt;
 
 use glassraft_base::{Configuration, NodeId};
+use glassraft_collections::DynSort as _;
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::notation;
@@ -45,7 +46,7 @@ impl ExpectedMembers {
 
 fn sorted_nodes(args: &mut Arguments<'_>) -> Result<Vec<NodeId>, LabError> {
     let mut nodes = args.nodes(|_| true)?;
-    nodes.sort_unstable();
+    nodes.sort_dyn();
     Ok(nodes)
 }
 

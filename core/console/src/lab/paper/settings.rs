@@ -4,6 +4,7 @@ use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
 
 use glassraft_base::{BrokenRule, NodeOptions};
+use glassraft_collections::DynSort as _;
 use glassraft_raft::{Order, RuleChange, RuleChanges, Setting, Settings};
 
 use crate::lab::arguments::{Arguments, LabError};
@@ -48,7 +49,7 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
     while !args.is_empty() {
         if args.take("members") {
             let mut members = args.nodes(is_member)?;
-            members.sort_unstable();
+            members.sort_dyn();
             actions.push(Order::Members(members).action());
             continue;
         }

@@ -1,8 +1,7 @@
 //! The clusters that fit what a question says. It may leave open how many nodes there are, or which of them was the leader.
 
-use std::collections::BTreeMap;
-
 use glassraft_base::{Micros, NodeId, Wording, shorten, wording};
+use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_experiments::ms;
 use glassraft_logs::{MAX_ROWS, Row, Table};
 
@@ -132,7 +131,7 @@ impl Said {
 
     /// The question without its links.
     fn nodes(&self, mut table: Table, leader: Option<NodeId>) -> Result<Timing, Wording> {
-        let mut crashes = BTreeMap::new();
+        let mut crashes = SortedMap::new();
         for (node, at_us) in self
             .crashes
             .iter()
@@ -157,7 +156,7 @@ impl Said {
             table,
             crashes,
             delay_us: self.delay_us.unwrap_or(0),
-            links: BTreeMap::new(),
+            links: SortedMap::new(),
             heartbeat_us: self.heartbeat_us,
         };
         if timing
@@ -250,7 +249,7 @@ impl Said {
 
     fn with_links(&self, mut timing: Timing) -> Result<Timing, Wording> {
         let mut placed = self.sides.concat();
-        placed.sort_unstable();
+        placed.sort_dyn();
         if !placed.is_empty() && !timing.table.nodes().eq(placed) {
             return Err(unclear_partition());
         }

@@ -1,5 +1,6 @@
 //! Elections, as voters and candidates see them.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::{NodeId, Role, TimerKind};
 use glassraft_core::trace::RaftTrigger;
 use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
@@ -149,7 +150,7 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         votes.push(from);
     }
     votes.retain(|voter| walk.before.configuration.is_voter(*voter));
-    votes.sort_unstable();
+    votes.sort_dyn();
     let has_majority = tally(walk, &votes);
     let voters = list(votes);
     if walk.after.role() == Some(Role::Leader) {

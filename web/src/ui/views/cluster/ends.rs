@@ -7,6 +7,7 @@ use glassraft_core::world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{Session, use_store, use_view};
+use crate::ui::hooks::use_memo;
 use crate::ui::widgets::px;
 use crate::words::beginning;
 

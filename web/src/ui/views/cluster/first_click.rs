@@ -7,6 +7,7 @@ use crate::browser;
 use crate::model::PageView;
 use crate::session::use_view;
 use crate::texts;
+use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::views::geometry::Area;
 use crate::ui::views::text_width::text_em;
 use crate::ui::widgets::px;

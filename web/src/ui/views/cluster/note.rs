@@ -7,6 +7,7 @@ use yew::prelude::*;
 use crate::model::{PageView, Tab};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
+use crate::ui::hooks::use_memo;
 use crate::ui::views::display::DisplayKind;
 use crate::words::{self, readable};
 

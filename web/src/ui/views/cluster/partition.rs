@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::trace::Frame;
 use glassraft_lessons::sides::{SideVoters, Sides};
 use yew::prelude::*;
@@ -51,7 +52,7 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
 
 fn voters(frame: &Frame, layout: &Layout) -> Vec<SideVoters> {
     let Sides { mut groups, bridge } = Sides::of(frame);
-    groups.sort_by_key(|group| {
+    groups.sort_dyn_by_key(|group| {
         layout
             .columns
             .get(group[0].index())

@@ -9,6 +9,7 @@ use yew::prelude::*;
 use crate::session::{SceneView, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::EntryId;
+use crate::ui::hooks::use_memo;
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::asking::Asking;
 use crate::ui::views::data::Fingerprint;

@@ -1,5 +1,6 @@
 //! The cards below the logs: the message of the current step and the answer to it, with the field names of the paper.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::NodeId;
 use glassraft_core::trace::RaftStep;
 use glassraft_core::world::{Packet, RaftMessage, SystemKind};
@@ -128,7 +129,7 @@ fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
                 let alike = outgoing()
                     .filter(|sent| fields::of(system, sent).as_ref() == Some(&first.message));
                 let mut to: Vec<NodeId> = alike.map(|sent| sent.packet.to).collect();
-                to.sort_unstable();
+                to.sort_dyn();
                 to.dedup();
                 Card { to, ..first }
             }),

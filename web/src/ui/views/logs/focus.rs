@@ -1,6 +1,7 @@
 //! What matters in the logs at this moment: whose beliefs are marked, which cells the current step has compared, and
 //! which indexes must therefore stay unfolded.
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::NodeId;
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
@@ -88,7 +89,7 @@ impl Focus {
             .flat_map(|node| configuration_entries(node).take(2))
             .map(|(index, _)| index)
             .collect();
-        configured.sort_unstable_by(|one, other| other.cmp(one));
+        configured.sort_dyn_by(|one, other| other.cmp(one));
         configured.dedup();
         Wishes {
             named: by_value.to_vec(),

@@ -31,6 +31,7 @@ use crate::model::Voice;
 use crate::session::{SceneView, View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::EntryId;
+use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::asking::Asking;
 use crate::ui::widgets::{PtrEq, px};

@@ -6,6 +6,7 @@ use yew::prelude::*;
 use crate::model::Voice;
 use crate::session::{Store, use_store};
 use crate::texts;
+use crate::ui::hooks::use_memo;
 use crate::ui::views::geometry::Point;
 use crate::ui::widgets::px;
 

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::base::Micros;
 use glassraft_core::trace::NodeState;
 use glassraft_explanation::sequence::Party;
@@ -107,7 +108,7 @@ pub(super) fn Events(props: &EventsProps) -> Html {
         Some((event, told))
     });
     let mut all: Vec<(u64, Html)> = arrows.chain(others).collect();
-    all.sort_by_key(|(event, _)| *event);
+    all.sort_dyn_by_key(|(event, _)| *event);
     all.into_iter().map(|(_, figure)| figure).collect()
 }
 

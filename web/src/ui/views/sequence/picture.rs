@@ -12,6 +12,7 @@ use crate::model::Voice;
 use crate::session::{SceneView, View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::key_lengths;
+use crate::ui::hooks::use_memo;
 use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::use_named;
 use crate::ui::views::shapes::hatch;

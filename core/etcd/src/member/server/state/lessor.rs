@@ -5,9 +5,8 @@
 //! extends it by an election timeout, because it cannot know how much time was left. Twice a
 //! second it looks for expired leases and proposes to revoke them.
 
-use std::collections::{BTreeMap, BTreeSet};
-
-use glassraft_base::{Clock, Micros, shown_us, virtual_us};
+use glassraft_base::{Clock, Micros, invariant, shown_us, virtual_us};
+use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 /// How often the leader looks for expired leases, in µs.
 const SCAN_US: Micros = 500_000;
@@ -58,9 +57,9 @@ pub(crate) struct Lessor {
     clock: LocalClock,
     /// Whether this node leads and expires leases. At other nodes they never expire.
     is_primary: bool,
-    expiries: BTreeMap<i64, LeaseExpiry>,
+    expiries: SortedMap<i64, LeaseExpiry>,
     /// Holds `(check_at, lease)` for each lease in `expiries`.
-    queue: BTreeSet<(Micros, i64)>,
+    queue: SortedSet<(Micros, i64)>,
     /// The earliest time of the next scan.
     next_scan: Micros,
     /// Whether the clock has jumped since the last [`Lessor::set_clock`].
@@ -76,8 +75,8 @@ impl Lessor {
                 rate_ppm: clock.rate_ppm(),
             },
             is_primary: false,
-            expiries: BTreeMap::new(),
-            queue: BTreeSet::new(),
+            expiries: SortedMap::new(),
+            queue: SortedSet::new(),
             next_scan: 0,
             has_jumped: false,
         }
@@ -123,7 +122,7 @@ impl Lessor {
         if self.expiries.len() >= REVOKED_PER_SECOND {
             self.spread();
         }
-        debug_assert_eq!(self.queue.len(), self.expiries.len());
+        invariant!(self.queue.len() == self.expiries.len());
     }
 
     /// Delays leases, so that at most three quarters of what can be revoked in a second expire in
@@ -163,7 +162,7 @@ impl Lessor {
         self.remove(id);
         let expires_at = self.expiry(now, ttl, 0);
         self.insert(id, expires_at);
-        debug_assert_eq!(self.queue.len(), self.expiries.len());
+        invariant!(self.queue.len() == self.expiries.len());
         self.clock.when(expires_at)
     }
 
@@ -212,7 +211,7 @@ impl Lessor {
         let mut deadlines: Vec<_> = leases
             .map(|(id, expiry)| (expiry.expires_at, *id))
             .collect();
-        deadlines.sort_unstable();
+        deadlines.sort_dyn();
         for (at, _) in &mut deadlines {
             *at = self.clock.when(*at);
         }

@@ -1,6 +1,6 @@
 //! The requests that wait at a member, and their time limits. A crash loses them.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 use raft::eraftpb::ConfChange;
@@ -10,6 +10,7 @@ use crate::Host;
 use crate::clients::respond;
 use glassraft_base::etcd_api::{AuthenticateRequest, Error, Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_collections::SortedMap;
 
 /// The maximum number of requests that wait at one member; more are refused with etcd's "too many
 /// requests".
@@ -81,7 +82,7 @@ struct ReadIndexBatch {
 pub(crate) struct OpenRequests {
     next_id: u64,
     /// Proposals that are not applied yet, by identifier and so by age.
-    writes: BTreeMap<u64, WaitingWrite>,
+    writes: SortedMap<u64, WaitingWrite>,
     /// Proposals that wait for a leader.
     queued_proposals: VecDeque<(u64, Proposal)>,
     /// Reads for the next batch.
@@ -113,7 +114,7 @@ impl OpenRequests {
     pub(crate) fn new(first_id: u64) -> Self {
         Self {
             next_id: first_id,
-            writes: BTreeMap::new(),
+            writes: SortedMap::new(),
             queued_proposals: VecDeque::new(),
             queued_reads: Vec::new(),
             read_index_batch: None,
@@ -268,10 +269,10 @@ impl OpenRequests {
     /// Takes the requests that have waited for `limit_us`.
     pub(crate) fn take_overdue(&mut self, now: Micros, limit_us: Micros) -> Overdue {
         let mut overdue = Overdue::default();
-        while let Some(oldest) = self.writes.first_entry()
-            && oldest.get().started_at + limit_us <= now
+        while let Some((_, oldest)) = self.writes.first_key_value()
+            && oldest.started_at + limit_us <= now
+            && let Some((id, write)) = self.writes.pop_first()
         {
-            let (id, write) = oldest.remove_entry();
             if self.remove_queued_proposal(id) {
                 overdue.unproposed.push(write.waiter);
             } else {

@@ -5,6 +5,7 @@
 
 use std::rc::Rc;
 
+use glassraft_collections::DynSort as _;
 use glassraft_core::narration::Subject;
 use glassraft_core::raft_log::LogEntry;
 use glassraft_core::trace::{Frame, NodeFrame, NodeState};
@@ -167,7 +168,7 @@ impl Wishes {
             .iter()
             .map(|index| (*index, weight(*index)))
             .collect();
-        essential.sort_by_key(|(index, weight)| std::cmp::Reverse((*weight, *index)));
+        essential.sort_dyn_by_key(|(index, weight)| std::cmp::Reverse((*weight, *index)));
         let written = newest(MAX_OPTIONAL / 2).find(|index| value_em(*index) > 0.0);
         let needed = written
             .into_iter()

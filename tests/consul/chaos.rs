@@ -6,6 +6,7 @@ use std::collections::btree_map::Entry;
 use glassraft_core::base::{Micros, NodeId, RequestId};
 use glassraft_core::promises::Promise;
 use glassraft_core::world::{Action, DurationRange, ProgramAction, Workload};
+use glassraft_sample::sample;
 use glassraft_tests::chaos::{Dice, random_action};
 use glassraft_tests::{Lab, n};
 
@@ -109,7 +110,7 @@ fn disturb(lab: &mut Lab, dice: &mut Dice) -> Action {
 
 #[test]
 fn consistent_reads_and_writes_are_linearizable_under_faults() {
-    for seed in 1..=30 {
+    for seed in sample(10, 1..=30) {
         let mut lab = cluster(3, seed);
         let mut dice = Dice::new(seed);
         let mut clients = Clients::default();

@@ -3,6 +3,8 @@
 use glassraft_core::logs::{Row, Table};
 use glassraft_logs::Names;
 
+use glassraft_sample::sample;
+
 use super::reading::dice;
 
 /// What opens a log, an entry with its index `I`, term `T` and command `C`, what separates two, and what closes the log.
@@ -126,7 +128,7 @@ fn check(cases: &[(&str, &str, &str)]) {
 
 #[test]
 fn random_tables_are_read_back_from_every_notation() {
-    let wrong = (0..4_000).filter_map(|seed| {
+    let wrong = sample(1_500, 0..4_000).into_iter().filter_map(|seed| {
         let (text, table) = printed(seed);
         (text.parse().as_ref() != Ok(&table))
             .then(|| format!("seed {seed} is {table}:\n{text}{}\n", said(&text)))

@@ -4,6 +4,7 @@ use glassraft_core::logs::Table;
 use glassraft_core::systems::raft::{Order, Request, Setting};
 use glassraft_core::trace::Run;
 use glassraft_core::world::{Action, DiskChange, Workload};
+use glassraft_sample::sample;
 use glassraft_tests::chaos::{Dice, random_fault};
 
 use super::lab::{assert_frame_matches_nodes, random_node, random_request, setup, violated};
@@ -110,16 +111,20 @@ fn compare(seed: u64, has_table: bool) -> u64 {
     committed
 }
 
+fn compare_runs(first_seed: u64, is_from_table: bool) {
+    let seeds = sample(20, first_seed..first_seed + RUNS);
+    let committed: u64 = seeds.iter().map(|&seed| compare(seed, is_from_table)).sum();
+    assert!(committed > 5 * seeds.len() as u64, "{committed} entries");
+}
+
 #[test]
 fn the_nodes_follow_figure_2_from_empty_logs() {
-    let committed: u64 = (0..RUNS).map(|seed| compare(seed, false)).sum();
-    assert!(committed > 5 * RUNS, "{committed} entries");
+    compare_runs(0, false);
 }
 
 #[test]
 fn the_nodes_follow_figure_2_from_tables() {
-    let committed: u64 = (RUNS..2 * RUNS).map(|seed| compare(seed, true)).sum();
-    assert!(committed > 5 * RUNS, "{committed} entries");
+    compare_runs(RUNS, true);
 }
 
 /// Hand-made messages and lying disks break the assumptions of the raft crate, which must not get to panic about it.

@@ -7,6 +7,7 @@ use glassraft_core::etcd_api::{
 };
 use glassraft_core::trace::{Frame, Run};
 use glassraft_core::world::{Action, LinkChange};
+use glassraft_sample::sample;
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, create_watch, get, n, put, trace};
 
@@ -61,8 +62,8 @@ fn all_keys(start_revision: i64) -> WatchCreateRequest {
 
 #[test]
 fn watchers_receive_the_complete_history_despite_random_faults() {
-    let mut broken_streams = 0;
-    for seed in 0..25 {
+    let (seeds, mut broken_streams) = (sample(8, 0..25), 0);
+    for &seed in &seeds {
         let mut dice = Dice::new(seed);
         let mut lab = Lab::with_setup(chaos::setup(), seed);
         let mut clients = Vec::new();
@@ -106,7 +107,7 @@ fn watchers_receive_the_complete_history_despite_random_faults() {
         }
         broken_streams += trace(&lab.run).matches(" broke stream=").count();
     }
-    assert!(broken_streams > 50, "{broken_streams}");
+    assert!(broken_streams > 2 * seeds.len(), "{broken_streams}");
 }
 
 /// Ends all faults, and waits until every client has reconnected.

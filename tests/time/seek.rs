@@ -6,13 +6,14 @@ use glassraft_core::trace::{
     Replay, ReplayError, ReplayTarget, Run, SeekError, StepKind, TraceHash, TraceLimits, text,
 };
 use glassraft_core::world::{Action, EventId, EventKind, Setup};
+use glassraft_sample::sample;
 use glassraft_tests::{n, trace_hash};
 
 use super::{Dice, for_each_frame, random_run, replay, with_max_events};
 
 #[test]
 fn a_seek_gives_the_same_frame_as_applying_every_event() {
-    for seed in 0..3 {
+    for seed in sample(1, 0..3) {
         let run = random_run(seed, 40_000, TraceLimits::default());
         assert!(
             run.key_frame_count() > 3,

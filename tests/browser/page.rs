@@ -91,10 +91,25 @@ pub(crate) fn with_kept_page(
     })
 }
 
+/// The same as [`with_page`], in a browser of its own that survives [`Page::crash`].
+pub(crate) fn with_isolated_page(
+    test: &str,
+    fragment: &str,
+    body: impl FnOnce(&Page) -> Result<()>,
+) -> Result<()> {
+    run_in(Browser::open(&Programs::find()?, &dist())?, test, |page| {
+        page.open(fragment)?;
+        body(page)
+    })
+}
+
 fn run(folder: Option<&Path>, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
-    let page = Page {
-        browser: Browser::open_shared(&Programs::find()?.without_interface(), folder)?,
-    };
+    let programs = Programs::find()?.without_interface();
+    run_in(Browser::open_shared(&programs, folder)?, test, body)
+}
+
+fn run_in(browser: Browser, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
+    let page = Page { browser };
     let result = page
         .before_each_page(FEWER_FRAMES)
         .and_then(|()| page.before_each_page(NO_OFFLINE_COPY))

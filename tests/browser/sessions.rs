@@ -3,7 +3,7 @@
 use anyhow::{Context as _, Result, ensure};
 use serde_json::json;
 
-use crate::page::{Page, with_page};
+use crate::page::{Page, with_isolated_page, with_page};
 use crate::{pause, wait_until_event, wait_until_playing};
 
 /// Opens the page's database. The scripts that follow can use `cards`, `texts` and `asked`.
@@ -171,7 +171,7 @@ fn a_reload_restores_the_branches_and_the_shown_event() -> Result<()> {
 
 #[test]
 fn a_crash_of_the_tab_restores_the_session() -> Result<()> {
-    with_page("session-crash", "#nodes=5&seed=7", |page| {
+    with_isolated_page("session-crash", "#nodes=5&seed=7", |page| {
         let before = create_fork(page)?;
         wait_until_saved(page)?;
         page.crash()?;

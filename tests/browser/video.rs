@@ -4,6 +4,8 @@ use std::path::PathBuf;
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
+use base64::Engine as _;
+use base64::engine::general_purpose::STANDARD;
 
 use crate::page::{Page, screenshots, with_page};
 use crate::rules::{LESSON, MISMATCH};
@@ -27,9 +29,15 @@ fn save(page: &Page) -> Result<Vec<u8>> {
     page.session().run("window.saved = null", &[])?;
     page.click("save-film")?;
     page.wait_for("the file", "window.saved?.size ?? null")?;
-    Ok(serde_json::from_value(
-        page.session().eval("[...await window.saved.bytes()]")?,
-    )?)
+    // ChromeDriver would take seconds to pass on an array with a number for each byte.
+    let encoded = page.session().eval(
+        "await new Promise(done => {
+            const reader = new FileReader();
+            reader.onload = () => done(reader.result.split(',').pop());
+            reader.readAsDataURL(window.saved);
+        })",
+    )?;
+    Ok(STANDARD.decode(encoded.as_str().context("the file")?)?)
 }
 
 /// Writes a file beside the screenshots, where it can be looked at after a failure.

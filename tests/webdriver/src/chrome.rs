@@ -6,7 +6,7 @@ use std::env;
 use std::path::{Path, PathBuf};
 
 /// These keep the browser headless, usable as root in a container, and off the network.
-const FLAGS: [&str; 12] = [
+const FLAGS: [&str; 11] = [
     "--headless=new",
     "--no-sandbox",
     "--disable-gpu",
@@ -18,8 +18,6 @@ const FLAGS: [&str; 12] = [
     "--disable-background-networking",
     "--disable-component-update",
     "--disable-sync",
-    // A test calls few of the app's functions, so the others need not be checked whenever the page loads.
-    "--js-flags=--wasm-lazy-validation",
     // Even without a screen, the browser prepares web pages for the suggestions of its address bar, and a process for
     // the next tab. They cost more than the rest of its start. A browser ignores the features that it does not know.
     "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,SpareRendererForSitePerProcess",
@@ -27,6 +25,10 @@ const FLAGS: [&str; 12] = [
 
 /// With reduced motion, a step shows its end at once.
 const REDUCED_MOTION: &str = "--force-prefers-reduced-motion";
+
+/// Each page would otherwise start a process, which checks and compiles the app anew. Only the headless shell works
+/// this way, and a page that crashes ends the whole browser.
+const ONE_PROCESS: &str = "--single-process";
 
 /// The names of the browser on the search path.
 const CHROMES: [&str; 4] = [
@@ -67,7 +69,7 @@ impl Programs {
     }
 
     /// Takes Chromium's headless shell if that is installed beside it and `CHROME` names no browser. It has the same
-    /// engine, and opens pages a third faster.
+    /// engine, and opens pages much faster, because it can run them all in one process.
     #[must_use]
     pub fn without_interface(mut self) -> Self {
         let is_default =
@@ -94,7 +96,11 @@ impl Programs {
 /// The WebDriver capabilities of a headless window that records its console. ChromeDriver gives
 /// each session a new, empty profile.
 pub fn capabilities(chrome: &Path) -> Value {
-    with_flags(chrome, &[&FLAGS[..], &[REDUCED_MOTION]].concat())
+    let mut flags = [&FLAGS[..], &[REDUCED_MOTION]].concat();
+    if chrome == Path::new(DEBIAN_SHELL) {
+        flags.push(ONE_PROCESS);
+    }
+    with_flags(chrome, &flags)
 }
 
 fn with_flags(chrome: &Path, flags: &[&str]) -> Value {

@@ -55,7 +55,7 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/glassraft/tools
-          key: tools-${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/**', 'tests/reference/**') }}
+          key: tools-${{ matrix.name }}-${{ hashFiles('Cargo.lock', 'xtask/src/setup/**', 'tests/tools/reference/**') }}
       # The compiled dependencies. The first command installs the toolchain, on which their key depends.
       - run: rustup toolchain install
       - uses: Swatinem/rust-cache@v2

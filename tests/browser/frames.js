@@ -49,7 +49,7 @@ window.requestAnimationFrame = draw => {
   return id;
 };
 
-// For `Session::wait_for` in tests/webdriver/. Returns whether the condition was met.
+// For `Session::wait_for` in tests/support/webdriver/. Returns whether the condition was met.
 window.hurryUntil = async isMet => {
   for (let frame = 0; frame < MAX_HURRIED_FRAMES && requested.size > 0; frame++) {
     await hurryFrame();

@@ -82,7 +82,7 @@ fn the_page_reads_a_backup_by_itself() -> Result<()> {
 
 #[test]
 fn a_session_opens_with_all_its_branches() -> Result<()> {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../share/corpus/session.json");
+    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("../native/share/corpus/session.json");
     let branches = std::fs::read_to_string(&file)?
         .matches("\"departure\"")
         .count();

@@ -1,4 +1,4 @@
-//! What the nodes hold when a sentence appears. `tests/world.rs` checks that a frame has what they really hold.
+//! What the nodes hold when a sentence appears. `tests/native/simulation/world.rs` checks that a frame has what they really hold.
 
 use std::ops::RangeInclusive;
 use std::rc::Rc;

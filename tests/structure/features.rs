@@ -77,7 +77,7 @@ fn the_workspace_reuses_what_cargo_test_has_built() {
         let same = Vec::from_iter(whole.iter().filter(|other| other.package == plain.package));
         assert!(
             same.contains(&&plain),
-            "`cargo test` has {plain:#?}, but the workspace {same:#?}; add the difference to tests/features/Cargo.toml"
+            "`cargo test` has {plain:#?}, but the workspace {same:#?}; add the difference to tests/support/features/Cargo.toml"
         );
     }
 }

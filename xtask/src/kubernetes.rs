@@ -92,14 +92,14 @@ fn word(path: &Path) -> String {
     }
 }
 
-/// Writes by the API while leaders die and networks split. `tests/kubernetes/faults` says what has to hold.
+/// Writes by the API while leaders die and networks split. `tests/tools/kubernetes/faults` says what has to hold.
 fn test(server: &Server, cluster: &Cluster) -> Result<()> {
     let (lab, token) = cluster
         .page
         .split_once("/?token=")
         .context("the app's URL contains no token")?;
     let mut faults = clients::go()?.context("this test needs Go, which is not installed")?;
-    let source = crate::root().join("tests/kubernetes");
+    let source = crate::root().join("tests/tools/kubernetes");
     faults.args(["run", "-C"]).arg(source).arg("./faults");
     faults.arg("--kubeconfig").arg(&server.config);
     faults.args(["--lab", lab, "--token", token]);

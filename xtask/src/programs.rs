@@ -1,7 +1,7 @@
 //! The native tests and programs, compiled once for all steps of `cargo xtask test`.
 //!
 //! Cargo chooses the features of dependencies by the packages that it is asked for, and each other choice compiles
-//! the core again. So every command here asks for the same: the whole workspace with its tests. `tests/features/` gives
+//! the core again. So every command here asks for the same: the whole workspace with its tests. `tests/support/features/` gives
 //! a plain `cargo test` the same features, and leaving its packages out changes none.
 
 use crate::run::{cargo, check, output};

@@ -228,7 +228,7 @@ fn read_index(moment: &Moment<'_>) -> Option<u64> {
         .map(|reply| reply.index.into())
 }
 
-/// Whether a voter has replied in the leader's term. `tests/story.rs` checks which replies count for a read.
+/// Whether a voter has replied in the leader's term. `tests/native/explanation/story.rs` checks which replies count for a read.
 fn has_replied(moment: &Moment<'_>, voter: NodeId) -> bool {
     let (leader, arrived) = (is(moment), moment.arrived().map(|(.., packet)| packet));
     voter == leader.node

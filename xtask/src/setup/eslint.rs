@@ -4,10 +4,11 @@ use super::{cache::Cache, npm};
 use anyhow::{Context as _, Result};
 use std::path::PathBuf;
 
-/// The folder in the cache has the version that `tests/eslint/` pins.
+/// The folder in the cache has the version that `tests/tools/eslint/` pins.
 const TOOL: &str = "npm-eslint-9.39.5";
 
 /// The folder with eslint and the packages of its configuration. They are installed if they are missing.
 pub(crate) fn find_or_install() -> Result<PathBuf> {
-    npm::install(&Cache::open()?, TOOL, "tests/eslint")?.context("eslint needs Node.js with npm")
+    npm::install(&Cache::open()?, TOOL, "tests/tools/eslint")?
+        .context("eslint needs Node.js with npm")
 }

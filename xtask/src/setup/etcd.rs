@@ -1,5 +1,5 @@
 //! The real etcd, which is the reference of the tests: the server, `etcdctl` and `etcdutl`, compiled from the
-//! versions that `tests/reference/go.mod` pins.
+//! versions that `tests/tools/reference/go.mod` pins.
 
 use super::cache::Cache;
 use super::{Missing, by_system, python};
@@ -8,7 +8,7 @@ use anyhow::{Context, Result};
 use std::path::PathBuf;
 use std::process::Command;
 
-/// The folder in the cache. It has the version in `tests/reference/go.mod`.
+/// The folder in the cache. It has the version in `tests/tools/reference/go.mod`.
 const TOOL: &str = "etcd-3.7.4";
 
 /// Go, as a package of Python.
@@ -34,9 +34,9 @@ pub(crate) fn find_or_install(cache: &Cache, missing: &mut Missing) -> Result<Op
         return Ok(None);
     };
     let source = crate::root()
-        .join("tests/reference")
+        .join("tests/tools/reference")
         .canonicalize()
-        .context("tests/reference")?;
+        .context("tests/tools/reference")?;
     let folder = cache.install(TOOL, "a minute", |folder| {
         // The option -C has to be the first.
         go.arg("-C").arg(source).args(["build", "-v"]);

@@ -1,4 +1,4 @@
-//! The programs of Kubernetes: those on the search path, or compiled from the version that `tests/kubernetes/go.mod`
+//! The programs of Kubernetes: those on the search path, or compiled from the version that `tests/tools/kubernetes/go.mod`
 //! pins.
 
 use super::cache::Cache;
@@ -7,7 +7,7 @@ use crate::run::which;
 use anyhow::{Context, Result};
 use std::path::PathBuf;
 
-/// The folder in the cache. It has the version in `tests/kubernetes/go.mod`.
+/// The folder in the cache. It has the version in `tests/tools/kubernetes/go.mod`.
 const TOOL: &str = "kubernetes-1.37.3";
 
 const PROGRAMS: [&str; 2] = ["kube-apiserver", "kubectl"];
@@ -31,9 +31,9 @@ pub(crate) fn find_or_install() -> Result<Kubernetes> {
             let mut missing = Missing::default();
             let mut go = etcd::go(&cache, &mut missing)?.with_context(|| missing.text())?;
             let source = crate::root()
-                .join("tests/kubernetes")
+                .join("tests/tools/kubernetes")
                 .canonicalize()
-                .context("tests/kubernetes")?;
+                .context("tests/tools/kubernetes")?;
             cache.install(TOOL, "25 minutes of a processor, once", |folder| {
                 // The option -C has to be the first.
                 go.arg("-C").arg(source).args(["build", "-v", "-o"]);

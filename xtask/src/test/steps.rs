@@ -218,7 +218,7 @@ fn eslint(_: &Input<'_>) -> Result<()> {
     let modules = setup::eslint::find_or_install()?;
     let mut eslint = command("node");
     eslint.arg(modules.join("eslint/bin/eslint.js"));
-    eslint.args(["--config", "tests/eslint/eslint.config.cjs"]);
+    eslint.args(["--config", "tests/tools/eslint/eslint.config.cjs"]);
     check(eslint.arg("--max-warnings=0").env("NODE_PATH", modules))
 }
 
@@ -394,19 +394,12 @@ mod tests {
 
     #[test]
     fn every_test_for_wasm_runs_there() {
-        let folder = crate::root().join("tests");
-        let program = std::fs::read_to_string(folder.join("golden.rs")).unwrap();
-        let paths = std::fs::read_dir(folder)
-            .unwrap()
-            .map(|file| file.unwrap().path());
-        let for_wasm = paths.filter(|path| {
-            std::fs::read_to_string(path).is_ok_and(|text| text.contains("wasm_bindgen_test"))
-        });
-        let mut programs: Vec<String> = for_wasm
-            .map(|path| path.file_stem().unwrap().to_str().unwrap().to_owned())
-            .filter(|name| !program.contains(&format!("mod {name};")))
-            .collect();
-        programs.sort_unstable();
-        assert_eq!(programs, ["golden", "wasm_benchmarks"]);
+        let mut search = command("git");
+        search.args(["grep", "-l", "wasm_bindgen_test", "--", "tests"]);
+        let files = output(&mut search).unwrap();
+        let others = files
+            .lines()
+            .filter(|file| !file.starts_with("tests/golden/"));
+        assert_eq!(Vec::from_iter(others), ["tests/benches/wasm.rs"]);
     }
 }

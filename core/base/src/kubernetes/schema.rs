@@ -1,4 +1,4 @@
-//! The types of Kubernetes 1.37: `fields.txt`, which `tests/kubernetes/fields` prints.
+//! The types of Kubernetes 1.37: `fields.txt`, which `tests/tools/kubernetes/fields` prints.
 
 use std::sync::LazyLock;
 

@@ -10,7 +10,7 @@ use super::findings::Harm;
 #[must_use]
 pub fn conditions(change: RuleChange) -> Vec<Wording> {
     let is_mild = matches!(Harm::of(change), Harm::Time | Harm::NotFound);
-    // `tests/hardships.rs` has these runs.
+    // `tests/support/src/hardships.rs` has these runs.
     let tried = is_mild.then(|| wording!("We tried it with long logs, membership changes, snapshots, slow links, one-way cuts and unequal clocks, alone and combined."));
     explanation(change).into_iter().chain(tried).collect()
 }

@@ -1,4 +1,4 @@
-//! How far an exhaustive search has shown each change to be safe. `tests/paper_raft/safe.rs` writes `searched.txt`.
+//! How far an exhaustive search has shown each change to be safe. `tests/native/paper_raft/safe.rs` writes `searched.txt`.
 
 use glassraft_base::{Wording, wording};
 use glassraft_explore::{Bounds, Question, needs_reconfiguration, needs_snapshot, untimed};

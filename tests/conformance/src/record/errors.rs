@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 use super::file;
 
 /// The module that pins the version of etcd.
-const MODULE: &str = "reference";
+const MODULE: &str = "tools/reference";
 
 /// Writes the gRPC code and the text of each error.
 pub(super) fn record() -> Result<()> {
@@ -33,7 +33,7 @@ pub(super) fn record() -> Result<()> {
             Some(json!({"grpc": code, "text": text}))
         })
         .collect();
-    let path = file("etcd/recordings/errors.json");
+    let path = file("native/etcd/recordings/errors.json");
     println!("{}", path.display());
     Ok(fs::write(
         path,

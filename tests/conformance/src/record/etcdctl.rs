@@ -60,7 +60,7 @@ fn start() -> Result<Etcd> {
 
 /// Types the commands of a session again. `run` returns the output and the exit status.
 fn rewrite(name: &str, run: impl Fn(&str) -> Result<(String, i32)>) -> Result<()> {
-    let path = file(&format!("console/recordings/etcdctl-{name}.txt"));
+    let path = file(&format!("native/console/recordings/etcdctl-{name}.txt"));
     let recorded = fs::read_to_string(&path)?;
     let mut text = heading(&recorded).to_owned();
     let mut leases = LeaseIds::default();

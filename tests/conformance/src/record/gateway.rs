@@ -34,7 +34,7 @@ pub(super) fn record() -> Result<()> {
             writeln!(lines, "{}", call?)?;
         }
     }
-    let path = file("etcd/recordings/golden.jsonl");
+    let path = file("native/etcd/recordings/golden.jsonl");
     println!("{}", path.display());
     Ok(fs::write(path, lines)?)
 }

@@ -1,0 +1,8 @@
+//! The systems beside etcd and the paper's Raft, and how they compare.
+
+mod comparison;
+mod consul;
+mod ids;
+mod maelstrom;
+mod redis;
+mod zookeeper;

@@ -71,7 +71,9 @@ pub(crate) fn unused_functions(sources: &Sources) -> Vec<String> {
 }
 
 fn app(sources: &Sources) -> impl Iterator<Item = (&str, &str)> {
-    sources.rust().filter(|(file, _)| file.starts_with("web/"))
+    sources
+        .rust()
+        .filter(|(file, _)| file.starts_with("web/") || file.starts_with("common/"))
 }
 
 /// The names in a source text, outside its lines of comments.

@@ -22,7 +22,7 @@ const LAYERS: &[&[&str]] = &[
 ];
 
 /// The folders whose crates may use all of these directly, so that the facade need not export what only they want.
-const INSIDERS: [&str; 3] = ["web/", "cli/", "tests/"];
+const INSIDERS: [&str; 4] = ["common/", "web/", "cli/", "tests/"];
 
 /// Complaints about manifests that name a crate of the core which is not below them.
 pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {

@@ -9,7 +9,7 @@ use web_sys::File;
 use super::environment::error_text;
 use super::folders::ChosenFile;
 
-/// The largest file, which is that of an archive in `web/documents/`.
+/// The largest file, which is that of an archive in `common/documents/`.
 const MAX_ARCHIVE_MIB: u32 = 256;
 
 #[wasm_bindgen]

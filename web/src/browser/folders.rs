@@ -9,7 +9,7 @@ use web_sys::{DataTransfer, File, FileList, HtmlInputElement};
 
 use super::environment::error_text;
 
-/// The maximum number of dropped files and folders, as in `web/documents/`.
+/// The maximum number of dropped files and folders, as in `common/documents/`.
 const MAX_LISTED: usize = 50_000;
 
 // Browsers disagree about the names of these classes, so only their methods are declared.

@@ -98,7 +98,7 @@ fn a_title_finds_its_entry() {
 fn a_task_is_known_only_by_what_precedes_its_goals() {
     for entry in corpus("en").entries {
         if let Some(name) = entry.address.strip_prefix("#task=") {
-            let file = read(&format!("../../../docs/tasks/{name}.md")).replace(['*', '`'], "");
+            let file = read(&format!("../../docs/tasks/{name}.md")).replace(['*', '`'], "");
             let statement =
                 Vec::from_iter(file.split("\n## ").next().unwrap().split_whitespace()).join(" ");
             for text in [

@@ -36,7 +36,7 @@ pub struct Language {
 /// The folder with all languages.
 #[must_use]
 pub fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../texts")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/texts")
 }
 
 /// The English lesson, task or lecture with this path in `docs/`, as it is on disk.

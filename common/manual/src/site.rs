@@ -48,11 +48,11 @@ impl Manual {
         // The first rule of the app's styles has its colours and fonts.
         let base = read(root, "web/style/base.css")?;
         let colours = base.split_inclusive("}\n").next().unwrap_or_default();
-        let styles = colours.to_owned() + &read(root, "web/manual/manual.css")?;
+        let styles = colours.to_owned() + &read(root, "common/manual/manual.css")?;
         for (address, text) in [
             (WHOLE, whole(root, &chapters, &mut links)?),
             ("manual.css", styles),
-            ("manual.js", read(root, "web/manual/manual.js")?),
+            ("manual.js", read(root, "common/manual/manual.js")?),
             ("icon.svg", read(root, "web/static/icon.svg")?),
         ] {
             files.insert(address.to_owned(), text.into_bytes());

@@ -16,8 +16,9 @@ use std::time::SystemTime;
 use fnv::FnvHasher;
 
 /// The files and folders that the app is built from, relative to the root of the repository.
-pub const SOURCES: [&str; 8] = [
+pub const SOURCES: [&str; 9] = [
     "core",
+    "common",
     "web",
     "docs",
     "index.html",

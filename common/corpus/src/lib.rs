@@ -54,7 +54,7 @@ fn is_called(entry: &Entry, fragment: &str) -> bool {
 
 /// Declares the questions of what has no file of its own.
 fn add_questions(entries: &mut [Entry]) -> Result<()> {
-    let file = sources::read("web/search/corpus/questions.txt")?;
+    let file = sources::read("common/corpus/questions.txt")?;
     let lines = file.lines().filter(|line| !line.starts_with('#'));
     for (fragment, asked) in lines.filter_map(|line| line.split_once(' ')) {
         let entry = entries

@@ -6,7 +6,7 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, Result};
 
 fn root() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("../../..")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
 /// The files and folders from which the corpus is read.
@@ -14,7 +14,7 @@ pub fn inputs() -> [PathBuf; 4] {
     [
         "docs",
         "web/texts",
-        "web/search/corpus/questions.txt",
+        "common/corpus/questions.txt",
         "core/raft/src/changes",
     ]
     .map(|folder| root().join(folder))

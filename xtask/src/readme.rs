@@ -102,7 +102,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
 }
 
 fn record_animation(browser: &Browser) -> Result<()> {
-    let file = crate::root().join(format!("docs/{ANIMATION}.gif"));
+    let file = crate::root().join(format!("docs/pictures/{ANIMATION}.gif"));
     let frames = crate::target().join("readme-frames");
     if frames.exists() {
         fs::remove_dir_all(&frames)?;

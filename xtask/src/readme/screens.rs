@@ -32,28 +32,28 @@ pub(super) const FUNCTIONS: &str = "
     };
     await until('body:not(:has(#start))');";
 
-/// Each picture's file in `docs/`, its address, and the steps from there.
+/// Each picture's name in `docs/pictures/`, its address, and the steps from there.
 pub(super) const SCREENS: &[(&str, &str, &str)] = &[
     ("logs-view", "#scene=a-log-is-repaired&pause=3", "await until('[data-answered=true]')"),
-    ("pictures/first-cluster", "#nodes=5&seed=7",
+    ("first-cluster", "#nodes=5&seed=7",
         "await elect(); await click('try-put'); await settle()"),
-    ("pictures/page", "#nodes=5&seed=7",
+    ("page", "#nodes=5&seed=7",
         "await elect(); await press(' '); await click('try-put');
         while (!document.querySelector('.headline').textContent.includes('commits')) await press('ArrowRight')"),
-    ("pictures/lecture", "#nodes=5&seed=3",
+    ("lecture", "#nodes=5&seed=3",
         "await elect(); await click('try-put'); await settle(); await click('present'); await press('l');
         await until('[data-role=candidate]'); await press('ArrowRight', 2)"),
-    ("pictures/class", "&pause=2",
+    ("class", "&pause=2",
         "await until('[data-testid=join][data-phones=\"24\"]'); await press('PageDown');
         await until('[data-answered=\"17\"]')"),
-    ("pictures/debugging-a-lab", "#trace",
+    ("debugging-a-lab", "#trace",
         "const dataTransfer = new DataTransfer();
         dataTransfer.items.add(new File([trace], 'trace.jsonl'));
         find('app').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
         await until('[data-testid=trace-diagram]')"),
-    ("pictures/experiments", "#experiment=failover", "await until('[data-done=true]')"),
-    ("pictures/explore", "#explore&break=forget-vote", "await click('explore-start'); await until('[data-testid=storyboard]')"),
-    ("pictures/hand-ins", "#teach",
+    ("experiments", "#experiment=failover", "await until('[data-done=true]')"),
+    ("explore", "#explore&break=forget-vote", "await click('explore-start'); await until('[data-testid=storyboard]')"),
+    ("hand-ins", "#teach",
         "await click('check-homework');
         const dataTransfer = new DataTransfer();
         // This task only asks for a write, so the picture gives away no built-in solution.
@@ -64,21 +64,21 @@ pub(super) const SCREENS: &[(&str, &str, &str)] = &[
         dataTransfer.items.add(new File([rows.join('\\n')], 'responses.csv'));
         find('homework-dialog').dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
         await until('[data-testid=marks]')"),
-    ("pictures/publishing", "#nodes=5&seed=7&at=493.2850000&view=embed", ""),
-    ("pictures/questions", "#nodes=5&seed=7", "await elect(); await click('try-put'); await settle(); await click('more-questions')"),
-    ("pictures/homework", "#task=two-crashes", ""),
-    ("pictures/learning", "#learn", ""),
-    ("pictures/practice", "#practice=vote1-48213", ""),
-    ("pictures/rules", "#change=vote-for-longest-log", ""),
-    ("pictures/tables", "#logs=124+12+12+1+13", ""),
-    ("pictures/timing", "#timing=timeouts+160+190+240;+delay+15", ""),
-    ("pictures/operating", "#nodes=1&seed=7", "await elect(); await example()"),
-    ("pictures/paper-raft", "#system=raft&nodes=5&seed=7", "await elect(); await example()"),
-    ("pictures/redis", "#system=redis&seed=7", "await elect(); await example()"),
-    ("pictures/zookeeper", "#system=zookeeper&seed=7", "await elect(); await example()"),
-    ("pictures/consul", "#system=consul&seed=7", "await elect(); await example()"),
-    ("pictures/timeouts", "#lesson=a-read-settles-nothing&pause=2", ""),
-    ("pictures/kubernetes", "#lesson=what-kubernetes-keeps&pause=1", ""),
-    ("pictures/live", "", "while (document.querySelectorAll('.column .value').length < 3) await tick(100)"),
-    ("pictures/your-own-nodes", "", "await until('[data-role=follower]'); await type('echo hello')"),
+    ("publishing", "#nodes=5&seed=7&at=493.2850000&view=embed", ""),
+    ("questions", "#nodes=5&seed=7", "await elect(); await click('try-put'); await settle(); await click('more-questions')"),
+    ("homework", "#task=two-crashes", ""),
+    ("learning", "#learn", ""),
+    ("practice", "#practice=vote1-48213", ""),
+    ("rules", "#change=vote-for-longest-log", ""),
+    ("tables", "#logs=124+12+12+1+13", ""),
+    ("timing", "#timing=timeouts+160+190+240;+delay+15", ""),
+    ("operating", "#nodes=1&seed=7", "await elect(); await example()"),
+    ("paper-raft", "#system=raft&nodes=5&seed=7", "await elect(); await example()"),
+    ("redis", "#system=redis&seed=7", "await elect(); await example()"),
+    ("zookeeper", "#system=zookeeper&seed=7", "await elect(); await example()"),
+    ("consul", "#system=consul&seed=7", "await elect(); await example()"),
+    ("timeouts", "#lesson=a-read-settles-nothing&pause=2", ""),
+    ("kubernetes", "#lesson=what-kubernetes-keeps&pause=1", ""),
+    ("live", "", "while (document.querySelectorAll('.column .value').length < 3) await tick(100)"),
+    ("your-own-nodes", "", "await until('[data-role=follower]'); await type('echo hello')"),
 ];

@@ -31,7 +31,7 @@ const FIGURE: View = View {
 const WITHOUT_BUTTONS: &str = "for (const it of document.querySelectorAll('.embedded-row, .picture-switch')) it.hidden = true";
 
 pub(super) struct Still {
-    file: String,
+    name: String,
     fragment: String,
     steps: &'static str,
     view: View,
@@ -39,8 +39,8 @@ pub(super) struct Still {
 
 /// The screens of the app, and the figures whose links `docs/raft.md` defines.
 pub(super) fn all() -> Result<Vec<Still>> {
-    let screens = SCREENS.iter().map(|&(file, fragment, steps)| Still {
-        file: file.to_owned(),
+    let screens = SCREENS.iter().map(|&(name, fragment, steps)| Still {
+        name: name.to_owned(),
         fragment: fragment.to_owned(),
         steps,
         view: SCREEN,
@@ -49,7 +49,7 @@ pub(super) fn all() -> Result<Vec<Still>> {
     let figures = introduction.lines().filter_map(|line| {
         let (name, link) = line.strip_prefix('[')?.split_once("]: ")?;
         Some(Still {
-            file: format!("pictures/{name}"),
+            name: name.to_owned(),
             fragment: link[link.find('#')?..].to_owned(),
             steps: WITHOUT_BUTTONS,
             view: FIGURE,
@@ -60,7 +60,7 @@ pub(super) fn all() -> Result<Vec<Still>> {
 
 impl Still {
     pub(super) fn name(&self) -> &str {
-        self.file.trim_start_matches("pictures/")
+        &self.name
     }
 
     pub(super) fn server(&self) -> Option<Server> {
@@ -86,7 +86,7 @@ impl Still {
         session.run(&script, &[json!(trace), json!(guide)])?;
         let screenshot = crate::target().join("still.png");
         session.screenshot(&screenshot)?;
-        let file = crate::root().join(format!("docs/{}.png", self.file));
+        let file = crate::root().join(format!("docs/pictures/{}.png", self.name));
         reduce_colours(&screenshot, &file)?;
         let bytes = fs::metadata(&file)?.len();
         say(format_args!("saved {} ({bytes} bytes)", file.display()));

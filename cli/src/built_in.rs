@@ -4,11 +4,11 @@ use std::ffi::OsStr;
 use std::path::Path;
 
 use anyhow::anyhow;
-use glassraft_core::lecture::{Lecture, LectureSource, built_in_lectures};
-use glassraft_core::scene::{Scene, SceneSource, built_in_scenes, exercises};
-use glassraft_core::stdio::nearest;
-use glassraft_core::task::{Task, TaskSource, built_in_tasks};
-use glassraft_core::world::SystemKind;
+use glassraft_base::stdio::nearest;
+use glassraft_lessons::lecture::{Lecture, LectureSource, built_in_lectures};
+use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes, exercises};
+use glassraft_lessons::task::{Task, TaskSource, built_in_tasks};
+use glassraft_world::SystemKind;
 
 use crate::list::Item;
 

@@ -6,11 +6,11 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{Order, Setting, Settings};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_raft::{Order, Setting, Settings};
+use glassraft_run::Run;
+use glassraft_share::TableStart;
+use glassraft_world::{Setup, SystemKind};
 
 use crate::arguments::{self, Strict, ToBreak, option, path_operand, subcommand, switch, value};
 use crate::input::{BadLine, Lines};

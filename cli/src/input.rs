@@ -7,11 +7,11 @@ use std::io::{self, BufRead, BufReader, Cursor, Read};
 use std::path::Path;
 
 use anyhow::{Context as _, ensure};
-use glassraft_core::share::limits::Size;
-use glassraft_core::share::scenario::MAX_FILE_BYTES;
-use glassraft_core::share::{self, ReadError, Session, TableStart};
-use glassraft_core::stdio::{MAX_LINE_BYTES, TextError, decode_text};
-use glassraft_core::trace::{Recording, Run};
+use glassraft_base::stdio::{MAX_LINE_BYTES, TextError, decode_text};
+use glassraft_run::{Recording, Run};
+use glassraft_share::limits::Size;
+use glassraft_share::scenario::MAX_FILE_BYTES;
+use glassraft_share::{ReadError, Session, TableStart};
 
 /// The largest file with a run: 1 GiB. One of `glassraft live` has at most 256 MiB of keys and values, some of them with
 /// escapes.
@@ -31,7 +31,7 @@ pub(crate) fn read_recording(text: &str) -> anyhow::Result<Recording> {
 /// # Errors
 /// The text holds no valid recording.
 pub(crate) fn read_session(text: &str) -> anyhow::Result<Session> {
-    share::read_session_of_size(text, Size::Live).or_else(|error| {
+    glassraft_share::read_session_of_size(text, Size::Live).or_else(|error| {
         // The error of a link does not say what is wrong with a table.
         if matches!(error, ReadError::Link(_))
             && let Some(start) = TableStart::from_address(text.trim())

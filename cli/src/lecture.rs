@@ -6,8 +6,8 @@ use std::process::ExitCode;
 use anyhow::{Context as _, bail};
 use axum::Router;
 use clap::{Arg, ArgMatches, Command, ValueHint};
-use glassraft_core::lecture::{LectureSource, is_lecture};
-use glassraft_core::scene::{Scene, SceneSource};
+use glassraft_lessons::lecture::{LectureSource, is_lecture};
+use glassraft_lessons::scene::{Scene, SceneSource};
 
 use crate::arguments::{number, option, parsed, subcommand, value};
 use crate::built_in::Names;

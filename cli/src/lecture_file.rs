@@ -3,8 +3,8 @@
 use std::path::Path;
 
 use anyhow::Context as _;
-use glassraft_core::lecture::{Content, Lecture, with_lesson_files};
-use glassraft_core::scene::Scene;
+use glassraft_lessons::lecture::{Content, Lecture, with_lesson_files};
+use glassraft_lessons::scene::Scene;
 
 use crate::input;
 use crate::output::Output;

@@ -5,7 +5,7 @@ use std::process::ExitCode;
 
 use anyhow::Context as _;
 use clap::{ArgMatches, Command};
-use glassraft_core::share::{self, Scenario, scenario};
+use glassraft_share::{Scenario, scenario};
 
 use crate::arguments::{BaseUrl, path_operand, subcommand, value};
 use crate::built_in::{self, Names};
@@ -38,7 +38,7 @@ pub(crate) fn link(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
             let (name, text) =
                 input::read_file(&file).map_err(|error| Names::OPENED.explain(&file, error))?;
             let recording = input::read_recording(&text).with_context(|| name.clone())?;
-            share::link::encode(&recording).context(name)?
+            glassraft_share::link::encode(&recording).context(name)?
         }
     };
     let mut output = Output::new();

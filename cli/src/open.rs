@@ -9,16 +9,16 @@ use axum::Router;
 use axum::routing::get;
 use bytes::Bytes;
 use clap::{ArgMatches, Command};
-use glassraft_core::assignment::{Assignment, Work, is_assignment};
-use glassraft_core::base::BrokenRule;
-use glassraft_core::lecture::{LectureSource, is_lecture};
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{self, link};
-use glassraft_core::stdio::decode_text;
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::task::TaskSource;
-use glassraft_core::trace::Recording;
+use glassraft_assignments::{Assignment, Work, is_assignment};
+use glassraft_base::BrokenRule;
+use glassraft_base::stdio::decode_text;
 use glassraft_diagnosis::is_trace;
+use glassraft_lessons::lecture::{LectureSource, is_lecture};
+use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::task::TaskSource;
+use glassraft_raft::RuleChange;
+use glassraft_run::Recording;
+use glassraft_share::link;
 
 use crate::arguments::{path_operand, subcommand, switch, value};
 use crate::backup::Content;
@@ -196,7 +196,7 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
     }
     let session = input::read_session(&text).with_context(|| name.clone())?;
     if session.branches.branches.len() > 1 {
-        if share::read_session(&text).is_ok() {
+        if glassraft_share::read_session(&text).is_ok() {
             return Ok(Delivery::File(text));
         }
         eprintln!(

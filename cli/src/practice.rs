@@ -4,8 +4,8 @@ use std::process::ExitCode;
 
 use anyhow::bail;
 use clap::{Arg, ArgMatches, Command};
-use glassraft_core::base::Wording;
-use glassraft_core::practice::{
+use glassraft_base::Wording;
+use glassraft_practice::{
     Field, Kind, LessonForm, MAX_VARIANTS, Question, QuestionId, Sheet, Variant,
 };
 use serde_json::{Value, json};

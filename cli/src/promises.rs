@@ -3,8 +3,8 @@
 use std::io::{IsTerminal, Write as _};
 use std::process::ExitCode;
 
-use glassraft_core::check::RunObserver;
-use glassraft_core::promises::Verdict;
+use glassraft_run::check::RunObserver;
+use glassraft_world::promises::Verdict;
 
 /// The exit status if a promise was broken.
 const BROKEN: u8 = 1;

@@ -5,9 +5,9 @@ use std::path::{Component, Path, PathBuf};
 
 use anyhow::{Context as _, Error, anyhow};
 use clap::{Arg, ArgMatches};
-use glassraft_core::task::homework::Export;
-use glassraft_core::task::homework::{Content, Document, Overrides, Roster};
-use glassraft_documents::{self as documents, MAX_ARCHIVE_BYTES, Opener};
+use glassraft_assignments::homework::{Content, Document, Export, Overrides, Roster};
+use glassraft_documents as documents;
+use glassraft_documents::{MAX_ARCHIVE_BYTES, Opener};
 
 use crate::arguments::{number, option, value};
 use crate::input;

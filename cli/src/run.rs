@@ -7,11 +7,11 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use clap::{ArgMatches, Command};
-use glassraft_core::console::{PlaybackError, PlaybackResult, Player, WaitResult};
-use glassraft_core::promises::Verdict;
-use glassraft_core::share::export::{self, Summary};
-use glassraft_core::trace::TraceLimits;
-use glassraft_core::world::{Event, EventId};
+use glassraft_console::{PlaybackError, PlaybackResult, Player, WaitResult};
+use glassraft_run::TraceLimits;
+use glassraft_share::export::{self, Summary};
+use glassraft_world::promises::Verdict;
+use glassraft_world::{Event, EventId};
 
 use crate::arguments::{Strict, one_of, option, path_operand, subcommand, switch, value};
 use crate::output::Output;

@@ -5,13 +5,13 @@ use std::sync::atomic::Ordering;
 
 use anyhow::Context as _;
 use clap::{Arg, ArgMatches, Command, ValueHint};
-use glassraft_core::check::without_events;
-use glassraft_core::lecture::{LectureSource, is_lecture};
-use glassraft_core::scene::{
+use glassraft_lessons::lecture::{LectureSource, is_lecture};
+use glassraft_lessons::scene::{
     PlayedPart, PlayedStep, Scene, SceneError, ScenePlayer, built_in_scenes, exercises,
 };
-use glassraft_core::systems::maelstrom::figures::Figure;
-use glassraft_core::world::SystemKind;
+use glassraft_maelstrom::figures::Figure;
+use glassraft_run::check::without_events;
+use glassraft_world::SystemKind;
 
 use crate::arguments::{self, option, repeatable, subcommand, switch, value, values, wants_json};
 use crate::built_in::Names;

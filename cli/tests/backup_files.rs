@@ -5,8 +5,8 @@ use std::io::{Cursor, Write as _};
 use std::net::TcpListener;
 
 use flate2::{Compression, GzBuilder};
-use glassraft_core::bbolt;
-use glassraft_core::share::backup::{Backup, unpack};
+use glassraft_catalog::bbolt;
+use glassraft_share::backup::{Backup, unpack};
 use glassraft_tests::{Lab, n, put};
 use zip::write::{SimpleFileOptions, ZipWriter};
 

@@ -1,7 +1,7 @@
 //! `glassraft experiment`.
 
-use glassraft_core::share::{Start, link};
-use glassraft_core::trace::Run;
+use glassraft_run::Run;
+use glassraft_share::{Start, link};
 use serde_json::{Value, json};
 
 use crate::process::{output, text};

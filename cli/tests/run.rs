@@ -1,9 +1,9 @@
 //! `glassraft run`, `link`, `unlink` and `task` as child processes.
 
 use crate::process::{output, text};
-use glassraft_core::share::{Scenario, link, scenario};
-use glassraft_core::trace::{RecordedAction, Recording, Run, TraceHash};
-use glassraft_core::world::{Action, Setup};
+use glassraft_run::{RecordedAction, Recording, Run, TraceHash};
+use glassraft_share::{Scenario, link, scenario};
+use glassraft_world::{Action, Setup};
 
 /// Runs a command that must succeed, and returns its output.
 fn run_command(arguments: &[&str], input: &str) -> String {
@@ -63,9 +63,9 @@ fn run_prints_the_hash_of_the_trace() {
     let arguments = ["run", "-", "--until", condition, "--hash"];
     assert_eq!(run_command(&arguments, &file), format!("{hash}\n"));
     let with_text = run_command(&[&arguments[..], &["--format", "text"]].concat(), &file);
-    let lines = glassraft_core::share::export::text;
+    let lines = glassraft_share::export::text;
     let mut wanted = String::new();
-    let events = run.trace().since(glassraft_core::world::EventId(0));
+    let events = run.trace().since(glassraft_world::EventId(0));
     lines(&mut wanted, events).expect("writing to a string cannot fail");
     assert_eq!(with_text, format!("{wanted}{hash}\n"));
 }
@@ -185,7 +185,7 @@ fn a_violated_property_gives_status_1_and_a_message() {
 
 #[test]
 fn a_recording_with_a_violated_property_gives_status_1() {
-    use glassraft_core::console::BlockingConsole;
+    use glassraft_console::BlockingConsole;
     let setup = Setup {
         nodes: 3,
         ..Setup::default()

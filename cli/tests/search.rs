@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::scene::{Scene, SceneSource, built_in_scenes};
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::task::built_in_tasks;
 use glassraft_experiments::Kind;
 use glassraft_lessons::questions::WhatIf;
+use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
+use glassraft_lessons::task::built_in_tasks;
+use glassraft_raft::RuleChange;
 use serde_json::Value;
 
 use crate::process::{output, text};

@@ -1,7 +1,7 @@
 //! `glassraft task`.
 
-use glassraft_core::share::link;
-use glassraft_core::task::{Task, TaskSource, built_in_tasks};
+use glassraft_lessons::task::{Task, TaskSource, built_in_tasks};
+use glassraft_share::link;
 
 use crate::process::{output, text};
 

@@ -1,9 +1,9 @@
 //! The memory of a run's record and key frames, of a catalog, and of two hours of `glassraft live`. Native.
 //! `cargo xtask bench` runs it.
 
-use glassraft_core::trace::TraceLimits;
-use glassraft_core::world::{DurationRange, Latency, LatencyShape, Setup};
+use glassraft_run::TraceLimits;
 use glassraft_tests::benchmarks::{LiveRun, LongRun, catalog};
+use glassraft_world::{DurationRange, Latency, LatencyShape, Setup};
 use peak_alloc::PeakAlloc;
 
 #[global_allocator]

@@ -4,15 +4,15 @@
 use std::rc::Rc;
 use std::time::Instant;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::Console;
-use glassraft_core::share::link;
-use glassraft_core::task::homework::{Marking, Verdict};
-use glassraft_core::task::{Judge, Task, TaskSource, built_in_tasks};
-use glassraft_core::trace::Run;
-use glassraft_core::world::SystemKind;
+use glassraft_assignments::homework::{Marking, Verdict};
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::Console;
+use glassraft_lessons::task::{Judge, Task, TaskSource, built_in_tasks};
+use glassraft_run::Run;
+use glassraft_share::link;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::n;
+use glassraft_world::SystemKind;
 
 const RUNS: u64 = 100;
 const MOVES: usize = 10;

@@ -1,7 +1,7 @@
 //! Changing a rule: its verdict and its storyboard, and the lesson, the task, the vote and the cluster that follow.
 
 use anyhow::{Result, ensure};
-use glassraft_core::systems::raft::RuleChange;
+use glassraft_raft::RuleChange;
 use glassraft_sample::sample;
 
 use crate::keyboard::press;

@@ -1,7 +1,9 @@
 //! A class votes: the page on the projector, and phones in browsers of their own.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::scene::{Scene, ScenePlayer, SceneSource, Text, Translation, built_in_scenes};
+use glassraft_lessons::scene::{
+    Scene, ScenePlayer, SceneSource, Text, Translation, built_in_scenes,
+};
 use glassraft_tests::class_process::ClassProcess;
 use glassraft_webdriver::{Driver, Programs, Session, View, capabilities};
 use serde_json::{Value, json};

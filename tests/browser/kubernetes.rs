@@ -1,12 +1,12 @@
 //! A cluster that kube-apiserver writes to.
 
 use anyhow::Result;
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::Request;
-use glassraft_core::share::{Position, link};
-use glassraft_core::world::Action;
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::Request;
+use glassraft_share::{Position, link};
 use glassraft_tests::objects::{self, DEPLOYMENT};
 use glassraft_tests::{Lab, n};
+use glassraft_world::Action;
 
 use crate::page::with_page;
 

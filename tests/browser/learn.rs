@@ -1,7 +1,7 @@
 //! The path: going on where one stopped, questions that come back, and the test.
 
 use anyhow::{Result, ensure};
-use glassraft_core::scene::built_in_scenes;
+use glassraft_lessons::scene::built_in_scenes;
 use serde_json::{Value, json};
 
 use crate::keyboard::press;

@@ -1,7 +1,7 @@
 //! What a lecturer does with a few keys: a clean start, a value of the class, and its questions.
 
 use anyhow::{Result, ensure};
-use glassraft_core::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::scene::{SceneSource, built_in_scenes};
 use glassraft_sample::sample;
 
 use crate::keyboard::{press, retype, wait_for_focus};

@@ -5,7 +5,7 @@ use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::share::{Scenario, scenario};
+use glassraft_share::{Scenario, scenario};
 use glassraft_tests::live_process::LiveProcess;
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use glassraft_tests::{Lab, put};

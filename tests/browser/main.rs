@@ -64,9 +64,9 @@ mod what_happens;
 mod what_if;
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::trace::Run;
-use glassraft_core::world::Setup;
+use glassraft_run::Run;
 use glassraft_webdriver::VIEWS;
+use glassraft_world::Setup;
 use page::{EVENT, FASTEST, LIMIT, Node, Page, screenshots, with_page};
 
 /// If this variable is set, the screenshots of all views are saved.

@@ -3,7 +3,7 @@
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::practice::{Input, Kind, Question, QuestionId, Sheet, Value};
+use glassraft_practice::{Input, Kind, Question, QuestionId, Sheet, Value};
 use serde_json::json;
 
 use crate::handout::print;

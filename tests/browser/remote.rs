@@ -3,8 +3,8 @@
 use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::lecture::{Content, Lecture, LectureSource};
-use glassraft_core::scene::{Scene, ScenePlayer, SceneSource};
+use glassraft_lessons::lecture::{Content, Lecture, LectureSource};
+use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource};
 use glassraft_sample::sample;
 use glassraft_webdriver::{Driver, Programs};
 use serde_json::json;

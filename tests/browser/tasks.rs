@@ -1,7 +1,7 @@
 //! Tasks on the page: solving, trying again, handing in, and checking what was handed in.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::task::built_in_tasks;
+use glassraft_lessons::task::built_in_tasks;
 use serde_json::json;
 
 use crate::page::{FASTEST, Page, with_page};

@@ -2,10 +2,9 @@
 //! a native run from the same link.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::console::{ConditionWait, Player, WaitResult};
-use glassraft_core::share;
-use glassraft_core::trace::{MarkKind, Run, TraceLimits, text};
-use glassraft_core::world::{EventId, Setup};
+use glassraft_console::{ConditionWait, Player, WaitResult};
+use glassraft_run::{MarkKind, Run, TraceLimits, text};
+use glassraft_world::{EventId, Setup};
 
 use glassraft_webdriver::VIEWS;
 
@@ -498,7 +497,8 @@ fn the_hash_is_the_same_as_that_of_the_command_line() -> Result<()> {
         let hash = page.text("hash")?.context("a hash")?;
         let line = page.text("hash-line")?.context("a line")?;
         let link = eval(page, "location.hash")?;
-        let recording = share::read(&link).map_err(|error| anyhow::anyhow!("{link}: {error}"))?;
+        let recording =
+            glassraft_share::read(&link).map_err(|error| anyhow::anyhow!("{link}: {error}"))?;
         // The condition after --until.
         let until = line.split('\'').nth(1).context("a condition")?;
         let played = Player::new(recording, TraceLimits::default())

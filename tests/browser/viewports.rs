@@ -1,7 +1,7 @@
 //! What has to be in sight is in sight, in windows of every size.
 
 use anyhow::{Result, ensure};
-use glassraft_core::scene::{Scene, built_in_scenes};
+use glassraft_lessons::scene::{Scene, built_in_scenes};
 use glassraft_sample::sample;
 use glassraft_webdriver::View;
 use serde_json::json;

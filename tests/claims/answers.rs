@@ -1,7 +1,7 @@
 //! After a question of the class, steps alone tell its answer. `--nocapture` prints the captions, to be read as a lecturer would.
 
-use glassraft_core::world::SystemKind;
 use glassraft_lessons::questions::WhatIf;
+use glassraft_world::SystemKind;
 
 use crate::session::Store;
 use crate::ui::headline;

@@ -1,12 +1,12 @@
 //! The stories, lessons and tasks of changed rules, and what the view says in runs with such rules.
 
-use glassraft_core::check::RunObserver;
-use glassraft_core::harm::Harm;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::{Scene, ScenePlayer};
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::task::Task;
-use glassraft_core::trace::Run;
+use glassraft_lessons::harm::Harm;
+use glassraft_lessons::scene::{Scene, ScenePlayer};
+use glassraft_lessons::task::Task;
+use glassraft_raft::RuleChange;
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
+use glassraft_world::promises::Promise;
 
 use crate::model::{Item, Mistake, parsed};
 use crate::words::changes::{HarmStory, conditions, harm_lesson, harm_task, vote_lesson};

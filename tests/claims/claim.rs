@@ -2,7 +2,7 @@
 
 use std::sync::OnceLock;
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use regex::{Captures, Regex};
 
 use super::moment::Moment;

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::scene::{Picture, SceneSource, built_in_scenes};
+use glassraft_lessons::scene::{Picture, SceneSource, built_in_scenes};
 use scraper::{ElementRef, Html};
 
 use crate::session::Store;

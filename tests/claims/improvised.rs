@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Sentence;
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{Event, EventId, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Highlight, Meter, Stop};
+use glassraft_lessons::scene::Picture;
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::{Event, EventId, SystemKind};
 use rand::{Rng, SeedableRng};
 use rand_pcg::Pcg64;
 

@@ -5,12 +5,12 @@ use std::collections::BTreeSet;
 use std::mem::discriminant;
 use std::sync::LazyLock;
 
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
-use glassraft_core::task::{TaskSource, built_in_tasks};
-use glassraft_core::trace::Frame;
-use glassraft_core::world::{EventId, EventKind};
+use glassraft_explanation::narration::Subject;
+use glassraft_lessons::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
+use glassraft_lessons::task::{TaskSource, built_in_tasks};
+use glassraft_run::Frame;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, EventKind};
 use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
 

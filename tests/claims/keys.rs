@@ -1,9 +1,9 @@
 //! The pictures of a run with several keys.
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_lessons::scene::Picture;
+use glassraft_run::Run;
+use glassraft_world::{Setup, SystemKind};
 use scraper::Html;
 
 use crate::session::Store;

@@ -1,11 +1,11 @@
 //! Runs in which kube-apiserver writes objects: new ones, ones that it has just read, and ones that it read too early.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{
     Compare, CompareTarget, PutRequest, Request, RequestOp, RequestUnion, TargetUnion, TxnRequest,
 };
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Setup};
+use glassraft_run::Run;
+use glassraft_world::{Action, Setup};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 use serde_json::json;

@@ -1,10 +1,10 @@
 //! Runs as in a lecture: a write, a fault, and then time to look. A soak never stands still, so nothing there is said about
 //! the whole cluster.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::etcd_api::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
-use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::{Action, Setup};
+use glassraft_base::etcd_api::{DeleteRangeRequest, PutRequest, RangeRequest, Request};
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::{NodeState, Run};
+use glassraft_world::{Action, Setup};
 use rand::Rng as _;
 use rand::seq::SliceRandom as _;
 use rand_pcg::Pcg32;

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{PutRequest, Request};
-use glassraft_core::scene::Picture;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{Action, EventId, Setup, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{PutRequest, Request};
+use glassraft_lessons::scene::Picture;
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{Frame, RaftStepTracker, Run};
+use glassraft_world::{Action, EventId, Setup, SystemKind};
 
 use crate::session::Store;
 use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS, Screen};

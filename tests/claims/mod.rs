@@ -59,11 +59,11 @@ mod whole_paper;
 
 use std::ops::Range;
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::task::{Task, built_in_tasks};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_lessons::task::{Task, built_in_tasks};
+use glassraft_run::Run;
 use glassraft_sample::sample;
+use glassraft_world::{Setup, SystemKind};
 
 use played::{Findings, Scope, check_run, check_runs, check_scenes};
 

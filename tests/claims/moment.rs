@@ -3,10 +3,10 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, Micros, NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{Action, ClockChange, Event, EventId, EventKind, NodeEvent, Packet};
+use glassraft_base::{Configuration, Micros, NodeId, Role};
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, ClockChange, Event, EventId, EventKind, NodeEvent, Packet};
 
 use super::named;
 

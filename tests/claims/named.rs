@@ -1,12 +1,12 @@
 //! How sentences name an entry of a log or a request.
 
-use glassraft_core::base::Configuration;
-use glassraft_core::etcd_api::{
+use glassraft_base::Configuration;
+use glassraft_base::etcd_api::{
     AlarmAction, Operation, Request, RequestUnion, TxnRequest, lock_name,
 };
-use glassraft_core::kubernetes::ObjectWrite;
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
+use glassraft_base::kubernetes::ObjectWrite;
+use glassraft_explanation::narration::Subject;
+use glassraft_world::raft_log::LogEntry;
 
 /// So many characters of a value are shown.
 const MAX_VALUE_CHARS: usize = 20;

@@ -3,14 +3,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::Sentence;
-use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::systems::raft::Order;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, SystemKind, Workload};
+use glassraft_base::Micros;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Highlight, Reading};
+use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
+use glassraft_raft::Order;
+use glassraft_run::Run;
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_world::{Action, EventId, SystemKind, Workload};
 
 use crate::model::Voice;
 use crate::session::Store;

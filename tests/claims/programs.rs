@@ -1,9 +1,9 @@
 //! Runs with programs of students. The page knows only what they print, so the runs need no program: what a careless one
 //! could print is enough.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Exercise, Setup, SystemKind, Workload};
+use glassraft_base::NodeId;
+use glassraft_run::Run;
+use glassraft_world::{Action, Exercise, Setup, SystemKind, Workload};
 use serde_json::json;
 
 /// The number of things that happen in a run.

@@ -1,10 +1,10 @@
 //! What a class sees in lessons and lectures agrees with their texts, and gives no answer away.
 
-use glassraft_core::lecture::{Content, Lecture, built_in_lectures};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::scene::{Scene, ScenePlayer, SceneSource, built_in_scenes};
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_lessons::lecture::{Content, Lecture, built_in_lectures};
+use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource, built_in_scenes};
+use glassraft_raft::RuleChange;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
 use scraper::Html;
 

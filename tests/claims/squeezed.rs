@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::scene::{Picture, SceneSource};
+use glassraft_lessons::scene::{Picture, SceneSource};
 use regex::Regex;
 
 use crate::session::Store;

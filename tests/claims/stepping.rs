@@ -1,12 +1,12 @@
 //! One click and then only steps show a whole write.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{Recording, Run, StepKind};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_console::BlockingConsole;
 use glassraft_explanation::stop::next_stop;
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{Recording, Run, StepKind};
 use glassraft_sample::sample_with;
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemKind};
 
 use crate::session::Store;
 use crate::ui::{headline, views::meter_of};

@@ -1,12 +1,12 @@
 //! Runs of the paper's Raft that start from a table, with faults, orders and hand-made messages.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::Console;
-use glassraft_core::logs::Table;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{Order, Request, RuleChange, Setting};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, Setup, SystemKind, Workload};
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::Console;
+use glassraft_logs::Table;
+use glassraft_raft::{Order, Request, RuleChange, Setting};
+use glassraft_run::{Frame, Run};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::logs::{Cell, Fate, Possibility, Survival, Table, Verdict};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
+use glassraft_logs::{Cell, Fate, Possibility, Survival, Table, Verdict};
+use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
 
 use crate::model::{Answered, Asked, Figure, Ring, TableDraft, TableTopic};

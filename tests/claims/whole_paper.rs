@@ -1,9 +1,9 @@
 //! Runs of the paper's Raft with membership changes, snapshots and read-only queries.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::systems::raft::{Order, Request, Setting};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, Setup, SystemKind, Workload};
+use glassraft_base::{Micros, NodeId};
+use glassraft_raft::{Order, Request, Setting};
+use glassraft_run::{Frame, Run};
+use glassraft_world::{Action, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 

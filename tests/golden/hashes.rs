@@ -7,15 +7,15 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use glassraft_core::etcd_api::Error;
-use glassraft_core::practice::{Kind, Message, Part, Question, Sheet};
-use glassraft_core::task::{Task, built_in_tasks};
-use glassraft_core::trace::{Run, TraceHash};
-use glassraft_core::world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
+use glassraft_base::etcd_api::Error;
 use glassraft_experiments::{Experiment, Sample, csv_rows};
+use glassraft_lessons::task::{Task, built_in_tasks};
+use glassraft_practice::{Kind, Message, Part, Question, Sheet};
+use glassraft_run::{Run, TraceHash};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::random_clients::RandomClients;
 use glassraft_tests::{n, trace_hash};
+use glassraft_world::{Action, EventId, EventKind, Setup, StreamEvent, SystemKind};
 
 /// Runs with random clients, which also send transactions and use leases, watchers and auth.
 const RANDOM_CLIENTS: [(&str, &str); 1] =

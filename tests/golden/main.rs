@@ -7,10 +7,10 @@
 // In wasm, each further program would be linked and optimised with the whole core.
 mod hashes;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{CompactionRequest, Request, WatchCreateRequest};
-use glassraft_core::world::Action;
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{CompactionRequest, Request, WatchCreateRequest};
 use glassraft_tests::{Lab, create_watch, get, n, put, trace};
+use glassraft_world::Action;
 
 // On the page's own thread, these tests would keep it from answering ChromeDriver, which gives up after 30 s.
 #[cfg(target_arch = "wasm32")]

@@ -2,9 +2,9 @@
 //! allocations of the process.
 #![cfg(not(target_arch = "wasm32"))]
 
-use glassraft_core::trace::TraceLimits;
-use glassraft_core::world::Setup;
+use glassraft_run::TraceLimits;
 use glassraft_tests::benchmarks::LiveRun;
+use glassraft_world::Setup;
 use peak_alloc::PeakAlloc;
 
 #[global_allocator]

@@ -2,9 +2,9 @@
 //! of the process.
 #![cfg(not(target_arch = "wasm32"))]
 
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Setup};
+use glassraft_run::Run;
 use glassraft_tests::{CLIENT_TIMEOUT_US, n, put};
+use glassraft_world::{Action, Setup};
 use peak_alloc::PeakAlloc;
 
 #[global_allocator]

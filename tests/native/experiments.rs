@@ -1,12 +1,12 @@
 //! The three experiments, compared with published figures, with arithmetic, and with the runs behind their points.
 
-use glassraft_core::share::{Start, link};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, EventKind, NodeEvent, ProgramEvent};
 use glassraft_experiments::{
     Case, Experiment, Kind, Measure, Operation, Preset, Published, Sample, Series, Summary,
     Trials as _,
 };
+use glassraft_run::Run;
+use glassraft_share::{Start, link};
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramEvent};
 
 fn read(line: &str) -> Experiment {
     line.parse()

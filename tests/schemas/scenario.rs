@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::share::{Scenario, scenario};
+use glassraft_share::{Scenario, scenario};
 use glassraft_tests::recordings::{self, Random};
 use jsonschema::Validator;
 use serde_json::{Value, json};

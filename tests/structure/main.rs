@@ -42,6 +42,11 @@ fn a_crate_of_the_core_depends_only_on_lower_ones() {
 }
 
 #[test]
+fn only_outside_programs_use_the_facade() {
+    expect_none(&manifests::uses_of_the_facade(&Sources::tracked()));
+}
+
+#[test]
 fn no_crate_of_the_core_has_a_circle() {
     expect_none(&in_core(layers::circles));
 }

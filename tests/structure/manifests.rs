@@ -21,8 +21,11 @@ const LAYERS: &[&[&str]] = &[
     &["assignments"],
 ];
 
-/// The folders whose crates may use all of these directly, so that the facade need not export what only they want.
+/// The folders whose crates use these directly, so that the facade need not export what only they want.
 const INSIDERS: [&str; 4] = ["common/", "web/", "cli/", "tests/"];
+
+/// These are written as other people's programs would be.
+const TESTS_OF_THE_FACADE: [&str; 2] = ["tests/api/", "tests/native/systems/ids.rs"];
 
 /// Complaints about manifests that name a crate of the core which is not below them.
 pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
@@ -48,6 +51,17 @@ pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
     complaints
 }
 
+/// Complaints about our own code that imports the facade, and would therefore wait for every crate behind it.
+pub(crate) fn uses_of_the_facade(sources: &Sources) -> Vec<String> {
+    let own = sources.rust().filter(|(file, _)| {
+        let starts = |folder: &&str| file.starts_with(folder);
+        INSIDERS.iter().any(starts) && !TESTS_OF_THE_FACADE.iter().any(starts)
+    });
+    own.filter(|(_, text)| text.contains(concat!("glassraft_", "core")))
+        .map(|(file, _)| format!("{file} must import the crates behind glassraft-core"))
+        .collect()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -65,7 +79,6 @@ mod tests {
                 "glassraft-lessons.workspace = true",
                 true,
             ),
-            ("web/Cargo.toml", "glassraft-core.workspace = true", true),
             (
                 "core/redis/Cargo.toml",
                 "glassraft-etcd.workspace = true",

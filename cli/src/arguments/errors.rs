@@ -4,7 +4,7 @@ use std::error::Error as _;
 
 use clap::error::{ContextKind, ContextValue, Error, ErrorKind};
 use clap::{Arg, Command};
-use glassraft_core::stdio::nearest;
+use glassraft_base::stdio::nearest;
 
 /// Says what is wrong with a command line, and which option or subcommand of `command` was probably meant.
 pub(crate) fn explain(error: &Error, command: &Command) -> String {

@@ -4,11 +4,10 @@ use std::io::{self, IsTerminal as _};
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{Arg, ArgMatches};
-use glassraft_core::base::{BrokenRule, BrokenRules};
-use glassraft_core::harm::Harm;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_core::world::SystemKind;
-use glassraft_lessons::harm::{Searched, conditions};
+use glassraft_base::{BrokenRule, BrokenRules};
+use glassraft_lessons::harm::{Harm, Searched, conditions};
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_world::SystemKind;
 
 use super::declare::{option, repeatable};
 use super::values::{suggesting, values};

@@ -9,8 +9,8 @@ use std::str::FromStr;
 
 use clap::builder::{PossibleValue, TypedValueParser, ValueParser};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_core::systems;
-use glassraft_core::world::SystemKind;
+use glassraft_run::systems;
+use glassraft_world::SystemKind;
 
 use super::declare::option;
 
@@ -92,7 +92,7 @@ pub(crate) fn system() -> Arg {
     let names: Vec<_> = systems::all().map(SystemKind::id).collect();
     let list = names.join(", ");
     let parse = move |text: &str| {
-        systems::named(text).ok_or_else(|| format!("`{text}' is not one of {list}"))
+        systems::by_name(text).ok_or_else(|| format!("`{text}' is not one of {list}"))
     };
     option("system", "NAME")
         .value_parser(suggesting(names, parse))

@@ -3,7 +3,7 @@
 use std::ffi::OsString;
 
 use clap::Command;
-use glassraft_core::stdio::nearest;
+use glassraft_base::stdio::nearest;
 
 /// The switches that only print something.
 const PRINTING_SWITCHES: [&str; 4] = ["-h", "--help", "--version", "--list"];

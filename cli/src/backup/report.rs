@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use anyhow::Context as _;
-use glassraft_core::share::backup::{Backup, Fit, Outline, Usage};
+use glassraft_share::backup::{Backup, Fit, Outline, Usage};
 
 use super::search::Found;
 use crate::output::Output;

@@ -6,8 +6,8 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail, ensure};
 use flate2::read::MultiGzDecoder;
-use glassraft_core::bbolt::{START_BYTES, is_database, stated_bytes};
-use glassraft_core::share::backup::Packing;
+use glassraft_catalog::bbolt::{START_BYTES, is_database, stated_bytes};
+use glassraft_share::backup::Packing;
 use zip::ZipArchive;
 
 use crate::input::{Input, check_size};

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use bytes::Bytes;
-use glassraft_core::check::Linearizability;
+use glassraft_run::check::Linearizability;
 
 use super::hindsight::Call;
 use super::prefixes::{Prefix, ReadValues};

@@ -7,8 +7,8 @@ use std::collections::BTreeSet;
 
 use aho_corasick::AhoCorasick;
 use bytes::Bytes;
-use glassraft_core::check::{Effect, Step};
-use glassraft_core::etcd_api::TargetUnion;
+use glassraft_base::etcd_api::TargetUnion;
+use glassraft_run::check::{Effect, Step};
 
 /// Stands for all values that are never read. It is no value of a history, because no UTF-8 text contains this byte.
 const UNSEEN: Bytes = Bytes::from_static(&[0xfe]);

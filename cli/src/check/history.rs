@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use anyhow::{Context as _, bail, ensure};
 use bytes::Bytes;
-use glassraft_core::check::{Effect, KeySpan, Linearizability, LinearizabilityChecker, Outcome};
+use glassraft_run::check::{Effect, KeySpan, Linearizability, LinearizabilityChecker, Outcome};
 
 use super::appends::judge_appends;
 use super::event::Event;

@@ -20,7 +20,7 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, anyhow, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::check::Linearizability;
+use glassraft_run::check::Linearizability;
 use serde_json::json;
 
 use crate::arguments::{

@@ -3,8 +3,8 @@
 use anyhow::{Context as _, bail, ensure};
 use bytes::Bytes;
 use clojure_reader::edn::Edn;
-use glassraft_core::check::{Effect, KeySpan, Outcome, Pair, Step};
-use glassraft_core::etcd_api::{Compare, CompareTarget, TargetUnion};
+use glassraft_base::etcd_api::{Compare, CompareTarget, TargetUnion};
+use glassraft_run::check::{Effect, KeySpan, Outcome, Pair, Step};
 
 use super::event::{Event, EventKind};
 

@@ -8,8 +8,8 @@ mod report;
 use std::process::ExitCode;
 
 use clap::ArgMatches;
-use glassraft_core::share::link;
 use glassraft_experiments::{Kind, Preset, Summary, csv_header, csv_rows};
+use glassraft_share::link;
 
 use crate::arguments::{BaseUrl, Strict};
 use crate::list::{self, Item};

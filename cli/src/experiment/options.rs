@@ -2,8 +2,8 @@
 
 use anyhow::{Context as _, anyhow, ensure};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_core::share::link::fragment_of;
 use glassraft_experiments::Experiment;
+use glassraft_share::link::fragment_of;
 
 use crate::arguments::{
     BaseUrl, Strict, jobs_option, number, one_of, option, parsed, read_jobs, subcommand,

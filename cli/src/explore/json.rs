@@ -1,11 +1,11 @@
 //! The answer as JSON. `docs/explore.md` describes the fields.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_core::trace::NodeFrame;
+use glassraft_base::{NodeId, Role};
 use glassraft_explore::Outcome;
 use glassraft_lessons::search::{Answer, BOUNDS, Finding, Moment};
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_run::NodeFrame;
+use glassraft_world::promises::Promise;
 use serde_json::{Value, json};
 
 use super::options::Options;

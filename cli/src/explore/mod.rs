@@ -9,10 +9,10 @@ use std::io::Write as _;
 use std::process::ExitCode;
 
 use clap::ArgMatches;
-use glassraft_core::promises::Promise;
-use glassraft_core::world::SystemKind;
 use glassraft_explore::Search;
 use glassraft_lessons::search::{Answer, Spelling};
+use glassraft_world::SystemKind;
+use glassraft_world::promises::Promise;
 
 use crate::arguments::{Strict, ToBreak, wants_json};
 use crate::output;

@@ -2,10 +2,10 @@
 
 use anyhow::{Context as _, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::logs::Reading;
-use glassraft_core::systems::raft::RuleChanges;
 use glassraft_explore::{Bounds, Budget, Goal, Question};
 use glassraft_lessons::search::BOUNDS;
+use glassraft_logs::Reading;
+use glassraft_raft::RuleChanges;
 
 use crate::arguments::{
     BaseUrl, Strict, ToBreak, format_option, jobs_option, number, option, read_jobs, subcommand,

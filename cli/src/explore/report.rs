@@ -1,9 +1,9 @@
 //! The answer as text, with a finding as a storyboard.
 
-use glassraft_core::base::{Role, Wording};
-use glassraft_core::trace::NodeFrame;
+use glassraft_base::{Role, Wording};
 use glassraft_explore::{Ending, Outcome};
 use glassraft_lessons::search::{Answer, Finding, Moment};
+use glassraft_run::NodeFrame;
 
 use super::options::Options;
 use crate::arguments::BaseUrl;

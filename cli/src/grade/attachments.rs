@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use anyhow::Context as _;
-use glassraft_core::task::homework::{attachment, date_of};
+use glassraft_assignments::homework::{attachment, date_of};
 
 use super::archives::{Archives, write};
 

@@ -7,9 +7,9 @@ use std::sync::{Arc, Mutex, PoisonError, RwLock};
 use std::time::{Duration, Instant};
 
 use anyhow::{Context as _, ensure};
-use glassraft_core::scene::{Scene, SceneError, exercises};
-use glassraft_core::systems::maelstrom::figures::Figure;
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::{Scene, SceneError, exercises};
+use glassraft_maelstrom::figures::Figure;
+use glassraft_world::SystemKind;
 
 use crate::built_in::Names;
 use crate::input;

@@ -3,7 +3,7 @@
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, ensure};
-use glassraft_core::task::homework::is_named_by_platform;
+use glassraft_assignments::homework::is_named_by_platform;
 
 use crate::programs::{from_anywhere, quoted};
 use crate::roster::entries;

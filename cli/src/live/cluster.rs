@@ -9,13 +9,13 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use std::sync::{Arc, mpsc as thread_mpsc};
 use std::time::Duration;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::EntryId;
-use glassraft_core::etcd_api::{Request, Response, StreamRequest, StreamResponse};
-use glassraft_core::share::PackedLog;
-use glassraft_core::soak::FaultPlan;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, ActionError, Setup};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Request, Response, StreamRequest, StreamResponse};
+use glassraft_console::EntryId;
+use glassraft_run::Run;
+use glassraft_run::soak::FaultPlan;
+use glassraft_share::PackedLog;
+use glassraft_world::{Action, ActionError, Setup};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::timeout;
 

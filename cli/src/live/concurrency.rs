@@ -3,7 +3,7 @@
 //! The node serves them with requests to itself, as etcd does. So the page shows these requests.
 
 use bytes::Bytes;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CampaignRequest, CampaignResponse, Code, DeleteRangeRequest, EmptyResponse, Error, EventType,
     KeyValue, LeaderKey, LeaderRequest, LeaderResponse, LeaseGrantRequest, LockRequest,
     LockResponse, ProclaimRequest, QueueKey, RangeResponse, Request, ResignRequest, Response,

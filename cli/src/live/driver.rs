@@ -4,14 +4,14 @@ use std::collections::HashMap;
 use std::sync::mpsc::{self as thread_mpsc, RecvTimeoutError};
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::console::{Console, EntryId, MAX_WAITING, prompt_node, text_commands_of};
-use glassraft_core::etcd_api::{Code, Error, Request, Response, StreamRequest, StreamResponse};
-use glassraft_core::share::limits::MAX_AT_US;
-use glassraft_core::share::{PackedLog, run_log};
-use glassraft_core::soak::FaultPlan;
-use glassraft_core::trace::{NodeFrame, NodeState, RecordedAction, Run};
-use glassraft_core::world::{Action, ActionError, EventId, EventKind, NodeEvent, StreamEvent};
+use glassraft_base::etcd_api::{Code, Error, Request, Response, StreamRequest, StreamResponse};
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_console::{Console, EntryId, MAX_WAITING, prompt_node, text_commands};
+use glassraft_run::soak::FaultPlan;
+use glassraft_run::{NodeFrame, NodeState, RecordedAction, Run};
+use glassraft_share::limits::MAX_AT_US;
+use glassraft_share::{PackedLog, run_log};
+use glassraft_world::{Action, ActionError, EventId, EventKind, NodeEvent, StreamEvent};
 use tokio::sync::{mpsc, oneshot, watch};
 
 use super::feed::Publisher;
@@ -442,7 +442,7 @@ impl Driver {
         text: &str,
         reply: oneshot::Sender<LineResult>,
     ) {
-        let commands = text_commands_of(self.run.setup().system_kind(), text);
+        let commands = text_commands(self.run.setup().system_kind(), text);
         if commands.len() > MAX_WAITING {
             let _caller_left = reply.send(LineResult {
                 output: format!("bash: at most {MAX_WAITING} commands can be sent at once\n"),

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use axum::Router;
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{MemberInfo, Response, client_url};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{MemberInfo, Response, client_url};
 use tokio::net::{TcpListener, TcpSocket};
 use tokio::sync::watch;
 use tokio::time::timeout;

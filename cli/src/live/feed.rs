@@ -10,11 +10,11 @@ use std::io::Write as _;
 use std::rc::Rc;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::{Console, ConsoleEntry, EntryId, OutputLimits};
-use glassraft_core::share::PackedLog;
-use glassraft_core::share::run_log::{self, Mark};
-use glassraft_core::trace::{Catalogs, Checkpoint, ClusterReport, Run, report_text};
+use glassraft_base::Micros;
+use glassraft_console::{Console, ConsoleEntry, EntryId, OutputLimits};
+use glassraft_run::{Catalogs, Checkpoint, ClusterReport, Run, report_text};
+use glassraft_share::PackedLog;
+use glassraft_share::run_log::{self, Mark};
 use serde_json::json;
 use tokio::sync::watch;
 

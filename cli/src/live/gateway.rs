@@ -7,11 +7,11 @@ use axum::body::{Body, Bytes};
 use axum::extract::{Request as HttpRequest, State};
 use axum::http::{HeaderMap, HeaderValue, Method, StatusCode, header};
 use axum::response::{IntoResponse as _, Response as HttpResponse};
-use glassraft_core::etcd_api::gateway::{
+use glassraft_base::etcd_api::gateway::{
     KEEP_ALIVE_PATH, MessageSchema, UnmarshalError, WATCH_PATH, parse_keep_alive_request,
     parse_watch_request, request_for_path, response_json, stream_response_json,
 };
-use glassraft_core::etcd_api::{Code, Request, Response, StreamRequest};
+use glassraft_base::etcd_api::{Code, Request, Response, StreamRequest};
 use http_body_util::BodyExt as _;
 use tokio::sync::mpsc;
 use tokio_stream::wrappers::ReceiverStream;

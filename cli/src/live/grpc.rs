@@ -6,7 +6,7 @@ use std::sync::Arc;
 use std::time::Duration;
 
 use bytes::Bytes;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     MAX_REQUEST_BYTES, RangeRequest, RangeResponse, RangeStreamResponse, Request, Response,
     SnapshotRequest, StreamRequest,
 };

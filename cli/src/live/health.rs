@@ -8,7 +8,7 @@ use axum::extract::{Path, RawQuery, State};
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response as HttpResponse};
 use axum::routing::get;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CLUSTER_VERSION, Error, RangeRequest, Request, StatusResponse, VERSION,
 };
 use serde_json::json;

@@ -2,7 +2,7 @@
 
 use axum::http::{StatusCode, header};
 use axum::response::{IntoResponse as _, Response as HttpResponse};
-use glassraft_core::etcd_api::gateway::http_status;
+use glassraft_base::etcd_api::gateway::http_status;
 use serde_json::json;
 
 use super::cluster::Refusal;

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::{Console, EntryId};
-use glassraft_core::stdio::OutputLine;
+use glassraft_base::NodeId;
+use glassraft_base::stdio::OutputLine;
+use glassraft_console::{Console, EntryId};
 use tokio::sync::oneshot;
 
 /// The output of console commands, and the exit status of the last.

@@ -5,7 +5,7 @@
 
 use axum::body::{Body, Bytes};
 use axum::extract::Request;
-use glassraft_core::etcd_api::{Code, MAX_CLIENT_SEND_BYTES};
+use glassraft_base::etcd_api::{Code, MAX_CLIENT_SEND_BYTES};
 use tokio_stream::StreamExt as _;
 use tonic::Status;
 

@@ -10,12 +10,12 @@ use std::time::{SystemTime, UNIX_EPOCH};
 use axum::body::Body;
 use axum::http::HeaderMap;
 use axum::http::Response;
-use glassraft_core::base::{MAX_PROGRAM_NODES, Micros, NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CLUSTER_VERSION, Error, Request, StatusResponse, StreamResponse, VERSION, member_id,
 };
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Event, EventKind, LossReason, MessageKind, NodeEvent};
+use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, RequestId};
+use glassraft_run::Run;
+use glassraft_world::{Event, EventKind, LossReason, MessageKind, NodeEvent};
 use http_body_util::BodyExt as _;
 use prometheus::core::Collector;
 use prometheus::proto::Gauge;

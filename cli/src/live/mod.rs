@@ -40,8 +40,8 @@ use std::sync::Arc;
 
 use anyhow::{Context as _, bail};
 use clap::ArgMatches;
-use glassraft_core::base::{MAX_NODES, NodeId};
-use glassraft_core::share::run_log;
+use glassraft_base::{MAX_NODES, NodeId};
+use glassraft_share::run_log;
 use tokio::net::TcpListener;
 use tokio::sync::Mutex;
 

@@ -6,9 +6,9 @@ use std::path::{Path, PathBuf};
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::share::run_log::Reader;
-use glassraft_core::trace::Recording;
-use glassraft_core::world::{MAX_NODES, Setup, SystemKind};
+use glassraft_run::Recording;
+use glassraft_share::run_log::Reader;
+use glassraft_world::{MAX_NODES, Setup, SystemKind};
 
 use super::attached::AccessOptions;
 use super::settings::Setting;

@@ -12,11 +12,11 @@ use axum::extract::{FromRequest, Path, Request, State};
 use axum::http::{HeaderMap, StatusCode, Uri, header};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::{get, post};
-use glassraft_core::base::NodeId;
-use glassraft_core::console::EntryId;
-use glassraft_core::share::{PackedLog, run_log};
-use glassraft_core::stdio::MAX_LINE_BYTES;
+use glassraft_base::NodeId;
+use glassraft_base::stdio::MAX_LINE_BYTES;
+use glassraft_console::EntryId;
 use glassraft_hosting::files::INDEX;
+use glassraft_share::{PackedLog, run_log};
 use serde_json::json;
 
 use super::cluster::{Cluster, LineResult};

@@ -7,12 +7,12 @@ use std::path::{Path, PathBuf};
 use std::rc::Rc;
 
 use anyhow::{Context as _, anyhow, bail};
-use glassraft_core::base::{Behaviour, Micros};
-use glassraft_core::console::{Console, OutputLimits};
-use glassraft_core::share::PackedLog;
-use glassraft_core::share::run_log::{self, Checker, Line, Mark, Reader};
-use glassraft_core::trace::{Follower, Recording, Replay, ReplayTarget, Run};
-use glassraft_core::world::{Action, SystemKind};
+use glassraft_base::{Behaviour, Micros};
+use glassraft_console::{Console, OutputLimits};
+use glassraft_run::{Follower, Recording, Replay, ReplayTarget, Run};
+use glassraft_share::PackedLog;
+use glassraft_share::run_log::{self, Checker, Line, Mark, Reader};
+use glassraft_world::{Action, SystemKind};
 
 use crate::input;
 

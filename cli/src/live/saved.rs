@@ -1,8 +1,8 @@
 //! The page of a saved run that is too large for an address: the page gets it in pieces, as that of a running cluster.
 
-use glassraft_core::base::Micros;
-use glassraft_core::share::run_log::{self, Mark};
-use glassraft_core::trace::Recording;
+use glassraft_base::Micros;
+use glassraft_run::Recording;
+use glassraft_share::run_log::{self, Mark};
 
 use super::feed::Board;
 use super::page::{Followed, files};

@@ -4,8 +4,8 @@ use std::str::FromStr;
 
 use anyhow::{anyhow, bail};
 use clap::{Arg, ArgMatches};
-use glassraft_core::console::parse_duration_us;
-use glassraft_core::world::{DurationRange, Latency, LatencyShape, Setup};
+use glassraft_console::parse_duration_us;
+use glassraft_world::{DurationRange, Latency, LatencyShape, Setup};
 
 use crate::arguments::{bad_number, boolean, in_order, option};
 

@@ -1,8 +1,8 @@
 //! The snapshot of a node as real clients get it: a database file of etcd, in parts.
 
 use bytes::Bytes;
-use glassraft_core::etcd_api::SnapshotResponse;
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_base::etcd_api::SnapshotResponse;
+use glassraft_catalog::Catalog;
 
 /// The size of a part (`etcdserver/api/v3rpc/maintenance.go`, `snapshotSendBufferSize`).
 const PART_BYTES: usize = 32 * 1024;

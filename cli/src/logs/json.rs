@@ -1,10 +1,8 @@
 //! The answers as one line of JSON.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{
-    Answers, Candidate, Cell, Example, Possibility, Reading, Survival, Verdict,
-};
-use glassraft_core::scene::{Beat, Story};
+use glassraft_base::NodeId;
+use glassraft_lessons::scene::{Beat, Story};
+use glassraft_logs::{Answers, Candidate, Cell, Example, Possibility, Reading, Survival, Verdict};
 use serde::Serialize;
 
 /// The last two answers are `null` for an impossible table, because they presuppose a real cluster.

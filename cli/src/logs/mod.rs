@@ -10,9 +10,9 @@ use std::process::ExitCode;
 
 use anyhow::{Context as _, bail};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_core::logs::{Effort, Possibility, Reading, Table};
 use glassraft_lessons::scene::replayed_answers;
 use glassraft_lessons::what_if::Answered;
+use glassraft_logs::{Effort, Possibility, Reading, Table};
 
 use crate::arguments::{Strict, format_option, repeatable, subcommand, values, wants_json};
 use crate::{input, output};

@@ -1,11 +1,10 @@
 //! Lays out the report about a table in English.
 
-use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Cell, Fate, Reading, Row, Table, Violation};
+use glassraft_base::{NodeId, Wording};
 use glassraft_lessons::what_if::{
     Answered, Asked, Chance, Commit, Course, Pace, Prospect, Reach, Repaired, Report, Survivors,
 };
-use glassraft_logs::{Names, configuration_text};
+use glassraft_logs::{Cell, Fate, Names, Reading, Row, Table, Violation, configuration_text};
 
 use super::storyboard::{self, listed, with_votes};
 use crate::output;

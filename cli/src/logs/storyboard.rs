@@ -2,9 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Example, MAX_ENTRIES};
-use glassraft_logs::{Names, Passage, Sentence};
+use glassraft_base::{NodeId, Wording};
+use glassraft_logs::{Example, MAX_ENTRIES, Names, Passage, Sentence};
 
 use crate::output::WIDTH;
 

@@ -3,7 +3,7 @@
 
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::shorten;
+use glassraft_base::shorten;
 
 /// How the line begins that repeats the cause when a program has ended.
 pub(super) const CAUSE: &str = "last error: ";

@@ -3,8 +3,8 @@
 use std::path::PathBuf;
 use std::sync::Arc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::systems::maelstrom::line::MessageLine;
+use glassraft_base::NodeId;
+use glassraft_maelstrom::line::MessageLine;
 
 /// What a process has done.
 #[derive(Debug)]

@@ -7,13 +7,13 @@ use std::fmt;
 use std::ops::Range;
 use std::time::Duration;
 
-use glassraft_core::base::{Micros, shorten};
-use glassraft_core::check::without_events;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::SceneError;
-use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
-use glassraft_core::systems::maelstrom::{ENDED, RECOVERY_US};
-use glassraft_core::world::EventId;
+use glassraft_base::{Micros, shorten};
+use glassraft_lessons::scene::SceneError;
+use glassraft_maelstrom::figures::{Figure, Rating};
+use glassraft_maelstrom::{ENDED, RECOVERY_US};
+use glassraft_run::check::without_events;
+use glassraft_world::EventId;
+use glassraft_world::promises::Promise;
 
 use super::cause::{CAUSE, CauseFinder};
 use super::player::{End, ProgramPlayer, START_LIMIT_US};

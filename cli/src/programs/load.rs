@@ -8,7 +8,7 @@ use std::fs;
 use std::ops::Range;
 use std::path::{Path, PathBuf};
 
-use glassraft_core::base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId};
 
 use super::process::Processes;
 use super::spin::{Spin, SpinFinder, Usage};

@@ -21,14 +21,14 @@ use std::io;
 use std::sync::Arc;
 use std::sync::mpsc::SyncSender;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::{RunObserver, to_explain};
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::scene::FaultRecorder;
-use glassraft_core::soak::FaultPlan;
-use glassraft_core::systems::maelstrom::{ENDED, ReportShortener};
-use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
+use glassraft_base::{Micros, NodeId};
+use glassraft_lessons::scene::FaultRecorder;
+use glassraft_maelstrom::{ENDED, ReportShortener};
+use glassraft_run::check::{RunObserver, to_explain};
+use glassraft_run::soak::FaultPlan;
+use glassraft_run::{NodeState, Run};
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{Action, Event, EventKind, NodeEvent, Setup, Workload};
 
 pub(crate) use channel::{Heard, Listener, ProgramCommand, Said};
 pub(crate) use command_line::{from_anywhere, no_scene, quoted, word};

@@ -6,11 +6,11 @@ use std::sync::mpsc::{Receiver, sync_channel};
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::promises::Verdict;
-use glassraft_core::scene::{Scene, SceneError, ScenePlayer};
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{Action, ActionError, EventId, LinkChange, Setup};
+use glassraft_base::{Micros, NodeId};
+use glassraft_lessons::scene::{Scene, SceneError, ScenePlayer};
+use glassraft_run::NodeState;
+use glassraft_world::promises::Verdict;
+use glassraft_world::{Action, ActionError, EventId, LinkChange, Setup};
 use tempfile::TempDir;
 
 use super::load::Load;

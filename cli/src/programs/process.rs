@@ -11,8 +11,8 @@ use std::sync::{Arc, Mutex, MutexGuard};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::{NodeId, shorten};
-use glassraft_core::systems::maelstrom::{MESSAGES_LEFT_OUT, Report};
+use glassraft_base::{NodeId, shorten};
+use glassraft_maelstrom::{MESSAGES_LEFT_OUT, Report};
 
 use super::cause::{CAUSE, CauseFinder};
 use super::channel::{Heard, Listener, ProgramCommand, Said};

@@ -3,9 +3,9 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use glassraft_core::base::{Micros, RequestId};
-use glassraft_core::systems::maelstrom::is_worker;
-use glassraft_core::world::{Action, Event, EventKind, ProgramEvent};
+use glassraft_base::{Micros, RequestId};
+use glassraft_maelstrom::is_worker;
+use glassraft_world::{Action, Event, EventKind, ProgramEvent};
 
 /// A request that fails sooner than this has not run into a timeout.
 const SHORTEST_TIMEOUT_US: Micros = 400_000;

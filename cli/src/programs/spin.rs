@@ -5,7 +5,7 @@
 
 use std::ops::Range;
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 
 /// The processor time that a program may need to start, for any other piece of work, and for each message on top of that.
 const START_US: Micros = 10_000_000;

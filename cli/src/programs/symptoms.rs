@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use glassraft_core::base::{Micros, NodeId, shorten};
-use glassraft_core::systems::maelstrom::{HINT, MESSAGES_LEFT_OUT, NO_SUCH_NODE, Report};
-use glassraft_core::world::{Action, Event, EventKind, NodeEvent};
+use glassraft_base::{Micros, NodeId, shorten};
+use glassraft_maelstrom::{HINT, MESSAGES_LEFT_OUT, NO_SUCH_NODE, Report};
+use glassraft_world::{Action, Event, EventKind, NodeEvent};
 
 use super::cause::CauseFinder;
 use super::process::{REPORTS_LEFT_OUT, TOO_LONG};

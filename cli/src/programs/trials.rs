@@ -10,11 +10,11 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::ensure;
-use glassraft_core::base::Micros;
-use glassraft_core::promises::Verdict;
-use glassraft_core::scene::Scene;
-use glassraft_core::soak::{FaultPlan, PlannedFault};
-use glassraft_core::world::SystemKind;
+use glassraft_base::Micros;
+use glassraft_lessons::scene::Scene;
+use glassraft_run::soak::{FaultPlan, PlannedFault};
+use glassraft_world::SystemKind;
+use glassraft_world::promises::Verdict;
 
 use super::command_line::from_anywhere;
 use super::{Failure, Processes, ProgramPlayer};

@@ -15,11 +15,12 @@ use std::time::{Duration, Instant};
 
 use anyhow::Context as _;
 use clap::ArgMatches;
-use glassraft_core::share::{Position, Scenario, link, scenario};
-use glassraft_core::soak::{SoakOptions, SoakReport, shrink, soak_with_changes};
-use glassraft_core::systems::raft::RuleChanges;
-use glassraft_core::trace::Recording;
-use glassraft_run::soak::{RecoveryReport, Standstill, check_recovery};
+use glassraft_raft::RuleChanges;
+use glassraft_run::Recording;
+use glassraft_run::soak::{
+    RecoveryReport, SoakOptions, SoakReport, Standstill, check_recovery, shrink, soak_with_changes,
+};
+use glassraft_share::{Position, Scenario, link, scenario};
 use serde::Serialize;
 use serde_json::{Value, json};
 
@@ -331,7 +332,7 @@ fn print(summary: &Summary) -> anyhow::Result<()> {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::world::SystemKind;
+    use glassraft_world::SystemKind;
 
     use super::*;
 

@@ -8,9 +8,9 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_core::soak::SoakOptions;
-use glassraft_core::systems::raft::RuleChanges;
-use glassraft_core::world::{MAX_NODES, SystemKind};
+use glassraft_raft::RuleChanges;
+use glassraft_run::soak::SoakOptions;
+use glassraft_world::{MAX_NODES, SystemKind};
 
 use crate::arguments::{
     self, BaseUrl, Strict, ToBreak, format_option, number, option, path_operand, subcommand,

@@ -2,9 +2,9 @@
 
 use anyhow::{anyhow, ensure};
 use clap::{Arg, ArgMatches};
-use glassraft_core::console::notation;
-use glassraft_core::soak::{FaultClass, FaultPlan, PlanOptions};
-use glassraft_core::world::{ConsistencyModel, Exercise, Topology};
+use glassraft_console::notation;
+use glassraft_run::soak::{FaultClass, FaultPlan, PlanOptions};
+use glassraft_world::{ConsistencyModel, Exercise, Topology};
 
 use crate::arguments::{in_order, option, repeatable, suggesting};
 

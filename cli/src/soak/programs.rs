@@ -12,9 +12,9 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Duration;
 
 use anyhow::{Context as _, ensure};
-use glassraft_core::scene::Scene;
-use glassraft_core::soak::FaultPlan;
-use glassraft_core::world::{Exercise, SystemKind};
+use glassraft_lessons::scene::Scene;
+use glassraft_run::soak::FaultPlan;
+use glassraft_world::{Exercise, SystemKind};
 
 use crate::built_in::{self, Kind, Names};
 use crate::interrupt::{self, INTERRUPTED};

@@ -5,9 +5,9 @@ use std::path::Path;
 
 use anyhow::{Context as _, anyhow, bail};
 use clap::ArgMatches;
-use glassraft_core::assignment::{Assignment, Gradebook, Points, Status, is_assignment};
-use glassraft_core::task::TaskSource;
-use glassraft_core::task::homework::{Marking, Verdict};
+use glassraft_assignments::homework::{Marking, Verdict};
+use glassraft_assignments::{Assignment, Gradebook, Points, Status, is_assignment};
+use glassraft_lessons::task::TaskSource;
 
 use crate::arguments::{BaseUrl, value};
 use crate::output::Output;

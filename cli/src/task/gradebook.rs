@@ -2,8 +2,8 @@
 
 use anyhow::{Context as _, anyhow, ensure};
 use clap::ArgMatches;
-use glassraft_core::assignment::Points;
-use glassraft_core::task::homework::{Export, Policy, Results};
+use glassraft_assignments::Points;
+use glassraft_assignments::homework::{Export, Policy, Results};
 
 use crate::arguments::value;
 use crate::roster;

@@ -1,7 +1,7 @@
 //! The marks as JSON.
 
-use glassraft_core::assignment::{Gradebook, Points};
-use glassraft_core::task::homework::Marking;
+use glassraft_assignments::homework::Marking;
+use glassraft_assignments::{Gradebook, Points};
 use serde_json::{Value, json};
 
 use crate::arguments::BaseUrl;

@@ -11,7 +11,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, bail};
 use clap::parser::ValueSource;
 use clap::{Arg, ArgMatches, Command, ValueHint};
-use glassraft_core::task::{Task, TaskSource, built_in_tasks};
+use glassraft_lessons::task::{Task, TaskSource, built_in_tasks};
 
 use crate::arguments::{
     BaseUrl, one_of, option, repeatable, subcommand, switch, value, values, wants_json,

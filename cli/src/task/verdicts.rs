@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::task::homework::{Row, Verdict};
+use glassraft_assignments::homework::{Row, Verdict};
 
 use crate::output::Output;
 

@@ -1,10 +1,10 @@
 //! Verifies a task or an assignment by playing its model solutions.
 
 use anyhow::{Context as _, bail};
-use glassraft_core::assignment::{Assignment, Part, Work, is_assignment};
-use glassraft_core::scene::SceneError;
-use glassraft_core::share::link;
-use glassraft_core::task::{Judge, Task, TaskSource};
+use glassraft_assignments::{Assignment, Part, Work, is_assignment};
+use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::task::{Judge, Task, TaskSource};
+use glassraft_share::link;
 
 use crate::arguments::BaseUrl;
 use crate::output::Output;

@@ -5,7 +5,7 @@ use std::io::{BufRead as _, BufReader};
 use std::net::TcpListener;
 use std::process::{Command, Stdio};
 
-use glassraft_core::trace::{Catalogs, ClusterReport, read_report};
+use glassraft_run::{Catalogs, ClusterReport, read_report};
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use rcgen::{
     BasicConstraints, CertificateParams, CertifiedIssuer, DistinguishedName, IsCa, KeyPair,

@@ -2,7 +2,7 @@
 
 use std::process::Command;
 
-use glassraft_core::trace::{ClusterReport, read_report};
+use glassraft_run::{ClusterReport, read_report};
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 
 use super::attached::told;

@@ -4,10 +4,10 @@ use std::fs;
 use std::path::Path;
 use std::process::Command;
 
-use glassraft_core::etcd_api::MAX_SNAPSHOT_BYTES;
-use glassraft_core::share::backup::{Backup, Fit};
-use glassraft_core::systems::etcd::catalog::Catalog;
-use glassraft_core::trace::Run;
+use glassraft_base::etcd_api::MAX_SNAPSHOT_BYTES;
+use glassraft_catalog::Catalog;
+use glassraft_run::Run;
+use glassraft_share::backup::{Backup, Fit};
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use glassraft_tests::{Lab, n, put};
 

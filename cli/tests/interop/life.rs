@@ -5,9 +5,9 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::Setup;
+use glassraft_console::BlockingConsole;
 use glassraft_tests::real_etcd::{Member, free_members};
+use glassraft_world::Setup;
 
 use crate::live::wait_until;
 

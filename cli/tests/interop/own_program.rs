@@ -2,8 +2,8 @@
 
 use std::{fs, thread};
 
-use glassraft_core::soak::{FaultPlan, PlanOptions};
-use glassraft_core::world::Exercise;
+use glassraft_run::soak::{FaultPlan, PlanOptions};
+use glassraft_world::Exercise;
 
 use crate::process::{glassraft, output, text};
 

@@ -131,7 +131,7 @@ fn the_run_is_a_link_and_a_file() {
     for path in ["/link", "/run.json"] {
         let run = live.get(path);
         assert_eq!(run.status, 200, "{run:?}");
-        let recording = glassraft_core::share::read(&run.text).expect("the run can be read");
+        let recording = glassraft_share::read(&run.text).expect("the run can be read");
         assert_eq!(recording.actions.len(), 2, "{path}");
     }
 }

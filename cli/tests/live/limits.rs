@@ -1,7 +1,7 @@
 //! Messages that are larger than a node takes.
 
 use etcd_client::{Client, Error};
-use glassraft_core::etcd_api::MAX_CLIENT_SEND_BYTES;
+use glassraft_base::etcd_api::MAX_CLIENT_SEND_BYTES;
 
 use super::process::{Live, post};
 

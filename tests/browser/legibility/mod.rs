@@ -2,7 +2,7 @@
 //! shape, and none is too small.
 
 use anyhow::{Context as _, Result, ensure};
-use glassraft_core::scene::{BuiltInScene, Scene, built_in_scenes};
+use glassraft_lessons::scene::{BuiltInScene, Scene, built_in_scenes};
 use glassraft_sample::{is_full, report, seed, shuffled};
 use glassraft_webdriver::View;
 use serde_json::{Value, json};

@@ -1,8 +1,8 @@
 //! The cards of the Logs view, and the cells that it lights up for them.
 
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::RaftStep;
-use glassraft_core::world::{MessageKind, RaftMessage};
+use glassraft_run::RaftStep;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind, RaftMessage};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has_class, inside, texts};
@@ -88,7 +88,7 @@ fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {
 
 /// The lit cells explain the reply: an append is rejected, or a vote refused, exactly if they say so.
 fn check_compared(rendered: &Rendered<'_>, step: &RaftStep) -> Result<(), String> {
-    let lit = |node: glassraft_core::base::NodeId| -> Option<u64> {
+    let lit = |node: glassraft_base::NodeId| -> Option<u64> {
         let cell = rendered
             .peek(&format!("[data-row='{}'] .compared", node.number()))
             .pop()?;

@@ -2,10 +2,10 @@
 
 use std::borrow::Cow;
 
-use glassraft_core::base::Role;
-use glassraft_core::narration::Subject;
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
+use glassraft_base::Role;
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};

@@ -1,9 +1,9 @@
 //! The clients: what they wait for, and what they have heard.
 
-use glassraft_core::base::RequestId;
-use glassraft_core::etcd_api::Response;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{EventId, EventKind, SystemKind};
+use glassraft_base::RequestId;
+use glassraft_base::etcd_api::Response;
+use glassraft_run::NodeFrame;
+use glassraft_world::{EventId, EventKind, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, is_part_of, node_in, texts};
@@ -36,7 +36,7 @@ fn open(rendered: &Rendered<'_>, node: &NodeFrame, of_user: bool) -> usize {
 fn heard<'a>(
     rendered: &'a Rendered<'_>,
     node: &NodeFrame,
-) -> Option<(&'a Result<Response, glassraft_core::etcd_api::Error>, bool)> {
+) -> Option<(&'a Result<Response, glassraft_base::etcd_api::Error>, bool)> {
     let mut events = (0..rendered.frame.events)
         .rev()
         .filter_map(|id| rendered.run.trace().get(EventId(id)));

@@ -2,12 +2,12 @@
 
 use std::sync::LazyLock;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState, Run};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, Packet, SystemKind};
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
 use glassraft_explanation::stop::{Highlight, Meter};
+use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, EventKind, NodeEvent, Packet, SystemKind};
 use regex::Regex;
 use scraper::ElementRef;
 

@@ -1,6 +1,6 @@
 //! What the checks read of an element.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use scraper::{ElementRef, Selector};
 
 /// The elements inside of another.

@@ -1,10 +1,10 @@
 //! The logs: which entries a node has, their terms and values, and what is committed, on disk and about to be
 //! overwritten.
 
-use glassraft_core::base::Role;
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_base::Role;
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
 use scraper::ElementRef;
 
 use crate::claims::named::is_configuration;

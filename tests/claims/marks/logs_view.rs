@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
 use regex::Regex;
 use scraper::ElementRef;
 

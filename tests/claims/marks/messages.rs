@@ -1,8 +1,8 @@
 //! The messages in flight, those that wait for a paused node, and those that were lost.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{EventId, EventKind, LossReason, MessageKind, Packet};
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
+use glassraft_world::{EventId, EventKind, LossReason, MessageKind, Packet};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};

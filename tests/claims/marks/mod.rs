@@ -16,8 +16,8 @@ mod nodes;
 mod notes;
 mod rendered;
 
-use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::trace::Run;
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_run::Run;
 use scraper::{Html, Selector};
 
 use crate::session::View;

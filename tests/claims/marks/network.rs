@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::LossReason;
+use glassraft_base::NodeId;
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::LossReason;
 use scraper::ElementRef;
 
 use crate::claims::moment::is_majority;
@@ -114,7 +114,7 @@ fn check_side(
         .filter(|node| members.contains(&node.node))
         .max_by_key(|node| {
             let (leads, last) = (
-                node.role() == Some(glassraft_core::base::Role::Leader),
+                node.role() == Some(glassraft_base::Role::Leader),
                 node.last_index(),
             );
             if node.has_paper_raft() && !leads {

@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Role;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
-use glassraft_world::NewCluster;
+use glassraft_base::Role;
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{attribute, ensure, has, has_class, inside, texts};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::Role;
-use glassraft_core::trace::NodeFrame;
+use glassraft_base::Role;
+use glassraft_run::NodeFrame;
 
 use super::element::{attribute, ensure, text, texts};
 use super::rendered::Rendered;

@@ -3,9 +3,9 @@
 use std::cell::RefCell;
 use std::collections::HashSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{EventId, EventKind, MessageKind, Packet};
+use glassraft_base::NodeId;
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::{EventId, EventKind, MessageKind, Packet};
 use scraper::{ElementRef, Html, Selector};
 
 use crate::session::View;

@@ -2,9 +2,9 @@
 
 use std::sync::LazyLock;
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::world::MessageKind as Kind;
+use glassraft_base::Role;
+use glassraft_raft::RuleChange;
+use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::{Args, Pattern};
 use crate::words::paper::configuration;

@@ -1,9 +1,9 @@
 //! When a node makes each check, in which order, and which checks an explanation must not leave out.
 
-use glassraft_core::base::{Role, TimerKind};
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{MessageKind as Kind, ProgressState};
+use glassraft_base::{Role, TimerKind};
 use glassraft_raft::configuration_of;
+use glassraft_run::NodeState;
+use glassraft_world::{MessageKind as Kind, ProgressState};
 
 use crate::words::raft::Rule;
 

@@ -3,19 +3,16 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use glassraft_core::base::{
-    BrokenRule, Configuration, HaltReason, Micros, NodeId, Role, TimerKind,
-};
-use glassraft_core::etcd_api::RestoreConfig;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{PaperRule, Settings};
-use glassraft_core::trace::{Frame, NodeFrame, RaftStep, Run};
-use glassraft_core::world::{
-    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
-    SystemKind,
-};
+use glassraft_base::etcd_api::RestoreConfig;
+use glassraft_base::{BrokenRule, Configuration, HaltReason, Micros, NodeId, Role, TimerKind};
 use glassraft_lessons::paper::queries;
-use glassraft_world::founded_cluster;
+use glassraft_raft::{PaperRule, Settings};
+use glassraft_run::{Frame, NodeFrame, RaftStep, Run};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{
+    Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, RaftMessage,
+    SystemKind, founded_cluster,
+};
 
 use crate::claims::moment::is_majority;
 

@@ -1,6 +1,6 @@
 //! The fields of the messages that a step produces, held to what their sender has.
 
-use glassraft_core::world::{MessageKind as Kind, RaftMessage};
+use glassraft_world::{MessageKind as Kind, RaftMessage};
 
 use crate::words::fields::{Field, of};
 

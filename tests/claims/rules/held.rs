@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::Frame;
-use glassraft_core::world::{Event, EventKind, NodeEvent, RaftMessage};
+use glassraft_base::NodeId;
+use glassraft_run::Frame;
+use glassraft_world::{Event, EventKind, NodeEvent, RaftMessage};
 
 pub(super) struct HeldMessage {
     pub(super) message: RaftMessage,

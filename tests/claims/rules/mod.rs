@@ -25,15 +25,15 @@ mod values;
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::BrokenRule;
-use glassraft_core::harm::Comparison;
-use glassraft_core::narration::Sentence;
-use glassraft_core::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{EventId, MessageKind, SystemKind};
+use glassraft_base::BrokenRule;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::Highlight;
+use glassraft_lessons::harm::Comparison;
+use glassraft_lessons::scene::{Picture, Scene, ScenePlayer, built_in_scenes};
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_sample::sample_with;
+use glassraft_world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;
 use crate::ui::headline;

@@ -1,10 +1,10 @@
 //! The title of a step, and the lines about the paper, about a broken rule and about an uncommitted entry.
 
-use glassraft_core::base::{BrokenRule, Role, TimerKind};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::RaftContents;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{MessageKind as Kind, ProgressState, SystemKind};
+use glassraft_base::{BrokenRule, Role, TimerKind};
+use glassraft_raft::RaftContents;
+use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind as Kind, ProgressState, SystemKind};
 
 use crate::words::raft::Note;
 

@@ -1,10 +1,10 @@
 //! The runs whose steps are judged.
 
-use glassraft_core::base::{BrokenRule, Micros, NodeId};
-use glassraft_core::console::Console;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, MessageFault, MessageKind, Setup, SystemKind, Workload};
+use glassraft_base::{BrokenRule, Micros, NodeId};
+use glassraft_console::Console;
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{Frame, Run};
+use glassraft_world::{Action, MessageFault, MessageKind, Setup, SystemKind, Workload};
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 

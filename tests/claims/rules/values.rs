@@ -1,9 +1,8 @@
 //! The comparisons and changes beside the rules. Each name is looked up, and each sign is checked.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::MessageKind as Kind;
-use glassraft_core::world::PeerProgress;
+use glassraft_base::NodeId;
 use glassraft_lessons::paper::queries;
+use glassraft_world::{MessageKind as Kind, PeerProgress};
 
 use crate::words::raft::Rule;
 
@@ -159,7 +158,7 @@ impl Lookup<'_> {
         let f = self.f;
         let of = |kinds: &[Kind], value: u64| kinds.contains(&f.kind()?).then_some(value);
         let votes = [Kind::VoteRequest, Kind::PreVoteRequest];
-        let of_all = |value: fn(&glassraft_core::world::PeerProgress) -> u64| {
+        let of_all = |value: fn(&glassraft_world::PeerProgress) -> u64| {
             let first = value(f.followers().next()?);
             f.followers().all(|it| value(it) == first).then_some(first)
         };

@@ -2,12 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{
-    Action, ClockChange, DiskChange, EventKind, LossReason, MessageFault, MessageKind,
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::NodeState;
+use glassraft_world::{
+    Action, ClockChange, DiskChange, EventKind, LossReason, MessageFault, MessageKind, NewCluster,
 };
-use glassraft_world::NewCluster;
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

@@ -1,8 +1,8 @@
 //! Requests of clients, and what they hear.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{Error, Operation, Request, Response};
-use glassraft_core::world::{Event, EventId, EventKind, NodeEvent, ProgramEvent};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Error, Operation, Request, Response};
+use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;

@@ -1,10 +1,10 @@
 //! Elections.
 
-use glassraft_core::base::{NodeId, Role, TimerKind};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_core::world::{EventKind, MessageKind, NodeEvent, Packet};
+use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_raft::RuleChange;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::{Moment, is_majority};

@@ -1,9 +1,9 @@
 //! Objects of Kubernetes.
 
-use glassraft_core::etcd_api::{Operation, Request};
-use glassraft_core::kubernetes::{ObjectWrite, fact};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{EventKind, NodeEvent};
+use glassraft_base::etcd_api::{Operation, Request};
+use glassraft_base::kubernetes::{ObjectWrite, fact};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

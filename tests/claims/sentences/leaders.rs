@@ -1,8 +1,8 @@
 //! Leaders and candidates that give up.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{EventKind, MessageKind, NodeEvent};
+use glassraft_base::{NodeId, Role};
+use glassraft_run::NodeState;
+use glassraft_world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::{Moment, is_majority};

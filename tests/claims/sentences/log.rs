@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::NodeEvent;
+use glassraft_base::{NodeId, Role};
+use glassraft_run::NodeFrame;
+use glassraft_world::NodeEvent;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::{Moment, is_majority, named_entry};

@@ -1,6 +1,6 @@
 //! The members of the cluster.
 
-use glassraft_core::base::{Configuration, NodeId};
+use glassraft_base::{Configuration, NodeId};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

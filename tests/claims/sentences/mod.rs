@@ -21,7 +21,7 @@ pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
 
 use std::sync::LazyLock;
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 
 use super::claim::{Args, Claim, Pattern};
 use super::moment::Moment;
@@ -59,7 +59,7 @@ const OTHERS: &[&[Claim]] = &[
 type Patterns = Vec<(Pattern, &'static Claim)>;
 
 static PATTERNS: LazyLock<Vec<(SystemKind, Patterns)>> = LazyLock::new(|| {
-    let all = glassraft_core::systems::all().chain([SystemKind::Maelstrom]);
+    let all = glassraft_run::systems::all().chain([SystemKind::Maelstrom]);
     all.map(|system| (system, patterns(system))).collect()
 });
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{
     Action, EventKind, LinkChange, MessageFault, MessageKind, NodeEvent, ProgramEvent, StreamEvent,
 };
 

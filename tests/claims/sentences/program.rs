@@ -1,10 +1,10 @@
 //! Programs of students, of which only the output is known.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::maelstrom::Report;
-use glassraft_core::trace::{NodeFrame, NodeState};
-use glassraft_core::world::{Event, EventId, EventKind, NodeEvent};
+use glassraft_base::{NodeId, Role};
+use glassraft_maelstrom::Report;
+use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Event, EventId, EventKind, NodeEvent};
 use serde_json::Value;
 
 use crate::claims::claim::{Args, Claim};

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId, Role};
-use glassraft_core::trace::{NodeFrame, NodeState};
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_run::{NodeFrame, NodeState};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::{Moment, is_majority};

@@ -1,8 +1,8 @@
 //! The captions of a read, and of a request that its node cannot serve.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
+use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::recent_keys;
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
 
 use super::super::claim::Claim;
 use super::super::moment::{Moment, is_majority};

@@ -2,9 +2,9 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{NodeFrame, NodeState};
-use glassraft_core::world::{Event, EventId, EventKind, Packet};
+use glassraft_base::NodeId;
+use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::{Event, EventId, EventKind, Packet};
 
 use super::super::moment::{Moment, named_entry};
 

@@ -1,8 +1,8 @@
 //! The captions of the stops in a write or an election. They are judged by the messages that have arrived.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{Event, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
+use glassraft_base::{NodeId, Role};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Event, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use super::step::{arrival, is, named, stop, was};
 use crate::claims::claim::{Args, Claim};

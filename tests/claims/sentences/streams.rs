@@ -1,10 +1,10 @@
 //! Watches and leases.
 
-use glassraft_core::base::Role;
-use glassraft_core::etcd_api::{
+use glassraft_base::Role;
+use glassraft_base::etcd_api::{
     Operation, StreamRequest, StreamResponse, WatchCreateRequest, WatchRequestUnion,
 };
-use glassraft_core::world::{EventKind, NodeEvent, StreamEvent};
+use glassraft_world::{EventKind, NodeEvent, StreamEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::world::{
+use glassraft_world::{
     Action, EventId, EventKind, MessageKind, NodeEvent, Packet, ProgramEvent, StreamEvent,
 };
 use scraper::ElementRef;

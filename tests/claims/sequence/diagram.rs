@@ -4,9 +4,9 @@ use std::cell::RefCell;
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Event, EventId};
+use glassraft_base::NodeId;
+use glassraft_run::{Frame, Run};
+use glassraft_world::{Event, EventId};
 use scraper::{ElementRef, Html};
 
 use crate::claims::marks::element::{attribute, ensure, inside, node_in};

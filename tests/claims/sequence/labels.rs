@@ -1,12 +1,10 @@
 //! The labels at the lanes, and the values below the badges.
 
-use glassraft_core::base::{Role, TimerKind};
-use glassraft_core::etcd_api::{Request, Response};
-use glassraft_core::narration::{Subject, recent_keys};
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{
-    Action, EventId, EventKind, MessageKind, NodeEvent, Packet, ProgramEvent,
-};
+use glassraft_base::etcd_api::{Request, Response};
+use glassraft_base::{Role, TimerKind};
+use glassraft_explanation::narration::{Subject, recent_keys};
+use glassraft_run::NodeFrame;
+use glassraft_world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, ProgramEvent};
 
 use crate::claims::marks::element::{after_key, ensure, is_part_of, node_in, text};
 use crate::claims::named::is_configuration;

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::NodeState;
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
 
 use crate::claims::marks::element::{attribute, ensure, has, inside, node_in, text, texts};
 use crate::texts::duration;

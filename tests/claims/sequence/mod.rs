@@ -10,10 +10,10 @@ mod lanes;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use glassraft_core::scene::{BuiltInScene, Picture, Scene, SceneSource, built_in_scenes};
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{Run, TraceLimits};
-use glassraft_core::world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
+use glassraft_lessons::scene::{BuiltInScene, Picture, Scene, SceneSource, built_in_scenes};
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{Run, TraceLimits};
+use glassraft_world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
 use scraper::Html;
 
 use crate::session::Store;
@@ -68,7 +68,7 @@ fn assert_drawn(drawn: &BTreeSet<String>, wanted: &[&str]) {
 
 #[test]
 fn diagrams_of_random_runs_are_true() {
-    for system in glassraft_core::systems::all() {
+    for system in glassraft_run::systems::all() {
         let mut drawn = BTreeSet::new();
         for seed in super::seeds(4) {
             let options = SoakOptions::of_system(system, 3_000);

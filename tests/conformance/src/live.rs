@@ -5,8 +5,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, Result, bail};
 use bytes::Bytes;
-use glassraft_core::etcd_api::gateway::{self, response_json, stream_response_json};
-use glassraft_core::etcd_api::{Request, Response, StreamResponse};
+use glassraft_base::etcd_api::gateway::{self, response_json, stream_response_json};
+use glassraft_base::etcd_api::{Request, Response, StreamResponse};
 use glassraft_tests::live_process::LiveProcess;
 use prost::Message;
 use serde_json::{Value, json};

@@ -5,7 +5,7 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 use anyhow::{Result, bail, ensure};
-use glassraft_core::etcd_api::member_id;
+use glassraft_base::etcd_api::member_id;
 use serde_json::{Value, json};
 
 use crate::ending::{MARGIN, SHORT_TTL};

@@ -3,11 +3,11 @@
 use std::time::Duration;
 
 use anyhow::{Result, anyhow, bail};
-use glassraft_core::etcd_api::gateway::{
+use glassraft_base::etcd_api::gateway::{
     self, error_json, response_json, stream_error_json, stream_response_json,
 };
-use glassraft_core::world::Action;
 use glassraft_tests::{Lab, n, with_token};
+use glassraft_world::Action;
 use serde_json::{Value, json};
 
 /// The timeout of a request, in µs.

@@ -1,7 +1,7 @@
 //! Damaged snapshots of etcd. They have no SHA-256 at their end, as the database of a member has none: it would only
 //! take time.
 
-use glassraft_core::share::backup::Backup;
+use glassraft_share::backup::Backup;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n, put};
 

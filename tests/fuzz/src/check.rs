@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use glassraft_core::share::{self, LinkError, Scenario, Start, limits, link, scenario, session};
+use glassraft_share::{LinkError, Scenario, Start, limits, link, scenario, session};
 
 use crate::MEMORY;
 
@@ -37,7 +37,7 @@ pub fn check(input: &str) -> (bool, usize) {
     });
     let before = MEMORY.current_usage();
     MEMORY.reset_peak_usage();
-    let read = share::read(input);
+    let read = glassraft_share::read(input);
     let bytes = MEMORY.peak_usage().saturating_sub(before);
     assert!(bytes <= MAX_BYTES, "reading the input took {bytes} bytes");
     let recording = match read {
@@ -84,7 +84,7 @@ pub fn check(input: &str) -> (bool, usize) {
 
 /// Reads the input as a session, which can have several branches.
 fn check_session(input: &str) {
-    let session = match share::read_session(input) {
+    let session = match glassraft_share::read_session(input) {
         Ok(session) => session,
         // The active branch is valid, but another one is not.
         Err(error) => {

@@ -1,9 +1,7 @@
 //! The random inputs.
 
-use glassraft_core::share::{Scenario, Session, link, scenario, session};
-use glassraft_core::trace::{
-    Branch, BranchId, RecordedAction, Recording, RunPosition, SavedBranch,
-};
+use glassraft_run::{Branch, BranchId, RecordedAction, Recording, RunPosition, SavedBranch};
+use glassraft_share::{Scenario, Session, link, scenario, session};
 use glassraft_tests::forge;
 use glassraft_tests::recordings::{self, Random};
 

@@ -1,8 +1,8 @@
 //! Flags, addresses and variables of the client programs, as people type them.
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::Behaviour;
+use glassraft_console::BlockingConsole;
+use glassraft_world::{Setup, SystemKind};
 
 /// What the lines print on three nodes.
 fn output_under(behaviour: Behaviour, system: SystemKind, lines: &[&str]) -> String {

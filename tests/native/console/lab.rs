@@ -1,10 +1,10 @@
 //! The lab's own commands, and the shell, while a page advances the time.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::EntryId;
-use glassraft_core::stdio::StdStream;
-use glassraft_core::world::{EventId, Setup};
+use glassraft_base::NodeId;
+use glassraft_base::stdio::StdStream;
+use glassraft_console::EntryId;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::{EventId, Setup};
 
 /// Advances the run in frames of 16 ms, like the page, until a command has exited.
 fn advance_until_exit(lab: &mut Lab, id: EntryId) {

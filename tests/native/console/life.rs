@@ -1,10 +1,10 @@
 //! Addresses, data directories and `etcd`, as guides use them. `life.txt` has the sessions.
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::share::{Start, link};
-use glassraft_core::trace::Run;
-use glassraft_core::world::Setup;
+use glassraft_console::BlockingConsole;
+use glassraft_run::Run;
+use glassraft_share::{Start, link};
 use glassraft_tests::{Lab, n, printed, trace_hash};
+use glassraft_world::Setup;
 
 fn through_link(run: &Run) -> Run {
     let link = link::encode(run.recording()).expect("the run fits a link");

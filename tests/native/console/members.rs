@@ -1,10 +1,10 @@
 //! The `member` command, which takes node names instead of IDs.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::etcd_api::Request;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{Action, EventId, EventKind};
+use glassraft_base::etcd_api::Request;
+use glassraft_base::{NodeId, Role};
+use glassraft_run::NodeState;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::{Action, EventId, EventKind};
 
 /// A cluster of three nodes that has been connected long enough for etcd's health checks.
 fn healthy_cluster() -> (Lab, NodeId) {

@@ -13,7 +13,7 @@ mod tutorials;
 mod until;
 mod whole_paper;
 
-use glassraft_core::console::{self, Console, OutputLimits};
+use glassraft_console::{Console, OutputLimits};
 use glassraft_tests::{Lab, n, printed, put};
 
 #[test]
@@ -142,7 +142,7 @@ fn the_labs_commands_and_completions_work() {
         Some(0)
     );
     assert!(printed(&lab.type_line(n(1), "help")).contains("etcdctl put KEY VALUE"));
-    let completions = |line: &str| console::complete(lab.run.frame(), line);
+    let completions = |line: &str| glassraft_console::complete(lab.run.frame(), line);
     assert_eq!(completions("etcdctl ge"), ["etcdctl get "]);
     assert_eq!(
         completions("etcdctl get --pr"),

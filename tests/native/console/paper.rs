@@ -1,13 +1,13 @@
 //! The console's commands and conditions for the paper's Raft.
 
-use glassraft_core::base::Role;
-use glassraft_core::console::{self, BlockingConsole};
-use glassraft_core::logs::Table;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::Setting;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::Role;
+use glassraft_console::BlockingConsole;
+use glassraft_logs::Table;
+use glassraft_raft::Setting;
+use glassraft_run::NodeFrame;
+use glassraft_share::TableStart;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Setup, SystemKind};
 
 /// A console on a table, where nothing happens unless a line asks for it.
 pub(super) fn manual(table: &str) -> BlockingConsole {
@@ -137,7 +137,7 @@ fn the_usual_commands_work() {
         "{help}"
     );
     assert!(play(console, "help set").contains("fast-back-up"));
-    let completed = |line| console::complete(console.run().frame(), line);
+    let completed = |line| glassraft_console::complete(console.run().frame(), line);
     assert_eq!(completed("set no"), ["set no-op "]);
     assert_eq!(completed("hand n2 App"), ["hand n2 AppendEntries "]);
 }

@@ -1,6 +1,6 @@
 //! Texts of several lines.
 
-use glassraft_core::console::Console;
+use glassraft_console::Console;
 use glassraft_tests::{Lab, n};
 
 /// The last output line of each command that has ended.

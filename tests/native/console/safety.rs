@@ -1,8 +1,8 @@
 //! The condition `a property is broken`, while a page advances the time.
 
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::TraceLimits;
+use glassraft_run::TraceLimits;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::promises::Promise;
 
 /// Loses a committed entry through lying disks. The next election violates a safety property.
 fn lose_an_entry(lab: &mut Lab) {

@@ -1,8 +1,8 @@
 //! The shell around the commands: lists, substitutions, wrappers, prompts, and what it refuses.
 
-use glassraft_core::console::{BlockingConsole, Console, complete, text_commands_of};
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::{BlockingConsole, Console, complete, text_commands};
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::{Setup, SystemKind};
 
 fn console(system: SystemKind) -> BlockingConsole {
     let setup = Setup {
@@ -249,7 +249,7 @@ fn nesting_and_output_have_limits() {
 #[test]
 fn prompts_are_told_from_values_and_comments() {
     let read = |system, text: &str| -> Vec<String> {
-        text_commands_of(system, text)
+        text_commands(system, text)
             .into_iter()
             .map(|it| it.text)
             .collect()

@@ -1,8 +1,8 @@
 //! Replays recorded sessions of a real etcdctl and etcdutl 3.7.4 in the console.
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::Setup;
+use glassraft_console::BlockingConsole;
 use glassraft_tests::transcripts::{self, AUTH, MORE, RecordedCommand, TRANSCRIPT, mask, sessions};
+use glassraft_world::Setup;
 
 const PASSWORD: &str = include_str!("recordings/etcdctl-password.txt");
 const WATCH: &str = include_str!("recordings/etcdctl-watch.txt");

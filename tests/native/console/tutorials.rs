@@ -1,7 +1,7 @@
 //! What beginners type: the commands of the first pages that each system has for them, in their order.
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_world::{Setup, SystemKind};
 
 /// Runs lines on three nodes. Each comes with a part of what the real program prints.
 fn follow(system: SystemKind, steps: &[(&str, &str)]) {

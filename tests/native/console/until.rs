@@ -1,9 +1,9 @@
 //! Conditions: waiting for them from a page, and checking them against recorded events.
 
-use glassraft_core::console::{ConditionWait, EventOrTime, WaitResult};
-use glassraft_core::trace::Run;
-use glassraft_core::world::EventId;
+use glassraft_console::{ConditionWait, EventOrTime, WaitResult};
+use glassraft_run::Run;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::EventId;
 
 /// The page uses [`ConditionWait`] directly.
 #[test]

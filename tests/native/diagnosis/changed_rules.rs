@@ -1,10 +1,10 @@
 //! The shortest run of each change that violates a property is diagnosed at the right step, or is a listed exception.
 
-use glassraft_core::harm::{Harm, Script};
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, EventKind, NodeEvent};
 use glassraft_diagnosis::Verdict;
+use glassraft_lessons::harm::{Harm, Script};
+use glassraft_raft::RuleChange;
+use glassraft_run::Run;
+use glassraft_world::{EventId, EventKind, NodeEvent};
 
 use super::dialect::Dialect;
 use super::exceptions::{OF_MEMBERSHIP, UNSEEN, is_exception};

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::world::MessageKind;
 use glassraft_sample::{is_full, report, sample};
 use glassraft_tests::chaos::Dice;
+use glassraft_world::MessageKind;
 
 use super::dialect::Dialect;
 use super::disk::Persistent;

@@ -3,10 +3,10 @@
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{MessageKind, Packet};
+use glassraft_base::NodeId;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{MessageKind, Packet};
 
 use super::disk::Persistent;
 use super::line::{Kind, Line};

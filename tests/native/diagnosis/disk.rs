@@ -6,9 +6,9 @@
 
 use std::mem::take;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::NodeFrame;
+use glassraft_base::NodeId;
+use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
 
 /// The persistent state of Figures 2 and 13.
 #[derive(Clone, Debug, Default, PartialEq)]

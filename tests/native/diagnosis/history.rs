@@ -8,14 +8,14 @@
 
 use std::ops::Range;
 
-use glassraft_core::base::Role;
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::harm::{Harm, Script};
-use glassraft_core::logs::{Answers, Possibility, Table};
-use glassraft_core::scene::{Beat, Story};
-use glassraft_core::systems::raft::{Order, RuleChange, Setting};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, Setup, SystemKind};
+use glassraft_base::Role;
+use glassraft_console::BlockingConsole;
+use glassraft_lessons::harm::{Harm, Script};
+use glassraft_lessons::scene::{Beat, Story};
+use glassraft_logs::{Answers, Possibility, Table};
+use glassraft_raft::{Order, RuleChange, Setting};
+use glassraft_run::Run;
+use glassraft_world::{EventId, Setup, SystemKind};
 
 /// A script that nodes have played after the history of its table.
 pub(crate) struct Played {

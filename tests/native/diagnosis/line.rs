@@ -1,8 +1,8 @@
 //! A line of a lab's trace, before a [dialect](super::dialect) spells it.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{EventId, Packet};
+use glassraft_base::{Micros, NodeId};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, Packet};
 
 use super::disk::Persistent;
 

@@ -6,9 +6,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::{Frame, Run};
+use glassraft_world::{
     Action, Event, EventId, EventKind, MessageFault, MessageKind, NodeEvent, Packet,
 };
 

@@ -1,7 +1,7 @@
 //! The JSON of etcd's gateway. Recorded messages are decoded and encoded again, byte for byte.
 
-use glassraft_core::etcd_api::gateway::{self, MessageSchema, error_json, http_status};
-use glassraft_core::etcd_api::{Error, Request};
+use glassraft_base::etcd_api::gateway::{self, MessageSchema, error_json, http_status};
+use glassraft_base::etcd_api::{Error, Request};
 use glassraft_tests::calls::any_call;
 use glassraft_tests::recorded::{self, Call};
 use glassraft_tests::recordings::Random;

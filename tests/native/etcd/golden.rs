@@ -1,15 +1,15 @@
 //! Repeats the recorded calls in order, and compares the responses with etcd's.
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::etcd_api::gateway::{
+use glassraft_base::etcd_api::gateway::{
     self, error_json, response_json, stream_error_json, stream_response_json,
 };
-use glassraft_core::etcd_api::{Code, Error, member_id};
-use glassraft_core::world::{Action, Setup};
+use glassraft_base::etcd_api::{Code, Error, member_id};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_tests::recorded::{
     self, Call, FAULTS, SEND_PAUSE_MS, STARTS, Start, pause_ms, read_time_ms,
 };
 use glassraft_tests::{Lab, n, with_token};
+use glassraft_world::{Action, Setup};
 use serde_json::{Value, json};
 
 use super::concurrency;

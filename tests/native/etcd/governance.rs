@@ -1,12 +1,12 @@
 //! Actions of an administrator: wiping disks, transferring leadership, changing settings.
 
-use glassraft_core::base::{HaltReason, NodeId, NodeOptions, ReadMode, Role};
-use glassraft_core::etcd_api::member_id;
-use glassraft_core::trace::{Machine, NodeState};
-use glassraft_core::world::{
+use glassraft_base::etcd_api::member_id;
+use glassraft_base::{HaltReason, NodeId, NodeOptions, ReadMode, Role};
+use glassraft_run::{Machine, NodeState};
+use glassraft_tests::{Lab, add, get, n, put, remove, role};
+use glassraft_world::{
     Action, ActionError, ClockChange, DiskChange, EventId, EventKind, NodeEvent, Setup,
 };
-use glassraft_tests::{Lab, add, get, n, put, remove, role};
 
 /// Restarts a node that can ask no other whether it has been a member before.
 fn restart_alone(lab: &mut Lab, node: NodeId) {

@@ -1,14 +1,13 @@
 //! Objects of Kubernetes: what kube-apiserver 1.37 has written, and what `kubectl get -o json` printed of it.
 
-use glassraft_core::etcd_api::{DeleteRangeRequest, Request, RequestOp, TargetUnion, TxnRequest};
-use glassraft_core::kubernetes::{self, Head, Writer};
-use glassraft_core::narration::{Narrator, Sentence, Subject, recent_keys};
-use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
-use glassraft_core::share;
-use glassraft_core::trace::StepKind;
-use glassraft_core::world::{Action, EventId, EventKind};
+use glassraft_base::etcd_api::{DeleteRangeRequest, Request, RequestOp, TargetUnion, TxnRequest};
+use glassraft_base::kubernetes::{self, Head, Writer};
+use glassraft_explanation::narration::{Narrator, Sentence, Subject, recent_keys};
+use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
+use glassraft_run::StepKind;
 use glassraft_tests::objects::{self, DEPLOYMENT, value};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, printed, put};
+use glassraft_world::{Action, EventId, EventKind};
 use serde_json::json;
 
 fn fact(value: &[u8]) -> Option<String> {
@@ -492,7 +491,7 @@ fn shape(txn: &TxnRequest) -> impl PartialEq + std::fmt::Debug + use<> {
 /// The scene writes by hand what kube-apiserver writes.
 #[test]
 fn the_scene_asks_as_kube_apiserver_does() {
-    let scenario = share::read(TRANSACTIONS).expect("the file is a scenario");
+    let scenario = glassraft_share::read(TRANSACTIONS).expect("the file is a scenario");
     let recorded = scenario.actions.iter().map(|recorded| {
         let Action::External { action, .. } = &recorded.action else {
             panic!("{recorded:?}");

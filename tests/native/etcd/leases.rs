@@ -1,16 +1,16 @@
 //! Leases: expiry, keep-alives, and the effect of leader changes, clocks and partitions.
 
-use glassraft_core::base::{Micros, NodeId, Role};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, LeaseGrantRequest, LeaseGrantResponse, LeaseKeepAliveRequest, LeaseKeepAliveResponse,
     LeaseLeasesRequest, LeaseLeasesResponse, LeaseRevokeRequest, LeaseTimeToLiveRequest,
     LeaseTimeToLiveResponse, PutRequest, Request, Response,
 };
-use glassraft_core::trace::LeaseTimer;
-use glassraft_core::world::{
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_run::LeaseTimer;
+use glassraft_tests::{Lab, get, n};
+use glassraft_world::{
     Action, ClockChange, EventId, EventKind, LinkChange, MessageKind, NodeEvent, Setup,
 };
-use glassraft_tests::{Lab, get, n};
 
 const SECOND: Micros = 1_000_000;
 

@@ -1,17 +1,17 @@
 //! Membership changes: etcd's requests, joint consensus, and nodes that join and leave.
 
-use glassraft_core::base::{Behaviour, Configuration, HaltReason, NodeId, Role};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, MemberAddRequest, MemberInfo, MemberListRequest, MemberUpdateRequest, RangeRequest,
     Request, Response, peer_url,
 };
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::{
+use glassraft_base::{Behaviour, Configuration, HaltReason, NodeId, Role};
+use glassraft_run::{NodeState, Run};
+use glassraft_tests::chaos::{self, XorShift};
+use glassraft_tests::{Lab, add, get, n, promote, put, remove, role, trace};
+use glassraft_world::promises::Promise;
+use glassraft_world::{
     Action, ActionError, Event, EventId, EventKind, LinkChange, LossReason, NodeEvent, Setup,
 };
-use glassraft_tests::chaos::XorShift;
-use glassraft_tests::{Lab, add, chaos, get, n, promote, put, remove, role, trace};
 
 /// A cluster that has been connected long enough for etcd's health checks.
 fn healthy_cluster(nodes: u8, seed: u64) -> Lab {

@@ -1,13 +1,11 @@
 //! What a member of etcd has after a crash, when it serves clients again, and how a lost one is replaced.
 
-use glassraft_core::base::{Behaviour, NodeId, Role};
-use glassraft_core::etcd_api::{CompactionRequest, Error, RangeRequest, Request, Response};
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{
-    Action, DiskChange, EventId, EventKind, MessageKind, NodeEvent, Setup,
-};
+use glassraft_base::etcd_api::{CompactionRequest, Error, RangeRequest, Request, Response};
+use glassraft_base::{Behaviour, NodeId, Role};
+use glassraft_run::{Frame, NodeState};
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, get, n, printed, put};
+use glassraft_world::{Action, DiskChange, EventId, EventKind, MessageKind, NodeEvent, Setup};
 
 const SECOND: u64 = 1_000_000;
 

@@ -1,19 +1,19 @@
 //! New clusters that are restored from a snapshot.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::check::RunObserver;
-use glassraft_core::etcd_api::{
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{
     AlarmAction, AlarmRequest, AlarmType, AuthEnableRequest, CLUSTER_TOKEN, CLUSTER_VERSION,
     LeaseGrantRequest, LeaseTimeToLiveRequest, MAX_SNAPSHOT_BYTES, PutRequest, Request, Response,
     RestoreConfig,
 };
-use glassraft_core::share::scenario::{self, Scenario};
-use glassraft_core::share::{Start, limits, link};
-use glassraft_core::trace::{RecordedAction, Recording, Run};
-use glassraft_core::world::{Action, ActionError, Setup};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{RecordedAction, Recording, Run};
 use glassraft_sample::sample;
+use glassraft_share::scenario::{self, Scenario};
+use glassraft_share::{Start, limits, link};
 use glassraft_tests::chaos::{self, Dice, RandomRestores};
 use glassraft_tests::{Lab, get, n, printed, put, trace_hash};
+use glassraft_world::{Action, ActionError, Setup};
 use prost::bytes::Bytes;
 
 const FILE: &str = "backup.db";

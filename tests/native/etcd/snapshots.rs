@@ -1,12 +1,12 @@
 //! Log compaction and snapshots.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{
-    Action, EventId, EventKind, LossReason, MessageKind, NodeEvent, RestoredState, Setup,
-};
+use glassraft_base::NodeId;
+use glassraft_run::{Frame, Run};
 use glassraft_tests::chaos::XorShift;
 use glassraft_tests::{Lab, n, put, trace};
+use glassraft_world::{
+    Action, EventId, EventKind, LossReason, MessageKind, NodeEvent, RestoredState, Setup,
+};
 
 /// A cluster with these options that has elected a leader.
 fn with_snapshots(nodes: u8, seed: u64, snapshot_entries: u32, catch_up_entries: u32) -> Lab {

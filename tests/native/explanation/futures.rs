@@ -2,15 +2,15 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::share::{RunStart, link};
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, Setup, SystemKind};
 use glassraft_experiments::Sample;
 use glassraft_experiments::futures::{Futures, Group, Outcome, Question, Safety, tally};
 use glassraft_explanation::story::Stories;
+use glassraft_run::Run;
+use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::text::line;
+use glassraft_share::{RunStart, link};
 use glassraft_tests::{Lab, n};
+use glassraft_world::{Action, EventId, Setup, SystemKind};
 
 const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft];
 

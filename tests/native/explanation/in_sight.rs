@@ -1,11 +1,11 @@
 //! What a picture reads from a text and from the network.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Setup};
+use glassraft_base::NodeId;
 use glassraft_lessons::in_sight::in_texts;
 use glassraft_lessons::scene::{Named, paragraphs};
 use glassraft_lessons::sides::Sides;
+use glassraft_run::Run;
+use glassraft_world::{Action, Setup};
 
 fn read(text: &str) -> Named {
     in_texts(&[&paragraphs(text).expect("it is a paragraph")[0]])

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::{HaltReason, TimerKind};
-use glassraft_core::narration::{Narrator, Sentence, Subject, describe};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{
+use glassraft_base::{HaltReason, TimerKind};
+use glassraft_explanation::narration::{Narrator, Sentence, Subject, describe};
+use glassraft_run::{Frame, Run};
+use glassraft_tests::{Lab, add, n, put, watch};
+use glassraft_world::{
     Action, ClockChange, DiskChange, Event, EventId, EventKind, MessageFault, MessageKind,
     NodeEvent, Setup, StreamEvent, Workload,
 };
-use glassraft_tests::{Lab, add, n, put, watch};
 
 /// The name of an event's kind in a run of etcd. A new kind does not compile until it has a name here,
 /// and then fails the tests until it is in [`NARRATED`] or in [`NOT_NARRATED`].
@@ -185,7 +185,7 @@ fn run_with_every_event() -> Lab {
         groups: vec![vec![leader]],
     });
     lab.until("the leader to step down", |frame| {
-        frame.node(leader).unwrap().role() != Some(glassraft_core::base::Role::Leader)
+        frame.node(leader).unwrap().role() != Some(glassraft_base::Role::Leader)
     });
     lab.act(Action::Heal);
     wait_for_leader(&mut lab);

@@ -2,17 +2,15 @@
 
 use std::iter::successors;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::systems;
-use glassraft_core::trace::{Run, StepKind};
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_explanation::stop::{
     Count, Highlight, Meter, Stop, Verdict, acknowledged, next_stop, previous_stop,
 };
 use glassraft_explanation::story::{Ahead, Deed, Stories, Story, Topic, begin_write};
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{Run, StepKind, systems};
 use glassraft_tests::{Lab, n, put};
-use glassraft_world::EventId;
+use glassraft_world::{EventId, Setup, SystemKind};
 
 fn settled(nodes: u8) -> (Lab, NodeId) {
     let mut lab = Lab::with_leader(nodes, 7);

@@ -5,12 +5,12 @@ use std::fs;
 use std::path::Path;
 use std::slice;
 
-use glassraft_core::scene::{
+use glassraft_lessons::scene::{
     BuiltInScene, CHECKED_SEEDS, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
     built_in_scenes,
 };
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_run::Run;
+use glassraft_world::{Setup, SystemKind};
 
 pub(crate) fn play(source: &str, seed: Option<u64>) -> Result<PlayedScene, SceneError> {
     play_on(None, source, seed)

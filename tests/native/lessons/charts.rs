@@ -1,8 +1,8 @@
 //! Charts in lessons and lectures. What the built-in lessons say of theirs is compared with the trials that the class sees.
 
-use glassraft_core::lecture::{Content, Lecture, LectureSource, is_lecture};
-use glassraft_core::scene::{Scene, SceneError, SceneSource, built_in_scenes};
 use glassraft_experiments::{Case, Experiment, Operation, Series, Summary, Trials};
+use glassraft_lessons::lecture::{Content, Lecture, LectureSource, is_lecture};
+use glassraft_lessons::scene::{Scene, SceneError, SceneSource, built_in_scenes};
 
 /// A built-in lesson, with the text that no test has confirmed yet.
 struct Claims {

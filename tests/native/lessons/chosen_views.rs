@@ -1,8 +1,8 @@
 //! How lessons and tasks choose their view.
 
-use glassraft_core::scene::{Picture, Scene, ScenePlayer};
-use glassraft_core::task::Task;
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::{Picture, Scene, ScenePlayer};
+use glassraft_lessons::task::Task;
+use glassraft_world::SystemKind;
 
 const STEPS: &str = "
 ## One

@@ -1,6 +1,6 @@
 //! The `focus` lines, with which a lesson declares what its views keep in sight.
 
-use glassraft_core::scene::{Scene, SceneError, ScenePlayer, built_in_scenes};
+use glassraft_lessons::scene::{Scene, SceneError, ScenePlayer, built_in_scenes};
 
 /// A lesson of three pauses. `first` stands in line 13, and `last` belongs to the answer.
 fn lesson(first: &str, last: &str) -> String {

@@ -5,10 +5,10 @@
 
 use std::{env, fs};
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::share::{Position, link};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_run::Run;
+use glassraft_share::{Position, link};
+use glassraft_world::{Setup, SystemKind};
 
 /// The name of each figure, and the lines that lead to it from a cluster that holds one value.
 const FIGURES: [(&str, &str); 5] = [

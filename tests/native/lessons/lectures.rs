@@ -1,11 +1,13 @@
 //! Lecture files: the built-in ones, the format as people type it, and the messages for mistakes.
 
-use glassraft_core::lecture::{
+use glassraft_lessons::lecture::{
     Content, Lecture, LecturePlace, LectureSource, MAX_PARTS, built_in_lectures, is_lecture,
     with_lesson_files,
 };
-use glassraft_core::scene::{Picture, Scene, ScenePlayer, SceneSource, built_in_scenes, exercises};
-use glassraft_core::task::built_in_tasks;
+use glassraft_lessons::scene::{
+    Picture, Scene, ScenePlayer, SceneSource, built_in_scenes, exercises,
+};
+use glassraft_lessons::task::built_in_tasks;
 
 /// The example in the manual.
 fn example() -> String {

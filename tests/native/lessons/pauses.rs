@@ -7,7 +7,7 @@ use std::fmt::Write as _;
 use std::path::Path;
 use std::{env, fs};
 
-use glassraft_core::scene::{Scene, built_in_scenes};
+use glassraft_lessons::scene::{Scene, built_in_scenes};
 
 use super::built_in::play_on;
 

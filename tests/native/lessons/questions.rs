@@ -1,6 +1,6 @@
 //! The questions of the built-in lessons are fair: without knowing Raft, a student does no better than chance.
 
-use glassraft_core::scene::PlayedQuestion;
+use glassraft_lessons::scene::PlayedQuestion;
 
 use super::built_in::{play, scenes_of_one_system};
 

@@ -1,15 +1,15 @@
 //! A table of logs as the start of an address, a lesson or a task, and examples as lessons on real nodes.
 
-use glassraft_core::console::current_table;
-use glassraft_core::logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
-use glassraft_core::share::{self, TableStart, link};
-use glassraft_core::systems::raft::{RuleChange, Setting, Settings};
-use glassraft_core::task::Task;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Setup, SystemKind, Workload};
+use glassraft_console::current_table;
+use glassraft_lessons::scene::{BeatKind, Picture, Repair, Scene, SceneError, ScenePlayer, Story};
+use glassraft_lessons::task::Task;
+use glassraft_logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
+use glassraft_raft::{RuleChange, Setting, Settings};
+use glassraft_run::Run;
+use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, Setup, SystemKind, Workload};
 
 /// Tables from which no run can start, each with a part of the reason.
 const REFUSED: [(&str, &str); 4] = [
@@ -61,14 +61,14 @@ fn an_address_holds_a_table() {
         let start = TableStart::new(table(text), 7).with_settings(variants);
         let address = format!("https://example.org/#{}&picture=logs", start.to_fragment());
         assert_eq!(TableStart::from_address(&address), Some(Ok(start.clone())));
-        let run = Run::replay(&share::read(&address).unwrap()).unwrap();
+        let run = Run::replay(&glassraft_share::read(&address).unwrap()).unwrap();
         assert_eq!(
             current_table(SystemKind::Raft, run.frame()).as_ref(),
             Ok(start.table())
         );
         assert_eq!(run.frame().raft_settings(), variants);
         assert_eq!(
-            share::read(&link::encode(run.recording()).unwrap()).as_ref(),
+            glassraft_share::read(&link::encode(run.recording()).unwrap()).as_ref(),
             Ok(run.recording())
         );
     }
@@ -117,7 +117,7 @@ fn an_address_is_read_tolerantly() {
 fn no_run_starts_from_a_bad_table() {
     for (text, reason) in REFUSED {
         let address = format!("#logs={text}");
-        assert!(share::read(&address).is_err(), "{text}");
+        assert!(glassraft_share::read(&address).is_err(), "{text}");
         let refusal = match TableStart::from_address(&address).unwrap() {
             Ok(start) => start.run().unwrap_err().to_string(),
             Err(error) => error.to_string(),

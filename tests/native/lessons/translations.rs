@@ -1,7 +1,7 @@
 //! Scenes in other languages, and links with a language.
 
-use glassraft_core::scene::{PlayedScene, Scene, ScenePlayer, Translation, built_in_scenes};
-use glassraft_core::share::{link, read_session};
+use glassraft_lessons::scene::{PlayedScene, Scene, ScenePlayer, Translation, built_in_scenes};
+use glassraft_share::{link, read_session};
 
 const SCENE: &str = "---
 title: A crash

@@ -1,9 +1,9 @@
 //! Generated lessons are read back as they were written.
 
-use glassraft_core::lecture::{Content, Lecture};
-use glassraft_core::scene::{PlayedQuestion, Scene, ScenePlayer, Span, SpanStyle, Text};
-use glassraft_core::task::Task;
+use glassraft_lessons::lecture::{Content, Lecture};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, escaped, manual_start};
+use glassraft_lessons::scene::{PlayedQuestion, Scene, ScenePlayer, Span, SpanStyle, Text};
+use glassraft_lessons::task::Task;
 
 /// A question whose wording is also that of both answers, of the reason against the first and of the explanation.
 fn question_with(markdown: &str) -> LessonWriter {

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::logs::{Answers, Fate, Possibility, Table, Verdict};
+use glassraft_logs::{Answers, Fate, Possibility, Table, Verdict};
 
 use super::examples::check_examples;
 use super::{Logs, entries, holds, receive, table, would_vote};

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Answers, Effort, Possibility, Property, Row, Survival, Table};
-use glassraft_core::scene::{Scene, ScenePlayer, Story};
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{Order, Setting, Settings};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, LinkChange};
-use glassraft_lessons::scene::replayed_answers;
+use glassraft_base::NodeId;
 use glassraft_lessons::scene::writer::{LessonWriter, manual_start};
+use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
+use glassraft_logs::{Answers, Effort, Possibility, Property, Row, Survival, Table};
+use glassraft_raft::{Order, Setting, Settings};
+use glassraft_run::Run;
 use glassraft_sample::sample;
+use glassraft_share::TableStart;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::{Action, LinkChange};
 
 use super::table;
 

@@ -1,6 +1,6 @@
 //! Plays each example by the rules of Figure 2, and checks that it shows what it is meant to.
 
-use glassraft_core::logs::{Answers, Effort, Example, Fate, Possibility, Table, Verdict};
+use glassraft_logs::{Answers, Effort, Example, Fate, Possibility, Table, Verdict};
 
 use super::{Logs, entries, holds, logs_of, receive, table, would_vote};
 

@@ -1,7 +1,7 @@
 //! A table is read as it was meant: no node is invented, and no setting goes to another node.
 
-use glassraft_core::logs::{Effort, Possibility, Table};
 use glassraft_lessons::scene::replayed_answers;
+use glassraft_logs::{Effort, Possibility, Table};
 
 use super::reading::dice;
 use super::table;

@@ -12,7 +12,7 @@ mod settings;
 mod whole_paper;
 mod whole_runs;
 
-use glassraft_core::logs::{Cell, Table};
+use glassraft_logs::{Cell, Table};
 
 type Logs = Vec<Vec<u64>>;
 

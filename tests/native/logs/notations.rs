@@ -1,7 +1,6 @@
 //! Logs with indexes and commands, as people write them and as programs print them.
 
-use glassraft_core::logs::{Row, Table};
-use glassraft_logs::Names;
+use glassraft_logs::{Names, Row, Table};
 
 use glassraft_sample::sample;
 

@@ -3,11 +3,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::logs::{Answers, Effort, Possibility, Row, Table};
-use glassraft_core::scene::{Beat, Story};
+use glassraft_base::{NodeId, Role};
 use glassraft_explore::{Bounds, Budget, Ending, Question, Search};
-use glassraft_lessons::scene::replayed_answers;
+use glassraft_lessons::scene::{Beat, Story, replayed_answers};
+use glassraft_logs::{Answers, Effort, Possibility, Row, Table};
 use glassraft_raft::RuleChanges;
 use glassraft_tests::chaos::Dice;
 

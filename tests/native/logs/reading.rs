@@ -1,7 +1,7 @@
 //! Tables as people type, paste and save them.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Answers, Possibility, Row, Table};
+use glassraft_base::NodeId;
+use glassraft_logs::{Answers, Possibility, Row, Table};
 
 use super::table;
 

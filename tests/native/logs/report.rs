@@ -1,10 +1,9 @@
 //! The report and the storyboards that the app and the program lay out.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Cell, Fate};
-use glassraft_core::scene::{Beat, Story};
+use glassraft_base::NodeId;
+use glassraft_lessons::scene::{Beat, Story};
 use glassraft_lessons::what_if::{Answered, Asked, Chance, Course, Pace, Reach, Report};
-use glassraft_logs::{Passage, Sentence};
+use glassraft_logs::{Cell, Fate, Passage, Sentence};
 
 use super::{logs_of, table};
 

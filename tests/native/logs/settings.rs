@@ -1,9 +1,7 @@
 //! Terms, votes, leaders and commit indexes: what they rule out, and what real nodes start from.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{
-    Answers, Candidate, Cell, Fate, NodeStart, Possibility, Property, Verdict,
-};
+use glassraft_base::NodeId;
+use glassraft_logs::{Answers, Candidate, Cell, Fate, NodeStart, Possibility, Property, Verdict};
 
 use super::examples::check_examples;
 use super::table;

@@ -1,11 +1,12 @@
 //! Tables with configurations, snapshots, matchIndex, lastApplied and candidates.
 
-use glassraft_core::base::Wording;
-use glassraft_core::logs::{Answers, Effort, Example, Fate, Possibility, Property, Table, Verdict};
-use glassraft_core::share::TableStart;
+use glassraft_base::Wording;
 use glassraft_lessons::scene::{Scene, ScenePlayer, Story, replayed_answers};
-use glassraft_logs::Sentence;
+use glassraft_logs::{
+    Answers, Effort, Example, Fate, Possibility, Property, Sentence, Table, Verdict,
+};
 use glassraft_sample::sample;
+use glassraft_share::TableStart;
 use glassraft_tests::chaos::Dice;
 
 use super::{entries, table};
@@ -272,7 +273,7 @@ fn real_nodes_play_the_history_and_the_futures() {
             answers
                 .candidates()
                 .iter()
-                .find_map(glassraft_core::logs::Candidate::example),
+                .find_map(glassraft_logs::Candidate::example),
         );
         for (cell, term) in entries(&asked)
             .into_iter()

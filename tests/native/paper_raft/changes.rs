@@ -2,18 +2,18 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::check::RunObserver;
-use glassraft_core::console::{BlockingConsole, complete, current_table};
-use glassraft_core::logs::Table;
-use glassraft_core::narration::Narrator;
-use glassraft_core::promises::Promise;
-use glassraft_core::share::{TableStart, link};
-use glassraft_core::soak::{SoakOptions, soak_with_changes};
-use glassraft_core::systems::raft::{Order, PaperRule, RuleChange, RuleChanges, Setting};
-use glassraft_core::trace::{Frame, RaftStepTracker, Run};
-use glassraft_core::world::{Action, EventId, Setup, SystemKind, Workload};
+use glassraft_console::{BlockingConsole, complete, current_table};
+use glassraft_explanation::narration::Narrator;
+use glassraft_logs::Table;
+use glassraft_raft::{Order, PaperRule, RuleChange, RuleChanges, Setting};
+use glassraft_run::check::RunObserver;
+use glassraft_run::soak::{SoakOptions, soak_with_changes};
+use glassraft_run::{Frame, RaftStepTracker, Run};
+use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n, printed, trace};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, EventId, Setup, SystemKind, Workload};
 
 use super::lab::{assert_frame_matches_nodes, random_node, random_request, setup};
 use super::lockstep::{random_action, random_run};

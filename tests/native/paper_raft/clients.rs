@@ -1,9 +1,9 @@
 //! The clients of §8.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{Action, LinkChange};
+use glassraft_base::NodeId;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, LinkChange};
 
 use super::lab::{SECOND, from_table, setup, violated};
 

@@ -1,11 +1,11 @@
 //! A table that is taken from a run has all that the run's nodes hold.
 
-use glassraft_core::console::{BlockingConsole, current_table};
-use glassraft_core::logs::Table;
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{Setting, Settings};
-use glassraft_core::trace::Run;
-use glassraft_core::world::SystemKind;
+use glassraft_console::{BlockingConsole, current_table};
+use glassraft_logs::Table;
+use glassraft_raft::{Setting, Settings};
+use glassraft_run::Run;
+use glassraft_share::TableStart;
+use glassraft_world::SystemKind;
 
 fn start(table: Table) -> Run {
     let manual = Settings::default()

@@ -1,14 +1,14 @@
 //! The exhaustive search: what it finds, and that real runs agree.
 
-use glassraft_core::harm::{Harm, PlayedScript, Script};
-use glassraft_core::logs::Table;
-use glassraft_core::promises::Promise;
 use glassraft_explore::{
     Bounds, Budget, Ending, Goal, Job, Outcome, Question, Search, Way, unseen,
 };
+use glassraft_lessons::harm::{Harm, PlayedScript, Script};
 use glassraft_lessons::search::{around_known_run, question_about};
+use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_sample::{is_full, sample, seed, shuffled};
+use glassraft_world::promises::Promise;
 
 /// A question in which an empty text stands for no table, no change or no goal.
 fn question(table: &str, changes: &str, goal: &str) -> Question {

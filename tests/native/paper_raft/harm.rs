@@ -1,15 +1,14 @@
 //! The verdicts on the changes to the paper's Raft, and the scripts that show their harm.
 
-use glassraft_core::check::RunObserver;
-use glassraft_core::harm::{Comparison, Harm, Script};
-use glassraft_core::promises::Promise;
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_lessons::harm::{conditions, has_task};
+use glassraft_lessons::harm::{Comparison, Harm, Script, conditions, has_task};
 use glassraft_lessons::search::question_about;
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_run::check::RunObserver;
 use glassraft_sample::sample;
+use glassraft_share::TableStart;
 use glassraft_tests::hardships::{trials, worse_than};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
+use glassraft_world::promises::Promise;
 
 const RUNS: &str = include_str!("../../../core/lessons/src/harm/runs.txt");
 

@@ -1,15 +1,15 @@
 //! A cluster of the paper's Raft that starts from a table.
 
-use glassraft_core::base::{Micros, NodeId, Role};
-use glassraft_core::check::RunObserver;
-use glassraft_core::logs::Table;
-use glassraft_core::promises::Promise;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{Order, Request, Setting};
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_logs::Table;
+use glassraft_raft::{Order, Request, Setting};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_tests::Lab;
 use glassraft_tests::chaos::Dice;
+use glassraft_world::promises::Promise;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Setup, SystemKind};
 
 pub(crate) const SECOND: Micros = 1_000_000;
 

@@ -1,11 +1,11 @@
 //! The real nodes take the same steps as the transcription of Figure 2. `whole_paper.rs` adds sections 6 to 8.
 
-use glassraft_core::logs::Table;
-use glassraft_core::systems::raft::{Order, Request, Setting};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, DiskChange, Workload};
+use glassraft_logs::Table;
+use glassraft_raft::{Order, Request, Setting};
+use glassraft_run::Run;
 use glassraft_sample::sample;
 use glassraft_tests::chaos::{Dice, random_fault};
+use glassraft_world::{Action, DiskChange, Workload};
 
 use super::lab::{assert_frame_matches_nodes, random_node, random_request, setup, violated};
 use super::twins::{Lockstep, index};

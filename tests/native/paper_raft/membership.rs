@@ -1,6 +1,6 @@
 //! Changes of the membership (§6).
 
-use glassraft_core::base::{NodeId, Role};
+use glassraft_base::{NodeId, Role};
 use glassraft_tests::{Lab, n};
 
 use super::lab::{SECOND, violated};

@@ -1,13 +1,13 @@
 //! Tables, stories and hand-made messages. The figures are those of the Raft paper.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Narrator;
-use glassraft_core::promises::Promise;
-use glassraft_core::share::{Start, link};
-use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, ActionError, EventId, EventKind, MessageKind, SystemKind};
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Narrator;
+use glassraft_raft::{Order, Request, Setting, Settings};
+use glassraft_run::{Frame, Run};
+use glassraft_share::{Start, link};
 use glassraft_tests::{Lab, n, role, trace};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, ActionError, EventId, EventKind, MessageKind, SystemKind};
 
 use super::lab::{
     BY_HAND, SECOND, assert_frame_matches_nodes, from_table, load, logs, setup, violated,

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::Table;
+use glassraft_base::NodeId;
 use glassraft_explore::{Bounds, Budget, Goal, Question, Search};
+use glassraft_logs::Table;
 use glassraft_raft::{Envelope, Input, NodeState, RuleChange, RuleChanges, Stepper};
 use glassraft_sample::{is_full, report, sample, seed, shuffled};
 use glassraft_tests::plain_search::{Reactions, plain_search};

@@ -4,10 +4,9 @@ use std::cell::LazyCell;
 use std::path::Path;
 use std::{env, fs};
 
-use glassraft_core::harm::Harm;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_explore::{Bounds, Budget, Ending, Question, Search, unseen, untimed};
-use glassraft_lessons::harm::Searched;
+use glassraft_lessons::harm::{Harm, Searched};
+use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_sample::{is_full, report, sample};
 
 /// The bounds for two changes to Figure 2.

@@ -1,10 +1,10 @@
 //! Snapshots (§7), and the rows of tables that go beyond Figure 2.
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::raft::{PaperRule, RuleChange};
-use glassraft_core::world::{Action, DiskChange};
+use glassraft_base::Role;
+use glassraft_raft::{PaperRule, RuleChange};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n};
+use glassraft_world::{Action, DiskChange};
 
 use super::lab::{BY_HAND, from_table, terms, violated};
 use super::story::{assert_refused, cluster, manual, node, order, say, tell};

@@ -1,8 +1,8 @@
 //! Short ways to give orders in the tests of sections 6 to 8.
 
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::Action;
+use glassraft_run::NodeFrame;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::Action;
 
 use super::lab::{SECOND, setup};
 

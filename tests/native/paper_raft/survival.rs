@@ -2,13 +2,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::Role;
-use glassraft_core::harm::{PlayedScript, Script};
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_base::Role;
 use glassraft_explanation::story::Stories;
 use glassraft_explanation::survival::NoReturn;
 use glassraft_explore::{Budget, Goal, Question, Search};
+use glassraft_lessons::harm::{PlayedScript, Script};
 use glassraft_raft::RuleChanges;
+use glassraft_run::{Frame, NodeFrame};
 use glassraft_sample::{sample, seed, shuffled};
 
 fn start(table: &str) -> PlayedScript {

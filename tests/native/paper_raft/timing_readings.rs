@@ -1,8 +1,8 @@
 //! A question on timing is answered as it was meant, whatever the order of its parts and the names of its nodes.
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::trace::Run;
+use glassraft_base::Behaviour;
 use glassraft_lessons::timing::{Outcome, Reading, Timing};
+use glassraft_run::Run;
 use glassraft_tests::chaos::Dice;
 
 /// Each with a part of its answer or its steps.

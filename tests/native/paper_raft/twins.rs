@@ -6,15 +6,13 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId, Role, TimerKind};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::{LoadedNode, Order};
-use glassraft_core::trace::{NodeFrame, NodeState, Run};
-use glassraft_core::world::{
-    Action, Event, EventId, EventKind, MessageFault, MessageKind, NodeEvent, Packet,
+use glassraft_base::{Configuration, NodeId, Role, TimerKind};
+use glassraft_raft::{LoadedNode, Order, configuration_of};
+use glassraft_run::{NodeFrame, NodeState, Run};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{
+    Action, Event, EventId, EventKind, MessageFault, MessageKind, NodeEvent, Note, Packet, Ruling,
 };
-use glassraft_raft::configuration_of;
-use glassraft_world::{Note, Ruling};
 
 use super::figure2::{self, Body, Command, Entry, Message, Persistent, Server};
 use super::figure13::Snapshot;

@@ -2,17 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::check::RunObserver;
-use glassraft_core::systems::raft::{Order, RaftContents, Request, Setting};
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{
-    Action, ClockChange, DiskChange, EventId, EventKind, LinkChange, NodeEvent, Outcome,
-    ProgramAction, ProgramEvent, Workload,
-};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_raft::{Order, RaftContents, Request, Setting};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_sample::sample;
 use glassraft_tests::chaos::Dice;
-use glassraft_world::Ruling;
+use glassraft_world::{
+    Action, ClockChange, DiskChange, EventId, EventKind, LinkChange, NodeEvent, Outcome,
+    ProgramAction, ProgramEvent, Ruling, Workload,
+};
 
 use super::lab::{SECOND, assert_frame_matches_nodes, random_node, random_request, violated};
 use super::lockstep::{random_action, random_run};

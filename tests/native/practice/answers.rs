@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::Wording;
-use glassraft_core::logs::{Answers, Possibility, Table};
-use glassraft_core::practice::{
+use glassraft_base::Wording;
+use glassraft_logs::{Answers, Possibility, Table};
+use glassraft_practice::{
     Answer, Input, Kind, MAX_LOG, Question, QuestionId, Sheet, ShownNode, Value,
 };
 

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::practice::{Answer, Input, Kind, Message, Question, ShownNode, Value};
+use glassraft_base::{NodeId, Wording};
+use glassraft_practice::{Answer, Input, Kind, Message, Question, ShownNode, Value};
 
 use super::questions;
 

@@ -1,8 +1,8 @@
 //! Each question plays as a lesson, whose `expect` lines compare the real nodes with its answer.
 
-use glassraft_core::base::Wording;
-use glassraft_core::practice::LessonForm;
-use glassraft_core::scene::Text;
+use glassraft_base::Wording;
+use glassraft_lessons::scene::Text;
+use glassraft_practice::LessonForm;
 
 use super::of_all_kinds;
 use crate::lessons::built_in::play;

@@ -6,7 +6,7 @@ mod lessons;
 mod records;
 mod solvers;
 
-use glassraft_core::practice::{Kind, Question, QuestionId};
+use glassraft_practice::{Kind, Question, QuestionId};
 
 /// The questions of a kind with the first seeds.
 fn questions(kind: Kind, count: u32) -> impl Iterator<Item = Question> {

@@ -1,6 +1,6 @@
 //! A student's record chooses the next question.
 
-use glassraft_core::practice::{Answer, Kind, Question, QuestionId, Record, Topic};
+use glassraft_practice::{Answer, Kind, Question, QuestionId, Record, Topic};
 
 /// Answers a question, correctly or not.
 fn answer(record: &mut Record, id: QuestionId, is_right: bool) {

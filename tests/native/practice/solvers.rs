@@ -1,7 +1,7 @@
 //! Answers on membership, snapshots and timing, from nothing but what the student sees.
 
-use glassraft_core::practice::{Message, Question, ShownNode, Value};
 use glassraft_lessons::timing::Outcome;
+use glassraft_practice::{Message, Question, ShownNode, Value};
 
 /// A variable of the first node, or a field of the message.
 pub(super) fn field(question: &Question, name: &str) -> String {

@@ -13,14 +13,13 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-use glassraft_core::base::{Behaviour, BrokenRule};
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::share::{self, Scenario, Start, TableStart, scenario, session};
-use glassraft_core::systems;
-use glassraft_core::trace::{BranchUpdate, Branches, Recording, Run, SavedBranches, TraceHash};
-use glassraft_core::world::{LatencyShape, Setup, SystemKind};
-use glassraft_tests::{Lab, n, printed, trace_hash};
-use glassraft_tests::{forge, recordings};
+use glassraft_base::{Behaviour, BrokenRule};
+use glassraft_console::BlockingConsole;
+use glassraft_run::{BranchUpdate, Branches, Recording, Run, SavedBranches, TraceHash};
+use glassraft_share::{Scenario, Start, TableStart, scenario, session};
+use glassraft_tests::{Lab, forge, n, printed, recordings, trace_hash};
+use glassraft_world::SystemId;
+use glassraft_world::{LatencyShape, Setup, SystemKind};
 use serde_json::Value;
 
 use super::samples;
@@ -219,11 +218,11 @@ fn accept() {
         .into_iter()
         .map(|(name, recording)| (name.to_owned(), recording));
     let files = corpus("", "json").into_iter().map(|(name, text)| {
-        let recording = share::read(&text);
+        let recording = glassraft_share::read(&text);
         (name, recording.expect("the corpus can be read"))
     });
     for (name, recording) in recordings.chain(files) {
-        let link = share::link::encode(&recording).expect("it fits a link");
+        let link = glassraft_share::link::encode(&recording).expect("it fits a link");
         let mut file = format!("{link}\n");
         let behaviour = Behaviour::PRESENT;
         let _infallible = writeln!(file, "behaviour {behaviour}\n{}", trace(&recording));
@@ -256,7 +255,7 @@ fn an_old_link_gives_the_trace_that_it_gave() {
             let mut lines = file.lines();
             let (link, recorded, wanted) = (lines.next(), lines.next(), lines.next());
             assert_eq!(recorded, Some(&*format!("behaviour {behaviour}")), "{name}");
-            let read = share::read(link.expect("a link"));
+            let read = glassraft_share::read(link.expect("a link"));
             let recording = read.unwrap_or_else(|error| panic!("{name}: {error}"));
             let found = trace(&recording);
             assert_eq!(
@@ -273,7 +272,12 @@ fn an_old_link_gives_the_trace_that_it_gave() {
 /// which leads a moment later since behaviour 4: when its vote is on its disk.
 #[test]
 fn a_short_link_shows_what_it_showed() {
-    for system in systems::ALL {
+    for system in [
+        SystemId::Etcd,
+        SystemId::Redis,
+        SystemId::ZooKeeper,
+        SystemId::Consul,
+    ] {
         for seed in 0..20 {
             let start = Start {
                 nodes: 2 + u8::try_from(seed % 4).expect("it is small"),
@@ -307,7 +311,8 @@ fn equal_traces(folder: &str) -> usize {
     for (name, file) in corpus(folder, "link") {
         let mut lines = file.lines();
         let (link, wanted) = (lines.next().expect("a link"), lines.nth(1));
-        let session = share::read_session(link).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let session =
+            glassraft_share::read_session(link).unwrap_or_else(|error| panic!("{name}: {error}"));
         let recording = session.branches.recording();
         let played = Run::replay_from(&recording, session.may_differ())
             .unwrap_or_else(|error| panic!("{name}: {error}"));
@@ -328,7 +333,8 @@ fn a_file_of_an_earlier_behaviour_opens_whole() {
     let folders = ["first", "second", "third", "fourth"];
     let files = folders.map(|folder| corpus(folder, "json")).concat();
     for (name, text) in &files {
-        let session = share::read_session(text).unwrap_or_else(|error| panic!("{name}: {error}"));
+        let session =
+            glassraft_share::read_session(text).unwrap_or_else(|error| panic!("{name}: {error}"));
         let mut again = String::new();
         session::write(&mut again, &session).expect("a string takes all");
         let again = session::read(&again).expect("it can be read");
@@ -375,10 +381,10 @@ fn opened(link: &str) -> Vec<u8> {
 #[test]
 fn written_texts_do_not_change() {
     let links = corpus("", "link");
-    let read = |text: &str| share::read(text).expect("the corpus can be read");
+    let read = |text: &str| glassraft_share::read(text).expect("the corpus can be read");
     for (name, file) in &links {
         let link = file.lines().next().expect("a link");
-        let again = share::link::encode(&read(link)).expect("it fits a link");
+        let again = glassraft_share::link::encode(&read(link)).expect("it fits a link");
         assert!(opened(&again) == opened(link), "{name}: {again}");
     }
     let files = corpus("", "json");
@@ -448,7 +454,7 @@ fn refused_texts_have_an_error() {
     for case in file.trim_end().split("\n\n") {
         let lines = case.lines().take_while(|line| !line.starts_with("! "));
         let text = lines.collect::<Vec<_>>().join("\n");
-        let error = share::read_session(&text).expect_err(&text);
+        let error = glassraft_share::read_session(&text).expect_err(&text);
         found.push(format!("{text}\n! {error}\n"));
     }
     let text_found = found.join("\n");

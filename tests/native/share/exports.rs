@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::share::export::{self, Summary, Verdict};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Event, EventId, EventKind};
+use glassraft_run::Run;
+use glassraft_share::export::{self, Summary, Verdict};
 use glassraft_tests::{Lab, get, put};
+use glassraft_world::{Event, EventId, EventKind};
 use serde_json::Value;
 
 /// An election, a write, a read, a crash and restart of the leader, and a failed request.

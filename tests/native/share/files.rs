@@ -1,7 +1,7 @@
 //! Scenario and session files.
 
-use glassraft_core::share::{self, Scenario, Session, link, scenario, session};
-use glassraft_core::trace::Recording;
+use glassraft_run::Recording;
+use glassraft_share::{Scenario, Session, link, scenario, session};
 use glassraft_tests::recordings::{self, Random};
 
 fn written(recording: &Recording) -> String {
@@ -28,7 +28,7 @@ fn a_file_is_read_back() {
         assert_eq!(back.title.as_deref(), Some("A \"title\""));
         // With a byte order mark and CRLF, as some editors save it.
         assert_eq!(
-            share::read(&format!("\u{feff}{text}\r\n")),
+            glassraft_share::read(&format!("\u{feff}{text}\r\n")),
             Ok(back.recording)
         );
         let session = Session {
@@ -40,7 +40,7 @@ fn a_file_is_read_back() {
         session::write(&mut saved, &session).expect("a string takes all");
         let loaded = session::read(&saved).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
         assert_eq!(loaded, session, "seed {seed}");
-        assert_eq!(share::read(&saved), Ok(recording), "seed {seed}");
+        assert_eq!(glassraft_share::read(&saved), Ok(recording), "seed {seed}");
     }
 }
 
@@ -49,7 +49,7 @@ fn a_file_is_read_back() {
 fn a_scenario_copied_from_a_page_is_read() {
     let scenario = r#"{ "glassraft": 1, "title": "A \\\" b", "seed": 7 }"#;
     let copied = scenario.replace(' ', "\u{a0}");
-    let session = share::read_session(&copied).expect("the scenario is valid");
+    let session = glassraft_share::read_session(&copied).expect("the scenario is valid");
     assert_eq!(session.name, "A\u{a0}\\\"\u{a0}b");
 }
 
@@ -209,7 +209,7 @@ fn a_stream_stands_in_a_file_as_at_the_gateway() {
         assert!(text.contains(action), "{action} in {text}");
     }
     let link = link::encode(&scenario.recording).expect("it is within the limits");
-    assert_eq!(share::read(&link), Ok(scenario.recording));
+    assert_eq!(glassraft_share::read(&link), Ok(scenario.recording));
 }
 
 /// A too large transaction is refused before it is allocated.
@@ -232,7 +232,7 @@ fn a_call_that_is_too_large_is_refused() {
     for right in [wide(1_023), deep(31)] {
         let scenario = scenario::read(&right).expect("it is within the limits");
         let link = link::encode(&scenario.recording).expect("it is within the limits");
-        assert_eq!(share::read(&link), Ok(scenario.recording));
+        assert_eq!(glassraft_share::read(&link), Ok(scenario.recording));
     }
     for wrong in [wide(1_024), wide(1_000_000), deep(33)] {
         let error = scenario::read(&wrong)

@@ -1,15 +1,15 @@
 //! Encoding and decoding of links.
 
-use glassraft_core::base::NodeOptions;
-use glassraft_core::etcd_api::{
+use glassraft_base::NodeOptions;
+use glassraft_base::etcd_api::{
     MemberAddRequest, MemberUpdateRequest, PutRequest, Request, RequestOp, RequestUnion, TxnRequest,
 };
-use glassraft_core::share::{self, LinkError, ReadError, Start, limits, link};
-use glassraft_core::trace::RecordedAction;
-use glassraft_core::world::{Action, ClockChange, DiskChange, DurationRange};
+use glassraft_run::RecordedAction;
+use glassraft_share::{LinkError, ReadError, Start, limits, link};
 use glassraft_tests::forge::{self, varint};
 use glassraft_tests::recordings::{self, Random};
 use glassraft_tests::{n, put};
+use glassraft_world::{Action, ClockChange, DiskChange, DurationRange};
 
 /// Random recordings do not change when they are encoded and decoded.
 #[test]
@@ -304,18 +304,26 @@ fn whatever_carries_a_recording_is_read() {
         format!("  file:///index.html#{link}  "),
         format!("\u{feff}#{link}"),
     ] {
-        assert_eq!(share::read(&text).as_ref(), Ok(&recording), "{text}");
+        assert_eq!(
+            glassraft_share::read(&text).as_ref(),
+            Ok(&recording),
+            "{text}"
+        );
     }
-    let short = share::read("http://127.0.0.1:8080/#nodes=3&seed=42").expect("a short link");
+    let short =
+        glassraft_share::read("http://127.0.0.1:8080/#nodes=3&seed=42").expect("a short link");
     assert_eq!(
         (short.setup.nodes, short.seed, short.actions.len()),
         (3, 42, 0)
     );
     assert_eq!(link::encode(&short).as_deref(), Ok("nodes=3&seed=42"));
-    assert_eq!(share::read(" \n"), Err(ReadError::Empty));
-    assert!(matches!(share::read("kill n3"), Err(ReadError::Link(_))));
+    assert_eq!(glassraft_share::read(" \n"), Err(ReadError::Empty));
+    assert!(matches!(
+        glassraft_share::read("kill n3"),
+        Err(ReadError::Link(_))
+    ));
     for json in ["{ nonsense", "[]", &"[".repeat(1_000_000)] {
-        let read = share::read(json);
+        let read = glassraft_share::read(json);
         assert!(matches!(read, Err(ReadError::Scenario(_))), "{read:?}");
     }
 }

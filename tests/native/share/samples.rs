@@ -1,22 +1,22 @@
 //! Recordings for the corpus. Together they contain every action, request, fault and setting.
 
-use glassraft_core::base::{NodeId, NodeOptions, ReadMode, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthRoleAddRequest, AuthStatusRequest, LeaseKeepAliveRequest, MemberListRequest, PutRequest,
     RangeRequest, Request, Response, RestoreConfig, StreamRequest, WatchCancelRequest,
     WatchCreateRequest, WatchProgressRequest, WatchRequest, WatchRequestUnion,
 };
-use glassraft_core::share::{Position, Session};
-use glassraft_core::trace::{Branches, Recording, ReplayTarget, Run};
-use glassraft_core::world::{
-    Action, ClockChange, ConsistencyModel, DiskChange, DurationRange, EventId, Exercise, Latency,
-    LatencyShape, LinkChange, MaelstromOptions, MessageFault, ProgramAction, Service, Setup,
-    SystemKind, Topology, Workload,
-};
+use glassraft_base::{NodeId, NodeOptions, ReadMode, RequestId};
+use glassraft_run::{Branches, Recording, ReplayTarget, Run};
+use glassraft_share::{Position, Session};
 use glassraft_tests::calls::any_call;
 use glassraft_tests::recordings::Random;
 use glassraft_tests::{
     CLIENT_TIMEOUT_US, Lab, add, create_watch, get, n, promote, put, remove, watch,
+};
+use glassraft_world::{
+    Action, ClockChange, ConsistencyModel, DiskChange, DurationRange, EventId, Exercise, Latency,
+    LatencyShape, LinkChange, MaelstromOptions, MessageFault, ProgramAction, Service, Setup,
+    SystemKind, Topology, Workload,
 };
 
 /// A setup in which every field differs from its default.

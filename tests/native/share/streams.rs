@@ -3,13 +3,13 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     LeaseGrantRequest, LeaseKeepAliveRequest, Request, StreamRequest, WatchCreateRequest,
 };
-use glassraft_core::share::export;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventKind, StreamEvent};
+use glassraft_run::Run;
+use glassraft_share::export;
 use glassraft_tests::{Lab, create_watch, put, watch};
+use glassraft_world::{Action, EventKind, StreamEvent};
 use serde_json::Value;
 
 use super::exports::{assert_arrows, assert_clocks, events, exported};

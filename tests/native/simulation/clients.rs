@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::etcd_api::{Request, RequestResult, Response};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, DurationRange, EventId, EventKind, Workload};
+use glassraft_base::etcd_api::{Request, RequestResult, Response};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::Run;
 use glassraft_tests::{Lab, add, n, trace};
+use glassraft_world::{Action, DurationRange, EventId, EventKind, Workload};
 
 /// A request of a client and its result.
 #[derive(Clone, Debug)]

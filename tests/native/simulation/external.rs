@@ -1,17 +1,17 @@
 //! Clients outside of the simulation, and pages that follow their run.
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, LeaseGrantRequest, LeaseKeepAliveRequest, LeaseTimeToLiveRequest, RangeRequest, Request,
     Response, StatusRequest, StreamRequest,
 };
-use glassraft_core::share::run_log::{self, Mark};
-use glassraft_core::trace::{
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_run::{
     Catalogs, Checkpoint, ClusterReport, FollowError, Follower, MemberCatalog, MemberReport,
     NodeState, Run, read_report, report_text,
 };
-use glassraft_core::world::{Action, ActionError, EventId, EventKind, StreamEvent};
+use glassraft_share::run_log::{self, Mark};
 use glassraft_tests::{Lab, get, n, put, watch};
+use glassraft_world::{Action, ActionError, EventId, EventKind, StreamEvent};
 
 const SECOND_US: Micros = 1_000_000;
 
@@ -210,7 +210,7 @@ fn a_followed_run_has_the_same_events() {
     // The events of the last moment can still come with further actions.
     assert!(repeated.eq(original.take_while(|(id, _)| id.0 < events)));
     assert_eq!(run.now() + 1, lab.run.now());
-    assert!(glassraft_core::share::read(&lines.join("\n")).is_ok());
+    assert!(glassraft_share::read(&lines.join("\n")).is_ok());
 }
 
 #[test]

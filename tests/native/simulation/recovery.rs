@@ -1,10 +1,9 @@
 //! Once the faults stop, a majority makes progress, also in the middle of a membership change.
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::world::{Setup, SystemKind};
-use glassraft_run::soak::check_recovery;
+use glassraft_base::Behaviour;
+use glassraft_run::soak::{SoakOptions, check_recovery, soak};
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::{Setup, SystemKind};
 
 /// The last behaviour in which a joining node ignored candidates.
 const BEFORE: Behaviour = Behaviour(8);

@@ -5,13 +5,13 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::{BrokenRule, BrokenRules, NodeOptions};
-use glassraft_core::check::RunObserver;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::{BuiltInScene, Scene, ScenePlayer, built_in_scenes};
-use glassraft_core::share::{Start, link};
-use glassraft_core::trace::{Recording, Run};
+use glassraft_base::{BrokenRule, BrokenRules, NodeOptions};
+use glassraft_lessons::scene::{BuiltInScene, Scene, ScenePlayer, built_in_scenes};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Recording, Run};
+use glassraft_share::{Start, link};
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::promises::Promise;
 
 /// How long the run continues after its last action, in µs.
 const REST_US: u64 = 20_000_000;

@@ -17,9 +17,9 @@
 use std::fmt::Write as _;
 use std::path::PathBuf;
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::trace::text;
-use glassraft_core::world::{EventId, Setup};
+use glassraft_console::BlockingConsole;
+use glassraft_run::text;
+use glassraft_world::{EventId, Setup};
 
 include!(concat!(env!("OUT_DIR"), "/scripts.rs"));
 

@@ -2,19 +2,18 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::Role;
-use glassraft_core::check::RunObserver;
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::scene::Scene;
-use glassraft_core::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
-use glassraft_core::systems;
-use glassraft_core::trace::{Recording, Replay, ReplayTarget, Run};
-use glassraft_core::world::{
+use glassraft_base::Role;
+use glassraft_lessons::scene::Scene;
+use glassraft_run::check::RunObserver;
+use glassraft_run::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
+use glassraft_run::{Recording, Replay, ReplayTarget, Run, systems};
+use glassraft_tests::chaos::{self, XorShift};
+use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{
     Action, DiskChange, EventId, EventKind, Exercise, LinkChange, MessageFault, NodeEvent, Setup,
     SystemKind,
 };
-use glassraft_tests::chaos::XorShift;
-use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, chaos, get, n, put};
 
 /// Whether disks keep what they confirm.
 #[derive(Clone, Copy, PartialEq)]

@@ -1,12 +1,12 @@
 //! The cluster under common faults: elections, writes, crashes and recordings.
 
-use glassraft_core::base::{NodeId, TimerKind};
-use glassraft_core::etcd_api::{Error, Response};
-use glassraft_core::share::{Scenario, scenario};
-use glassraft_core::trace::{ReplayError, Run};
-use glassraft_core::world::{Action, ActionError, Event, EventId, EventKind, NodeEvent, Setup};
+use glassraft_base::etcd_api::{Error, Response};
+use glassraft_base::{NodeId, TimerKind};
+use glassraft_run::{ReplayError, Run};
+use glassraft_share::{Scenario, scenario};
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, get, n, put, trace};
+use glassraft_world::{Action, ActionError, Event, EventId, EventKind, NodeEvent, Setup};
 
 #[test]
 fn every_cluster_size_elects_a_leader() {

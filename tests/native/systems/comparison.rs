@@ -4,12 +4,12 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::{Micros, NodeId, Role};
-use glassraft_core::check::RunObserver;
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, DurationRange, Setup, SystemKind, Workload};
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_console::BlockingConsole;
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, DurationRange, Setup, SystemKind, Workload};
 
 const SEEDS: u64 = 5;
 

@@ -1,12 +1,12 @@
 //! Assignments: their files, their links and their marks.
 
-use glassraft_core::assignment::{
+use glassraft_assignments::homework::Roster;
+use glassraft_assignments::{
     Assignment, Gradebook, MAX_STUDENT_CHARS, Points, Status, StudentMarks, Work, is_assignment,
 };
-use glassraft_core::base::Behaviour;
-use glassraft_core::practice::{Answer, Value};
-use glassraft_core::share::link;
-use glassraft_core::task::homework::Roster;
+use glassraft_base::Behaviour;
+use glassraft_practice::{Answer, Value};
+use glassraft_share::link;
 
 const EXAMPLE: &str = include_str!("../../../docs/assignments/quorums.md");
 

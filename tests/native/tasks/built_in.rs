@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::Path;
 
-use glassraft_core::scene::{SpanStyle, Text, built_in_scenes};
-use glassraft_core::task::homework::{Marking, Verdict};
-use glassraft_core::task::{built_in_tasks, deeds_of, is_task};
+use glassraft_assignments::homework::{Marking, Verdict};
+use glassraft_lessons::scene::{SpanStyle, Text, built_in_scenes};
+use glassraft_lessons::task::{built_in_tasks, deeds_of, is_task};
 use glassraft_sample::sample;
 
 use super::{address, attempt, source, task};

@@ -1,6 +1,6 @@
 //! The conditions that tasks need, in the console.
 
-use glassraft_core::console::ConditionWait;
+use glassraft_console::ConditionWait;
 use glassraft_tests::{Lab, n, printed};
 
 /// Types lines at n1. All but those of clients have to succeed.

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fs;
 use std::path::Path;
 
-use glassraft_core::task::{Task, built_in_tasks};
+use glassraft_lessons::task::{Task, built_in_tasks};
 
 use super::{source, task};
 

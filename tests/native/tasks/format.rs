@@ -1,9 +1,9 @@
 //! The file of a task, and links to it.
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::scene::SceneError;
-use glassraft_core::task::{Task, TaskSource, is_task};
-use glassraft_core::world::SystemKind;
+use glassraft_base::Behaviour;
+use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::task::{Task, TaskSource, is_task};
+use glassraft_world::SystemKind;
 
 use super::{attempt, source, task, text_with_goal};
 

@@ -1,6 +1,6 @@
 //! Filling the gradebooks that learning platforms export. All names are made up.
 
-use glassraft_core::task::homework::{Content, Document, Export, Marking, Policy, Results};
+use glassraft_assignments::homework::{Content, Document, Export, Marking, Policy, Results};
 
 use super::platforms::marked;
 use super::{address, attempt, source, task};

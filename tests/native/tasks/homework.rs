@@ -1,10 +1,10 @@
 //! The check of the links that a class hands in.
 
-use glassraft_core::share::link;
-use glassraft_core::task::homework::{self, Marking, Row, Verdict};
-use glassraft_core::task::{Task, TaskSource};
-use glassraft_core::trace::RecordedAction;
-use glassraft_core::world::Action;
+use glassraft_assignments::homework::{self, Marking, Row, Verdict};
+use glassraft_lessons::task::{Task, TaskSource};
+use glassraft_run::RecordedAction;
+use glassraft_share::link;
+use glassraft_world::Action;
 
 use super::{address, attempt, source, task};
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::task::{Judge, Task};
-use glassraft_core::trace::{Replay, ReplayTarget};
-use glassraft_core::world::Action;
+use glassraft_lessons::task::{Judge, Task};
+use glassraft_run::{Replay, ReplayTarget};
+use glassraft_world::Action;
 
 use super::{attempt, task, task_with_goal, text_with_goal};
 

@@ -12,9 +12,9 @@ mod platforms;
 mod roster;
 mod variants;
 
-use glassraft_core::share::link;
-use glassraft_core::task::{Attempt, Task, TaskSource};
-use glassraft_core::trace::Run;
+use glassraft_lessons::task::{Attempt, Task, TaskSource};
+use glassraft_run::Run;
+use glassraft_share::link;
 
 fn source(name: &str) -> TaskSource {
     TaskSource::built_in(name).unwrap_or_else(|| panic!("there is no task {name}"))

@@ -1,7 +1,7 @@
 //! The downloads of learning platforms, and the joining of a student's rows. All names are made up.
 
-use glassraft_core::assignment::{Assignment, Gradebook, Work};
-use glassraft_core::task::homework::{Content, Document, Marking, Overrides, Roster, attachment};
+use glassraft_assignments::homework::{Content, Document, Marking, Overrides, Roster, attachment};
+use glassraft_assignments::{Assignment, Gradebook, Work};
 
 const WEEK: &str =
     "---\nassignment: Week 3\n---\n# Question: commit\npoints: 1.5\n# Question: vote\n";

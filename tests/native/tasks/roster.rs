@@ -1,7 +1,7 @@
 //! Reading who has handed in what. All names are made up.
 
-use glassraft_core::share::link;
-use glassraft_core::task::homework::{Content, Document, Overrides, Roster};
+use glassraft_assignments::homework::{Content, Document, Overrides, Roster};
+use glassraft_share::link;
 use serde_json::json;
 
 use glassraft_sample::sample;

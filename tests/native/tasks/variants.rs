@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::scene::Translation;
-use glassraft_core::task::{Task, built_in_tasks};
-use glassraft_core::trace::Recording;
+use glassraft_lessons::scene::Translation;
+use glassraft_lessons::task::{Task, built_in_tasks};
+use glassraft_run::Recording;
 use glassraft_sample::sample;
 
 use super::{source, task, text_with_goal};

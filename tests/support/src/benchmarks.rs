@@ -13,11 +13,11 @@ mod tables;
 use std::fmt::Write as _;
 use std::iter::once_with;
 
-use glassraft_core::base::Role;
-use glassraft_core::check::{ClientChecker, Linearizability, RunObserver};
-use glassraft_core::share::link;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Event, EventId, EventKind, Setup, Workload};
+use glassraft_base::Role;
+use glassraft_run::Run;
+use glassraft_run::check::{ClientChecker, Linearizability, RunObserver};
+use glassraft_share::link;
+use glassraft_world::{Action, Event, EventId, EventKind, Setup, Workload};
 
 use crate::{CLIENT_TIMEOUT_US, n, put, recordings};
 

@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     LeaseKeepAliveRequest, Request, StreamRequest, WatchCancelRequest, WatchCreateRequest,
     WatchProgressRequest, WatchRequest, WatchRequestUnion, gateway,
 };

@@ -1,15 +1,15 @@
 //! Random actions: requests, faults and administration. Impossible actions are among them.
 
-use glassraft_core::base::{NodeId, NodeOptions, ReadMode};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AlarmRequest, CLUSTER_TOKEN, CompactionRequest, Compare, DefragmentRequest, DeleteRangeRequest,
     HashKvRequest, HashRequest, LeaseGrantRequest, LeaseKeepAliveRequest, LeaseLeasesRequest,
     LeaseRevokeRequest, LeaseTimeToLiveRequest, MoveLeaderRequest, PutRequest, RangeRequest,
     Request, RequestOp, RequestUnion, RestoreConfig, SnapshotRequest, StatusRequest, TxnRequest,
     member_id,
 };
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{
+use glassraft_base::{NodeId, NodeOptions, ReadMode};
+use glassraft_run::{Frame, Run};
+use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, Latency, LatencyShape, LinkChange,
     MessageFault, Setup, Workload,
 };

@@ -1,10 +1,10 @@
 //! When a script shows the harm of a change to the paper's Raft, and how it can be made smaller.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::harm::{Harm, PlayedScript, Script};
-use glassraft_core::logs::{Answers, Possibility, Row, Table};
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_base::NodeId;
+use glassraft_lessons::harm::{Harm, PlayedScript, Script};
+use glassraft_logs::{Answers, Possibility, Row, Table};
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_world::promises::Promise;
 
 /// The number of seeds, from [`Script::SEED`] on, over which the time of a write is averaged.
 const TIMED_SEEDS: u64 = 8;

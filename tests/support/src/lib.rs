@@ -20,16 +20,16 @@ pub mod recordings;
 pub mod transcripts;
 pub mod workloads;
 
-use glassraft_core::base::{Micros, NodeId, RequestId, Role};
-use glassraft_core::console::{Console, ConsoleEntry, EntryId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, MemberAddRequest, MemberPromoteRequest, MemberRemoveRequest, PutRequest, RangeRequest,
     Request, RequestResult, Response, StreamRequest, WatchCreateRequest, WatchRequest,
     WatchRequestUnion, peer_url,
 };
-use glassraft_core::systems::etcd::member::MemberView;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState, Run, TraceHash, text};
-use glassraft_core::world::{Action, EventId, Setup};
+use glassraft_base::{Micros, NodeId, RequestId, Role};
+use glassraft_console::{Console, ConsoleEntry, EntryId};
+use glassraft_etcd::member::MemberView;
+use glassraft_run::{Frame, NodeFrame, NodeState, Run, TraceHash, text};
+use glassraft_world::{Action, EventId, Setup};
 
 /// The longest virtual time that [`Lab::until`] waits, in µs.
 const WAIT_LIMIT_US: Micros = 60_000_000;

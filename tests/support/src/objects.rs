@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Compare, CompareTarget, DeleteRangeRequest, PutRequest, Request, RequestOp, RequestUnion,
     TargetUnion, TxnRequest,
 };

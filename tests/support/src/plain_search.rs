@@ -5,8 +5,8 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
-use glassraft_core::logs::Table;
 use glassraft_explore::Bounds;
+use glassraft_logs::Table;
 use glassraft_raft::{Envelope, Input, NodeState, Reaction, RuleChanges, Stepper};
 
 /// The nodes and the delayed messages.

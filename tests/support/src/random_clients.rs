@@ -1,8 +1,7 @@
 //! Clients that send random requests of every kind: auth, watch streams and lease keep-alives, in
 //! addition to those of [`crate::chaos`].
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthDisableRequest, AuthEnableRequest, AuthRoleAddRequest, AuthRoleGetRequest,
     AuthRoleGrantPermissionRequest, AuthRoleRevokePermissionRequest, AuthUserAddRequest,
     AuthUserChangePasswordRequest, AuthUserDeleteRequest, AuthUserGrantRoleRequest,
@@ -10,8 +9,9 @@ use glassraft_core::etcd_api::{
     Request, Response, StreamRequest, WatchCancelRequest, WatchCreateRequest, WatchProgressRequest,
     WatchRequest, WatchRequestUnion,
 };
-use glassraft_core::trace::Run;
-use glassraft_core::world::Action;
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::Run;
+use glassraft_world::Action;
 
 use crate::chaos::{self, Dice};
 use crate::{create_watch, n};

@@ -1,13 +1,12 @@
 //! Recordings for the tests of links and files: random ones, and realistic ones.
 
-use glassraft_core::base::{BrokenRule, NodeId, NodeOptions, ReadMode, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CLUSTER_TOKEN, DeleteRangeRequest, MemberAddRequest, MemberListRequest, MemberPromoteRequest,
     MemberRemoveRequest, MemberUpdateRequest, PutRequest, RangeRequest, Request, RestoreConfig,
 };
-use glassraft_core::systems;
-use glassraft_core::trace::{RecordedAction, Recording, Run};
-use glassraft_core::world::{
+use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode, RequestId};
+use glassraft_run::{RecordedAction, Recording, Run, systems};
+use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, Exercise, Latency, LatencyShape,
     LinkChange, MessageFault, ProgramAction, Setup, Workload,
 };

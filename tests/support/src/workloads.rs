@@ -3,11 +3,11 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::RunObserver;
-use glassraft_core::console::parse_actions;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, EventKind, NodeEvent, Setup, SystemKind};
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::parse_actions;
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, Setup, SystemKind};
 use serde_json::{Map, Value, json};
 
 use crate::chaos::Dice;

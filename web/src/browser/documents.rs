@@ -1,6 +1,6 @@
 //! Opens what a class has handed in. `web/static/start.js` loads the module of `web/documents/` when it is first needed.
 
-use glassraft_core::task::homework::{Content, Document};
+use glassraft_assignments::homework::{Content, Document};
 use js_sys::Uint8Array;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
 use wasm_bindgen_futures::JsFuture;

@@ -1,7 +1,7 @@
 //! Time, random numbers, storage, the address and the user's preferences.
 
-use glassraft_core::scene::Picture;
-use glassraft_core::share::link;
+use glassraft_lessons::scene::Picture;
+use glassraft_share::link;
 use gloo::utils::{document, window};
 use js_sys::{Date, Object, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};

@@ -2,7 +2,7 @@
 
 use std::cell::RefCell;
 
-use glassraft_core::stdio::decode_text;
+use glassraft_base::stdio::decode_text;
 use gloo::file::callbacks::{FileReader, read_as_bytes};
 use gloo::file::{Blob, File};
 use gloo::timers::callback::Timeout;

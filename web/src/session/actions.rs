@@ -1,9 +1,9 @@
 //! Actions on the cluster, and commands of the console.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::{self, EntryId};
-use glassraft_core::systems::maelstrom::is_request;
-use glassraft_core::world::{Action, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_console::EntryId;
+use glassraft_maelstrom::is_request;
+use glassraft_world::{Action, SystemKind};
 
 use crate::model::CommandError;
 
@@ -84,7 +84,7 @@ impl Session {
         // A line in the past would start a branch, and there is none without the programs.
         if !self.playback.is_live()
             || is_request(&line)
-            || console::parse_actions(run, &line).is_some()
+            || glassraft_console::parse_actions(run, &line).is_some()
         {
             let checked = self.check_programs();
             if checked.is_err() {

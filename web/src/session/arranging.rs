@@ -1,7 +1,7 @@
 //! The questions of a class and changes of etcd's members, which take several actions with waits between them.
 
-use glassraft_core::world::{Action, SystemKind};
 use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf, is_awaited, offered};
+use glassraft_world::{Action, SystemKind};
 
 use crate::model::{CommandError, Notice, Undoable};
 use crate::{texts, words};

@@ -1,6 +1,6 @@
 //! Running work in the background.
 
-use glassraft_core::trace::{Branches, ReplayProgress, SearchProgress};
+use glassraft_run::{Branches, ReplayProgress, SearchProgress};
 
 use crate::browser;
 use crate::model::CommandError;

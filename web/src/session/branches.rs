@@ -2,13 +2,13 @@
 
 use std::iter::once;
 
-use glassraft_core::base::shorten;
-use glassraft_core::console::parse_actions;
-use glassraft_core::narration::{Narrator, describe};
-use glassraft_core::trace::{
+use glassraft_base::shorten;
+use glassraft_console::parse_actions;
+use glassraft_explanation::narration::{Narrator, describe};
+use glassraft_run::{
     BranchId, ComparisonProgress, DivergedRun, MAX_BRANCHES, MAX_NAME_CHARS, compare_nodes, text,
 };
-use glassraft_core::world::Action;
+use glassraft_world::Action;
 
 use crate::model::{CommandError, Notice};
 use crate::words;

@@ -4,12 +4,12 @@ use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
-use glassraft_core::check::{Explanation, RunObserver, explain, to_explain};
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::{BranchId, Branches, EventFilter};
-use glassraft_core::world::EventId;
 use glassraft_explanation::sequence::{Chart, Recorder};
 use glassraft_explanation::story::{Stories, Story};
+use glassraft_run::check::{Explanation, RunObserver, explain, to_explain};
+use glassraft_run::{BranchId, Branches, EventFilter};
+use glassraft_world::EventId;
+use glassraft_world::promises::Promise;
 
 use super::event_list::EventList;
 use super::insight::Insight;

@@ -5,9 +5,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::Sentence;
-use glassraft_core::world::{Action, LinkChange};
+use glassraft_base::Micros;
+use glassraft_explanation::narration::Sentence;
+use glassraft_world::{Action, LinkChange};
 
 /// How long a sentence stays while the run plays, in ms of real time.
 pub(crate) const READING_MS: f64 = 1_400.0;

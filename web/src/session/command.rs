@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::Work;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::EntryId;
-use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Position, RunStart};
-use glassraft_core::trace::{BranchId, Recording, StepKind};
-use glassraft_core::world::{Action, Setup, SystemKind};
+use glassraft_assignments::Work;
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::EntryId;
 use glassraft_experiments::Experiment;
 use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_run::{BranchId, Recording, StepKind};
+use glassraft_share::backup::Backup;
+use glassraft_share::{Position, RunStart};
+use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
     Destination, FuturesCommand, Inspection, Item, Notice, PageView, Prompt, QuizKind,

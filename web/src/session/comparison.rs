@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, NodeId, Role};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{Micros, NodeId, Role};
-use glassraft_core::narration::Sentence;
-use glassraft_core::trace::{BranchId, NodeComparison, NodeState, Run, TimelineSpan};
+use glassraft_explanation::narration::Sentence;
+use glassraft_run::{BranchId, NodeComparison, NodeState, Run, TimelineSpan};
 
 /// The results of comparing and hashing branches.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,7 +1,5 @@
 //! Completing typed lines.
 
-use glassraft_core::console;
-
 use super::state::Session;
 
 impl Session {
@@ -12,7 +10,7 @@ impl Session {
         if remote.is_some_and(|remote| remote.report.is_some()) {
             return None;
         }
-        let candidates = console::complete(self.run().frame(), line);
+        let candidates = glassraft_console::complete(self.run().frame(), line);
         let common = common_prefix(&candidates)?;
         (common.len() > line.len()).then(|| common.to_owned())
     }

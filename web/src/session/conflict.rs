@@ -1,10 +1,10 @@
 //! The operations that show why a run is not linearizable.
 
-use glassraft_core::base::Micros;
-use glassraft_core::check::ClientOperation;
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::trace::MarkKind;
-use glassraft_core::world::EventId;
+use glassraft_base::Micros;
+use glassraft_run::MarkKind;
+use glassraft_run::check::ClientOperation;
+use glassraft_world::EventId;
+use glassraft_world::promises::{Promise, Verdict};
 
 use super::state::Session;
 use super::timeline::ShownMark;

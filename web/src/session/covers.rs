@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::Work;
-use glassraft_core::scene::SceneSource;
+use glassraft_assignments::Work;
+use glassraft_lessons::scene::SceneSource;
 
 use crate::model::{Destination, Exercise, Mistake, Query, Screen};
 

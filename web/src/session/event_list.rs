@@ -2,8 +2,8 @@
 
 use std::ops::Range;
 
-use glassraft_core::trace::{BranchId, EventFilter, FilteredEvents, Trace};
-use glassraft_core::world::EventId;
+use glassraft_run::{BranchId, EventFilter, FilteredEvents, Trace};
+use glassraft_world::EventId;
 
 use super::view::EventListing;
 

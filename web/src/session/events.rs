@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::{Sentence, describe};
-use glassraft_core::promises::Verdict;
-use glassraft_core::trace::{EventClass, EventFilter, KeyHistory, event_fields, text};
-use glassraft_core::world::{Event, EventId, EventKind, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Sentence, describe};
 use glassraft_explanation::story::Story;
+use glassraft_run::{EventClass, EventFilter, KeyHistory, event_fields, text};
+use glassraft_world::promises::Verdict;
+use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use crate::model::Voice;
 use crate::words::{self, Phrase};

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::check::{Explanation, to_explain};
-use glassraft_core::scene::recorded_faults;
-use glassraft_core::world::Action;
+use glassraft_lessons::scene::recorded_faults;
+use glassraft_run::check::{Explanation, to_explain};
+use glassraft_world::Action;
 
 use crate::{texts, words};
 

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::console::Console;
-use glassraft_core::trace::{BranchError, BranchId, Branches, DeletedBranch, Run};
+use glassraft_console::Console;
+use glassraft_run::{BranchError, BranchId, Branches, DeletedBranch, Run};
 
 use super::comparison::{BranchComparison, BranchDivergence, BranchFindings};
 

@@ -3,11 +3,11 @@
 //! One branch repeats the run of the process, whether the page plays, is paused, or shows the past. The
 //! user's actions go to the process, if the user may act. Otherwise they start a branch of the page's own.
 
-use glassraft_core::base::Micros;
-use glassraft_core::share::RunStart;
-use glassraft_core::share::run_log::Reader;
-use glassraft_core::trace::BranchId;
-use glassraft_core::world::Action;
+use glassraft_base::Micros;
+use glassraft_run::BranchId;
+use glassraft_share::RunStart;
+use glassraft_share::run_log::Reader;
+use glassraft_world::Action;
 
 use crate::browser;
 use crate::model::CommandError;

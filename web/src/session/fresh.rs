@@ -1,9 +1,9 @@
 //! The first run of a visitor. Its catalogs already contain a book, which gives the first screen something to show.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::Console;
-use glassraft_core::share::RunStart;
-use glassraft_core::world::{Setup, SetupError};
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::Console;
+use glassraft_share::RunStart;
+use glassraft_world::{Setup, SetupError};
 
 use crate::words;
 

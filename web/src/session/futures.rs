@@ -3,10 +3,10 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use glassraft_core::trace::ReplayTarget;
-use glassraft_core::world::EventId;
 use glassraft_experiments::Sample;
 use glassraft_experiments::futures::{FUTURES, Question};
+use glassraft_run::ReplayTarget;
+use glassraft_world::EventId;
 
 use crate::model::{CommandError, Forecast, FuturesCommand, Undoable};
 use crate::{browser, words};

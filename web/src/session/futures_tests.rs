@@ -1,7 +1,7 @@
 //! From a moment to its futures, into their examples, and back.
 
-use glassraft_core::share::RunStart;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_share::RunStart;
+use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{CommandError, FuturesCommand};
 

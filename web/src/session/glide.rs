@@ -3,9 +3,9 @@
 //! A step changes what is shown only at its end. Until then, the view shows the moments in between, so that the
 //! eye can follow.
 
-use glassraft_core::base::Micros;
-use glassraft_core::trace::{Frame, StepBy};
-use glassraft_core::world::EventId;
+use glassraft_base::Micros;
+use glassraft_run::{Frame, StepBy};
+use glassraft_world::EventId;
 
 /// How long the animation takes, in ms.
 const GLIDE_MS: f64 = 600.0;

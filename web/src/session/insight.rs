@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::narration::Sentence;
-use glassraft_core::trace::Run;
-use glassraft_core::world::EventId;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Acknowledgement, Stop};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_explanation::survival::NoReturn;
+use glassraft_run::Run;
+use glassraft_world::EventId;
 
 use super::playback::Playback;
 

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::scene::{Pause, Picture};
-use glassraft_core::share::Position;
-use glassraft_core::task::{Judge, PreparedTask, TaskSource, deeds_of};
-use glassraft_core::trace::{BranchId, Branches};
+use glassraft_base::Micros;
+use glassraft_lessons::scene::{Pause, Picture};
+use glassraft_lessons::task::{Judge, PreparedTask, TaskSource, deeds_of};
+use glassraft_run::{BranchId, Branches};
+use glassraft_share::Position;
 
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
 use crate::texts::{self, lessons};

@@ -1,9 +1,9 @@
 //! The narrator's sentences about recorded events.
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::{Narrator, Sentence, Situation, has_terms};
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_base::Micros;
+use glassraft_explanation::narration::{Narrator, Sentence, Situation, has_terms};
+use glassraft_run::{Frame, Run};
+use glassraft_world::{EventId, SystemKind};
 
 use super::captions::Caption;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::bbolt::is_database;
-use glassraft_core::share::RunStart;
-use glassraft_core::share::backup::Backup;
-use glassraft_core::trace::Recording;
+use glassraft_catalog::bbolt::is_database;
+use glassraft_run::Recording;
+use glassraft_share::RunStart;
+use glassraft_share::backup::Backup;
 
 /// What a run had before the user took over, and which data it has got from outside.
 pub(super) struct Origin {

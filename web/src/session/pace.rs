@@ -6,9 +6,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, Role, TimerKind};
-use glassraft_core::trace::{Frame, InFlightMessage, NodeFrame, Trace};
-use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, SystemKind};
+use glassraft_base::{Micros, Role, TimerKind};
+use glassraft_run::{Frame, InFlightMessage, NodeFrame, Trace};
+use glassraft_world::{EventId, EventKind, NodeEvent, Setup, SystemKind};
 
 /// The longest wait for a timer, in ms of real time.
 const LONGEST_WAIT_MS: f64 = 2_000.0;

@@ -3,10 +3,10 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::Narrator;
-use glassraft_core::trace::{Frame, RaftStep, RaftStepTracker, Trace};
-use glassraft_core::world::{Event, EventId, EventKind, SystemKind};
+use glassraft_base::Micros;
+use glassraft_explanation::narration::Narrator;
+use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
+use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use crate::browser;
 

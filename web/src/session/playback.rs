@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::ConditionWait;
-use glassraft_core::narration::{Sentence, describe, describe_message_step};
-use glassraft_core::promises::Promise;
-use glassraft_core::share::Position;
-use glassraft_core::trace::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
-use glassraft_core::world::{Event, EventId, SystemKind};
+use glassraft_base::Micros;
+use glassraft_console::ConditionWait;
+use glassraft_explanation::narration::{Sentence, describe, describe_message_step};
 use glassraft_explanation::stop::arrival;
+use glassraft_run::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
+use glassraft_share::Position;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Event, EventId, SystemKind};
 
 use crate::browser;
 use crate::model::CommandError;

@@ -1,10 +1,10 @@
 //! Playing, stepping and seeking.
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::EventOrTime;
-use glassraft_core::promises::Verdict;
-use glassraft_core::trace::{Frame, ReplayTarget, SeekError};
-use glassraft_core::world::EventId;
+use glassraft_base::Micros;
+use glassraft_console::EventOrTime;
+use glassraft_run::{Frame, ReplayTarget, SeekError};
+use glassraft_world::EventId;
+use glassraft_world::promises::Verdict;
 
 use crate::browser;
 use crate::model::{CommandError, Notice, Speed};

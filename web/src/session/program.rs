@@ -1,11 +1,11 @@
 //! What the programs of `glassraft live --program` say.
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::{SortedMap, SortedSet};
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::systems::maelstrom::ENDED;
-use glassraft_core::systems::maelstrom::line::MessageLine;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{EventId, EventKind, NodeEvent};
+use glassraft_maelstrom::ENDED;
+use glassraft_maelstrom::line::MessageLine;
+use glassraft_run::NodeState;
+use glassraft_world::{EventId, EventKind, NodeEvent};
 
 use super::state::Session;
 

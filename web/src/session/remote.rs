@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::SortedMap;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::{ConsoleEntry, EntryId};
-use glassraft_core::share::ScenarioError;
-use glassraft_core::share::run_log::{self, Line, Reader};
-use glassraft_core::trace::{BranchId, Catalogs, ClusterReport, Follower, read_report};
-use glassraft_core::world::Action;
+use glassraft_console::{ConsoleEntry, EntryId};
+use glassraft_run::{BranchId, Catalogs, ClusterReport, Follower, read_report};
+use glassraft_share::ScenarioError;
+use glassraft_share::run_log::{self, Line, Reader};
+use glassraft_world::Action;
 use serde::Deserialize;
 
 use crate::browser;

@@ -1,9 +1,9 @@
 //! What clients have heard lately.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::{Frame, Trace};
-use glassraft_core::world::{Event, EventId, EventKind, Outcome, ProgramEvent, SystemKind};
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::stop::Reading;
+use glassraft_run::{Frame, Trace};
+use glassraft_world::{Event, EventId, EventKind, Outcome, ProgramEvent, SystemKind};
 
 /// How long a reply is shown at its node, in virtual µs.
 pub(super) const REPLY_SHOWN_US: Micros = 900_000;

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, RequestId};
 use glassraft_collections::{SortedMap, SortedSet};
-use glassraft_core::base::{Micros, RequestId};
-use glassraft_core::systems::maelstrom::is_worker;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, EventKind, Output, ProgramEvent, SystemKind};
+use glassraft_maelstrom::is_worker;
+use glassraft_run::Run;
+use glassraft_world::{EventId, EventKind, Output, ProgramEvent, SystemKind};
 
 /// The maximum number of rows. Clients without one are left out.
 const MAX_ROWS: usize = 3;

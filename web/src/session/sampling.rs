@@ -1,11 +1,11 @@
 //! The futures of one moment, while they are counted and while their examples are watched.
 
-use glassraft_core::base::Micros;
-use glassraft_core::share::Position;
-use glassraft_core::trace::{BranchId, Replay, ReplayTarget, Run};
+use glassraft_base::Micros;
 use glassraft_experiments::Sample;
 use glassraft_experiments::futures::{Future, Futures, Question, Safety, tally};
 use glassraft_explanation::survival::NoReturn;
+use glassraft_run::{BranchId, Replay, ReplayTarget, Run};
+use glassraft_share::Position;
 
 use crate::model::Forecast;
 

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::share::scenario::{self, Scenario};
-use glassraft_core::share::{self, Position, RunStart, session};
-use glassraft_core::trace::{BranchUpdate, Branches, Recording, Replay, ReplayTarget, Run};
+use glassraft_base::Micros;
+use glassraft_run::{BranchUpdate, Branches, Recording, Replay, ReplayTarget, Run};
+use glassraft_share::scenario::{self, Scenario};
+use glassraft_share::{Position, RunStart, session};
 
 use crate::model::{CommandError, Notice, SessionToOpen};
 
@@ -70,13 +70,13 @@ impl Session {
     }
 
     /// The whole session as plain data.
-    pub(super) fn to_saved(&self, name: String) -> share::Session {
+    pub(super) fn to_saved(&self, name: String) -> glassraft_share::Session {
         let typed = self
             .console
             .history()
             .iter()
             .filter(|line| line.len() <= session::MAX_TYPED_BYTES);
-        share::Session {
+        glassraft_share::Session {
             name,
             created_by: env!("CARGO_PKG_VERSION").to_owned(),
             notes: String::new(),
@@ -100,7 +100,7 @@ impl Session {
         Ok(session)
     }
 
-    fn restore_branches(saved: share::Session) -> Result<Self, CommandError> {
+    fn restore_branches(saved: glassraft_share::Session) -> Result<Self, CommandError> {
         let active = saved.branches.active_branch();
         let was_replayed = active.is_some_and(|active| active.branch.head.events > 0);
         if saved.shown.is_none() || !was_replayed {

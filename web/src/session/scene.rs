@@ -8,11 +8,11 @@
 
 use std::rc::Rc;
 
+use glassraft_base::Micros;
 use glassraft_collections::{SortedMap, SortedSet};
-use glassraft_core::base::Micros;
-use glassraft_core::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
-use glassraft_core::share::{Position, RunStart, link};
-use glassraft_core::trace::{Branches, RunPosition};
+use glassraft_lessons::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
+use glassraft_run::{Branches, RunPosition};
+use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{CommandError, Item, Question, parsed, shuffle_answers};
 use crate::texts::lessons;

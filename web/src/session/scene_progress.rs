@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
+use glassraft_base::Micros;
 use glassraft_collections::{SortedMap, SortedSet};
-use glassraft_core::base::Micros;
-use glassraft_core::scene::{BuiltInScene, Pause, Picture, PlayedScene, SceneSource};
-use glassraft_core::trace::{BranchId, Branches};
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::Named;
+use glassraft_lessons::scene::{BuiltInScene, Named, Pause, Picture, PlayedScene, SceneSource};
+use glassraft_run::{BranchId, Branches};
 
 use crate::model::{Advance, Place, Question};
 

@@ -3,9 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_collections::SortedMap;
-use glassraft_core::scene::{BuiltInScene, Pause, PlayedScene};
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::Named;
+use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
 /// The scene as the page shows it.
 #[derive(Clone, Debug)]

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::EventId;
 use glassraft_explanation::sequence::Chart;
+use glassraft_world::EventId;
 
 use super::state::Session;
 

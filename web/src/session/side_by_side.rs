@@ -3,15 +3,15 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::{ConsoleEntry, is_client_line_of};
-use glassraft_core::scene::{
+use glassraft_console::{ConsoleEntry, is_client_line};
+use glassraft_lessons::scene::{
     PlayedPart, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
 };
-use glassraft_core::share::Position;
-use glassraft_core::trace::{NodeFrame, Recording, Run};
-use glassraft_core::world::SystemKind;
+use glassraft_run::{NodeFrame, Recording, Run};
+use glassraft_share::Position;
+use glassraft_world::SystemKind;
 
 use crate::model::{DisplayState, Item};
 use crate::texts::lessons;
@@ -97,7 +97,7 @@ impl Lane {
                 nodes: nodes(run, end.events, key.as_deref(), first),
                 has_key: key.is_some(),
                 entries: entries
-                    .filter(|entry| is_client_line_of(system, &entry.line))
+                    .filter(|entry| is_client_line(system, &entry.line))
                     .cloned()
                     .collect(),
                 shown: Position {

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::{Completion, Linearizability, OperationOutcome};
-use glassraft_core::console::{self, Console, ConsoleEntry};
-use glassraft_core::narration::Situation;
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::share::RunStart;
-use glassraft_core::share::backup::Backup;
-use glassraft_core::stdio::Files;
-use glassraft_core::trace::{BranchId, Branches, Recording, Run};
-use glassraft_core::world::{Action, Setup, SetupError};
+use glassraft_base::stdio::Files;
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::{Console, ConsoleEntry};
+use glassraft_explanation::narration::Situation;
+use glassraft_run::check::{Completion, Linearizability, OperationOutcome};
+use glassraft_run::{BranchId, Branches, Recording, Run};
+use glassraft_share::RunStart;
+use glassraft_share::backup::Backup;
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{Action, Setup, SetupError};
 
 use crate::model::Notice;
 
@@ -135,12 +135,12 @@ impl Session {
 
     /// The actions of a console line; `None` if the line is not a command that takes actions.
     pub(crate) fn parse_actions(&self, line: &str) -> Option<Vec<Action>> {
-        console::parse_actions(self.run(), line)
+        glassraft_console::parse_actions(self.run(), line)
     }
 
     /// Whether the console accepts a line as a command of the lab.
     pub(crate) fn is_valid_line(&self, line: &str) -> bool {
-        console::is_valid_line(self.run(), line)
+        glassraft_console::is_valid_line(self.run(), line)
     }
 
     /// The lines typed before, oldest first.

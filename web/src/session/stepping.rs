@@ -1,12 +1,12 @@
 //! Steps, forwards and back, and their animation.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{Replay, Search, StepBy, StepKind};
-use glassraft_core::world::{Event, EventId, RaftMessage, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_explanation::stop::{
     Stop, acknowledged, horizon, next_stop, previous_stop, run_to_stop,
 };
 use glassraft_explanation::story::begin_write;
+use glassraft_run::{Replay, Search, StepBy, StepKind};
+use glassraft_world::{Event, EventId, RaftMessage, SystemKind};
 
 use crate::browser;
 use crate::model::CommandError;

@@ -1,10 +1,10 @@
 //! The part of a student's run around the moments that explain a broken promise, for a chart with all its nodes.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::{ClientOperation, Moment, What};
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::{Run, TimelineSpan};
-use glassraft_core::world::{Event, EventId, EventKind};
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::check::{ClientOperation, Moment, What};
+use glassraft_run::{Run, TimelineSpan};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Event, EventId, EventKind};
 
 use super::state::Session;
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::Content;
-use glassraft_core::scene::{BuiltInScene, SceneSource};
 use glassraft_experiments::Experiment;
+use glassraft_lessons::lecture::Content;
+use glassraft_lessons::scene::{BuiltInScene, SceneSource};
 
 use crate::model::{Item, PageView, Plan};
 

@@ -1,13 +1,13 @@
 //! A task on the page.
 //!
-//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`](glassraft_core::task::Judge) follows its active branch.
+//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`](glassraft_lessons::task::Judge) follows its active branch.
 //! Each attempt is a branch, so attempts are saved and restored as branches are.
 
 use std::rc::Rc;
 
-use glassraft_core::share::{Position, RunStart, link};
-use glassraft_core::task::{PreparedTask, TaskSource, deeds_of};
-use glassraft_core::trace::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
+use glassraft_lessons::task::{PreparedTask, TaskSource, deeds_of};
+use glassraft_run::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
+use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{Advance, CommandError, Notice, Progress, TaskOwner, TaskToOpen};
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::Translation;
-use glassraft_core::task::{Deed, GoalState, Judge, PreparedTask, Solved, TaskSource};
-use glassraft_core::trace::BranchId;
+use glassraft_lessons::scene::Translation;
+use glassraft_lessons::task::{Deed, GoalState, Judge, PreparedTask, Solved, TaskSource};
+use glassraft_run::BranchId;
 
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::texts::lessons;

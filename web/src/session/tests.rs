@@ -2,11 +2,11 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Sentence;
-use glassraft_core::share::RunStart;
-use glassraft_core::trace::{EventFilter, StepKind};
-use glassraft_core::world::{EventId, Setup};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::Sentence;
+use glassraft_run::{EventFilter, StepKind};
+use glassraft_share::RunStart;
+use glassraft_world::{EventId, Setup};
 
 use crate::model::{Item, Question, Speed};
 

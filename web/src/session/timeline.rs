@@ -2,10 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::Subject;
-use glassraft_core::trace::{MarkKind, Run, TimelineCut, TimelineMark, TimelineSpan};
-use glassraft_explanation::narration::has_several_keys;
+use glassraft_base::Micros;
+use glassraft_explanation::narration::{Subject, has_several_keys};
+use glassraft_run::{MarkKind, Run, TimelineCut, TimelineMark, TimelineSpan};
 
 use super::requests::ClientRow;
 

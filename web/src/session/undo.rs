@@ -1,9 +1,9 @@
 //! Undo and redo. What is done to a live cluster cannot be taken back.
 
-use glassraft_core::etcd_api::Request;
-use glassraft_core::share::Position;
-use glassraft_core::trace::{BranchId, Branches, Replay, Run, RunPosition, SavedBranches};
-use glassraft_core::world::{Action, SystemKind};
+use glassraft_base::etcd_api::Request;
+use glassraft_run::{BranchId, Branches, Replay, Run, RunPosition, SavedBranches};
+use glassraft_share::Position;
+use glassraft_world::{Action, SystemKind};
 
 use crate::model::{CommandError, Notice, Undoable};
 

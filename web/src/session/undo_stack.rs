@@ -5,9 +5,9 @@
 
 use std::ops::Range;
 
-use glassraft_core::share::Position;
-use glassraft_core::trace::{BranchId, SavedBranches};
 use glassraft_lessons::questions::Arrangement;
+use glassraft_run::{BranchId, SavedBranches};
+use glassraft_share::Position;
 
 use crate::model::Undoable;
 

@@ -1,12 +1,12 @@
 //! Undo and redo, also of whole questions.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::scene::{SceneSource, built_in_scenes};
-use glassraft_core::share::{Position, RunStart};
-use glassraft_core::task::{TaskSource, built_in_tasks};
-use glassraft_core::trace::{MAX_BRANCHES, Run, SavedBranches};
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf};
+use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::task::{TaskSource, built_in_tasks};
+use glassraft_run::{MAX_BRANCHES, Run, SavedBranches};
+use glassraft_share::{Position, RunStart};
+use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{CommandError, Notice, Speed, Undoable};
 

@@ -4,20 +4,19 @@ use std::borrow::Cow;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::Explanation;
-use glassraft_core::console::{ConsoleEntry, EntryId};
-use glassraft_core::narration::{Sentence, Situation};
-use glassraft_core::practice;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::Picture;
-use glassraft_core::share::RunStart;
-use glassraft_core::trace::{
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::{ConsoleEntry, EntryId};
+use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_lessons::questions::WhatIf;
+use glassraft_lessons::scene::Picture;
+use glassraft_run::check::Explanation;
+use glassraft_run::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
     StepBy, StepKind,
 };
-use glassraft_core::world::{EventId, Setup};
-use glassraft_lessons::questions::WhatIf;
+use glassraft_share::RunStart;
+use glassraft_world::promises::Promise;
+use glassraft_world::{EventId, Setup};
 
 use crate::browser;
 use crate::model::{
@@ -254,7 +253,7 @@ impl View {
     }
 
     /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
-    pub(crate) fn posed_question(&self) -> Option<Rc<practice::Question>> {
+    pub(crate) fn posed_question(&self) -> Option<Rc<glassraft_practice::Question>> {
         let exercise = self.exercise()?;
         let scene = self.throttled.scene.as_ref();
         let is_posed =

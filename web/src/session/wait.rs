@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::{ConditionWait, Console, WaitResult};
-use glassraft_core::trace::{Run, StepKind};
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::{ConditionWait, Console, WaitResult};
+use glassraft_run::{Run, StepKind};
 
 use crate::model::UntilResult;
 

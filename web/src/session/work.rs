@@ -2,14 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::scene::{Picture, ScenePlayer, SceneSource};
-use glassraft_core::share::{self, Position};
-use glassraft_core::trace::{
-    BranchId, BranchUpdate, Divergence, Replay, RunComparison, Search, StepBy,
-};
-use glassraft_core::world::Action;
+use glassraft_base::NodeId;
 use glassraft_experiments::Experiment;
+use glassraft_lessons::scene::{Picture, ScenePlayer, SceneSource};
+use glassraft_run::{BranchId, BranchUpdate, Divergence, Replay, RunComparison, Search, StepBy};
+use glassraft_share::Position;
+use glassraft_world::Action;
 
 use super::undo_stack::Checkpoint;
 
@@ -57,7 +55,7 @@ pub(super) enum RestoreStep {
 
 pub(super) struct RestoreWork {
     pub(super) replay: RestoreStep,
-    pub(super) saved: share::Session,
+    pub(super) saved: glassraft_share::Session,
 }
 
 pub(super) struct SceneWork {

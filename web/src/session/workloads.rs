@@ -2,14 +2,15 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::{spread::Spread, without_events};
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::scene::clients_line;
-use glassraft_core::systems::maelstrom::ProgramChecker;
-use glassraft_core::systems::maelstrom::figures::Broadcast;
-use glassraft_core::trace::EventClass;
-use glassraft_core::world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
+use glassraft_base::{Micros, NodeId};
+use glassraft_lessons::scene::clients_line;
+use glassraft_maelstrom::ProgramChecker;
+use glassraft_maelstrom::figures::Broadcast;
+use glassraft_run::EventClass;
+use glassraft_run::check::spread::Spread;
+use glassraft_run::check::without_events;
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
 
 use super::captions::Caption;
 use super::state::Session;

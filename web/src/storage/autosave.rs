@@ -3,9 +3,8 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::share;
-use glassraft_core::trace::BranchId;
+use glassraft_base::Micros;
+use glassraft_run::BranchId;
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 
@@ -129,7 +128,7 @@ impl Autosave {
         fingerprint: Fingerprint,
         is_complete: bool,
         summary: SessionSummary,
-        session: &share::Session,
+        session: &glassraft_share::Session,
         done: impl FnOnce(Option<StorageError>) + 'static,
     ) {
         let inner = &self.0;

@@ -1,7 +1,7 @@
 //! Sessions that outlive the page, in the browser's IndexedDB.
 //!
 //! A saved session has two parts in the [`database`]: a summary for lists, and the whole
-//! session as the text of a session file (`glassraft_core::share::session`).
+//! session as the text of a session file (`glassraft_share::session`).
 //!
 //! Named sessions stay until the user deletes them. The current session is also saved
 //! automatically ([`autosave`]): soon after each change, at most once a second, and when the

@@ -2,7 +2,7 @@
 //!
 //! All tabs share it. Each change reads it first, so no tab overwrites what another one has done.
 
-use glassraft_core::assignment::Work;
+use glassraft_assignments::Work;
 
 use crate::browser;
 use crate::model::{Advance, Progress};

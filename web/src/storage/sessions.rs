@@ -4,7 +4,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::share::{self, session};
+use glassraft_share::session;
 
 use crate::model::{MAX_BYTES, MAX_NAMED, MAX_UNNAMED, SessionList, SessionSummary, StorageError};
 
@@ -50,7 +50,7 @@ impl SessionStorage {
     }
 
     /// Reads a session.
-    pub(crate) async fn read(&self, id: &str) -> Result<share::Session, StorageError> {
+    pub(crate) async fn read(&self, id: &str) -> Result<glassraft_share::Session, StorageError> {
         let text = self.text(id).await?;
         session::read(&text).map_err(StorageError::Damaged)
     }
@@ -64,7 +64,7 @@ impl SessionStorage {
     pub(crate) async fn save(
         &self,
         summary: SessionSummary,
-        session: &share::Session,
+        session: &glassraft_share::Session,
     ) -> Result<(), StorageError> {
         self.save_text(summary, &to_text(session)?).await
     }
@@ -124,7 +124,7 @@ impl SessionStorage {
 }
 
 /// The text of a session file, after checking that it can be read again.
-pub(super) fn to_text(session: &share::Session) -> Result<String, StorageError> {
+pub(super) fn to_text(session: &glassraft_share::Session) -> Result<String, StorageError> {
     session::check(session).map_err(StorageError::ExceedsLimits)?;
     let mut text = String::new();
     // Writing to a string cannot fail.

@@ -12,8 +12,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_core::share::{RunStart, link};
-use glassraft_core::task::TaskSource;
+use glassraft_lessons::task::TaskSource;
+use glassraft_share::{RunStart, link};
 use gloo::timers::callback::Timeout;
 use wasm_bindgen_futures::spawn_local;
 

@@ -1,8 +1,8 @@
 //! The page of a real cluster: what its members report, and a console.
 
-use glassraft_core::etcd_api::StatusResponse;
-use glassraft_core::trace::{ClusterReport, MemberReport};
-use glassraft_core::world::SystemKind;
+use glassraft_base::etcd_api::StatusResponse;
+use glassraft_run::{ClusterReport, MemberReport};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;

@@ -1,6 +1,6 @@
 //! The drawer *Console and tools*. A chosen tool rises from it in place of the panel, so the picture keeps its height.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{ManualPage, Tab};

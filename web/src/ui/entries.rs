@@ -2,13 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::etcd_api::Operation;
-use glassraft_core::narration::{Subject, Tally};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, LinkOverrides, NodeFrame, NodeState};
-use glassraft_explanation::narration::has_several_keys;
+use glassraft_base::etcd_api::Operation;
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::{Subject, Tally, has_several_keys};
 use glassraft_raft::configuration_of;
+use glassraft_run::{Frame, LinkOverrides, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
 use crate::model::{is_made_up, members_label};

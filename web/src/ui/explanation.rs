@@ -1,6 +1,6 @@
 //! The few moments that explain a broken promise. A click goes to one.
 
-use glassraft_core::check::Moment;
+use glassraft_run::check::Moment;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};

@@ -1,8 +1,8 @@
 //! The header: the four destinations, what is open, and the menus.
 
-use glassraft_core::share::RunStart;
-use glassraft_core::systems;
-use glassraft_core::world::{MAX_NODES, SystemKind};
+use glassraft_run::systems;
+use glassraft_share::RunStart;
+use glassraft_world::{MAX_NODES, SystemKind};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,8 +1,8 @@
 //! The sentence about what is shown: above the view, and as the title of its pictures.
 
-use glassraft_core::base::Micros;
-use glassraft_core::scene::{Pause, PlayedScene, Text};
+use glassraft_base::Micros;
 use glassraft_explanation::stop::Highlight;
+use glassraft_lessons::scene::{Pause, PlayedScene, Text};
 
 use crate::session::{SceneView, View};
 use crate::ui::rules;
@@ -116,7 +116,7 @@ fn explained(view: &View) -> Option<Phrase> {
 
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests {
-    use glassraft_core::lecture::{Lecture, built_in_lectures};
+    use glassraft_lessons::lecture::{Lecture, built_in_lectures};
 
     use crate::session::Store;
     use crate::words::plan::Staging;

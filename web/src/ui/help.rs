@@ -1,8 +1,8 @@
 //! The help dialog: keys and legend.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::scene::Picture;
-use glassraft_core::world::{MessageKind, Packet, SystemKind};
+use glassraft_base::{NodeId, Role};
+use glassraft_lessons::scene::Picture;
+use glassraft_world::{MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, ManualPage, MessageFlag, Voice};

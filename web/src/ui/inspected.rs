@@ -1,6 +1,6 @@
 //! What replaces the view: what the user has opened, or else the picture of an anomaly.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Inspection;

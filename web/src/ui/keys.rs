@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_world::SystemKind;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent};
 

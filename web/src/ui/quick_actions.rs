@@ -1,7 +1,7 @@
 //! The buttons below the view. The presenter mode has keys for the same.
 
-use glassraft_core::scene::Picture;
-use glassraft_core::world::{Exercise, SystemKind};
+use glassraft_lessons::scene::Picture;
+use glassraft_world::{Exercise, SystemKind};
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};

@@ -1,7 +1,7 @@
 //! A slide of a lecture, or the takeaway of a lesson, in place of the run.
 
-use glassraft_core::lecture::{self, Content};
-use glassraft_core::scene::Text;
+use glassraft_lessons::lecture::{self, Content};
+use glassraft_lessons::scene::Text;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 

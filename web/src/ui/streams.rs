@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::etcd_api::{WatchCreateRequest, prefix_range_end};
+use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_collections::SortedMap;
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::etcd_api::{WatchCreateRequest, prefix_range_end};
-use glassraft_core::trace::{Frame, LeaseTimer};
+use glassraft_run::{Frame, LeaseTimer};
 use yew::prelude::*;
 
 use crate::session::{ThrottledView, use_view};

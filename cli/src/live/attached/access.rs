@@ -7,8 +7,8 @@ use std::time::Duration;
 
 use anyhow::{Context as _, bail, ensure};
 use clap::{Arg, ArgMatches, ValueHint};
-use glassraft_core::base::MAX_NODES;
-use glassraft_core::console::parse_duration_us;
+use glassraft_base::MAX_NODES;
+use glassraft_console::parse_duration_us;
 
 use super::address::Address;
 use crate::arguments::{boolean, in_order, option, repeatable, value};

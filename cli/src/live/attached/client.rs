@@ -3,7 +3,7 @@
 use std::sync::Arc;
 use std::time::{Duration, Instant};
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthenticateRequest, MemberInfo, MemberListRequest, Request, Response, StatusRequest,
     StatusResponse,
 };

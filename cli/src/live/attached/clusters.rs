@@ -5,8 +5,8 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::etcd_api::{MemberInfo, StatusResponse};
-use glassraft_core::trace::MemberReport;
+use glassraft_base::etcd_api::{MemberInfo, StatusResponse};
+use glassraft_run::MemberReport;
 
 /// What an endpoint has answered.
 #[derive(Clone, Default)]

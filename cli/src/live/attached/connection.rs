@@ -5,7 +5,7 @@ use std::time::Duration;
 use anyhow::Context as _;
 use axum::http::{self, header};
 use bytes::Bytes;
-use glassraft_core::etcd_api::{Request, Response};
+use glassraft_base::etcd_api::{Request, Response};
 use http_body_util::{BodyExt as _, Empty, Limited};
 use tokio::time::timeout;
 use tonic::Status;

@@ -8,10 +8,10 @@ use std::collections::btree_map::Entry;
 use std::process::Stdio;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::{ConsoleEntry, EntryId, program_name_of, words_and_input};
-use glassraft_core::stdio::{OutputLine, StdStream};
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_base::stdio::{OutputLine, StdStream};
+use glassraft_console::{ConsoleEntry, EntryId, program_name, words_and_input};
+use glassraft_world::SystemKind;
 use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWriteExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, oneshot};
@@ -155,7 +155,7 @@ impl Etcdctl {
         let Some((program, typed)) = without_version.split_first() else {
             return Err("the line is empty".to_owned());
         };
-        if program_name_of(SystemKind::Etcd, program) != "etcdctl" {
+        if program_name(SystemKind::Etcd, program) != "etcdctl" {
             return Err(format!(
                 "{program}: only etcdctl can be used on a real cluster"
             ));

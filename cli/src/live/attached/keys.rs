@@ -1,8 +1,8 @@
 //! Reads the first keys of a member in pages, so that neither side holds many large values at once.
 
 use bytes::Bytes;
-use glassraft_core::etcd_api::{KeyValue, RangeRequest, RangeResponse, Request, Response};
-use glassraft_core::kubernetes::Head;
+use glassraft_base::etcd_api::{KeyValue, RangeRequest, RangeResponse, Request, Response};
+use glassraft_base::kubernetes::Head;
 use tonic::Code;
 
 use super::client::{Client, failure};

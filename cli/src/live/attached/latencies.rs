@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::time::{Duration, Instant};
 
-use glassraft_core::trace::MemberMetrics;
+use glassraft_run::MemberMetrics;
 
 /// The histograms, in the order of the fields of [`MemberMetrics`].
 const HISTOGRAMS: [&str; 3] = [

@@ -31,11 +31,11 @@ use axum::Router;
 use axum::http::{HeaderMap, StatusCode, Uri};
 use axum::response::{IntoResponse as _, Response};
 use axum::routing::post;
-use glassraft_core::base::{MAX_NODES, NodeId};
-use glassraft_core::console::text_commands_of;
-use glassraft_core::etcd_api::MemberInfo;
-use glassraft_core::share::run_log;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::etcd_api::MemberInfo;
+use glassraft_base::{MAX_NODES, NodeId};
+use glassraft_console::text_commands;
+use glassraft_share::run_log;
+use glassraft_world::{Setup, SystemKind};
 use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
@@ -180,7 +180,7 @@ async fn run_line(
 fn start(etcdctl: &Arc<Etcdctl>, node: Option<NodeId>, text: String) -> JoinHandle<LineResult> {
     let etcdctl = Arc::clone(etcdctl);
     tokio::spawn(async move {
-        let commands = text_commands_of(SystemKind::Etcd, &text);
+        let commands = text_commands(SystemKind::Etcd, &text);
         let is_blank = |line: &str| line.trim().is_empty();
         if commands.iter().all(|command| is_blank(&command.text)) {
             return etcdctl.run(node, text).await;

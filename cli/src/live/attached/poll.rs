@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::time::{Duration, Instant};
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::StatusResponse;
-use glassraft_core::trace::{Catalogs, ClusterReport, MemberCatalog, MemberReport};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::StatusResponse;
+use glassraft_run::{Catalogs, ClusterReport, MemberCatalog, MemberReport};
 use tokio::task::JoinSet;
 use tokio::time::{MissedTickBehavior, interval, sleep, timeout};
 

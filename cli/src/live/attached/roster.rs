@@ -2,9 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::MAX_NODES;
-use glassraft_core::etcd_api::MemberInfo;
-use glassraft_core::trace::MemberReport;
+use glassraft_base::MAX_NODES;
+use glassraft_base::etcd_api::MemberInfo;
+use glassraft_run::MemberReport;
 
 use super::address::Address;
 use super::clusters::{self, Endpoint};

@@ -1,8 +1,8 @@
 //! The sentences about voters and candidates.
 
-use glassraft_core::base::{MAX_NODES, NodeId, Role, TimerKind};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::MessageKind as Kind;
+use glassraft_base::{MAX_NODES, NodeId, Role, TimerKind};
+use glassraft_world::MessageKind as Kind;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;

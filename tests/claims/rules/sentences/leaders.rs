@@ -1,7 +1,7 @@
 //! The sentences about leaders.
 
-use glassraft_core::base::{BrokenRule, NodeId, Role};
-use glassraft_core::world::{MessageKind as Kind, ProgressState};
+use glassraft_base::{BrokenRule, NodeId, Role};
+use glassraft_world::{MessageKind as Kind, ProgressState};
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;

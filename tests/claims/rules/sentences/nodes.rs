@@ -1,8 +1,8 @@
 //! The sentences about terms, about followers, and about nodes in any role.
 
-use glassraft_core::base::Role;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::MessageKind as Kind;
+use glassraft_base::Role;
+use glassraft_run::NodeState;
+use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;

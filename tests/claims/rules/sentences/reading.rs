@@ -1,8 +1,8 @@
 //! How a sentence names nodes, entries and messages.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::MessageKind as Kind;
+use glassraft_base::NodeId;
+use glassraft_run::NodeFrame;
+use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::Args;
 use crate::claims::named::is_entry;

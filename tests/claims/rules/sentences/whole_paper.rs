@@ -1,7 +1,7 @@
 //! The sentences about membership changes, snapshots and read-only queries in the paper's Raft.
 
-use glassraft_core::world::MessageKind as Kind;
 use glassraft_lessons::paper::queries;
+use glassraft_world::MessageKind as Kind;
 
 use crate::claims::moment::is_majority;
 use crate::claims::named::is_configuration;

@@ -1,6 +1,6 @@
 //! The servers of Consul and of the paper's Raft, which apply a log to a store of their own.
 
-use glassraft_core::world::{EventKind, NodeEvent};
+use glassraft_world::{EventKind, NodeEvent};
 
 use crate::claims::claim::Claim;
 

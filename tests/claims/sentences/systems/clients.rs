@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::{EventKind, NodeEvent, Outcome, ProgramEvent};
+use glassraft_world::{EventKind, NodeEvent, Outcome, ProgramEvent};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

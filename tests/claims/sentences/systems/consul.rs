@@ -1,7 +1,7 @@
 //! Consul.
 
-use glassraft_core::base::{Micros, NodeId, Role};
-use glassraft_core::world::{EventKind, MessageKind, NodeEvent};
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::is_majority;

@@ -9,7 +9,7 @@ mod redis;
 mod servers;
 mod zookeeper;
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 
 use crate::claims::claim::Claim;
 

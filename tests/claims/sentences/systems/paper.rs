@@ -1,8 +1,8 @@
 //! The orders to the paper's Raft.
 
-use glassraft_core::base::{HaltReason, Role};
-use glassraft_core::systems::raft::{Order, Request, RuleChange, Setting, Settings};
-use glassraft_core::world::{EventKind, MessageKind, NodeEvent};
+use glassraft_base::{HaltReason, Role};
+use glassraft_raft::{Order, Request, RuleChange, Setting, Settings};
+use glassraft_world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

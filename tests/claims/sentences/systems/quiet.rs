@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::systems::consul::ConsulContents;
-use glassraft_core::systems::raft::RaftContents;
-use glassraft_core::systems::redis::RedisContents;
-use glassraft_core::systems::zookeeper::ZooKeeperContents;
-use glassraft_core::trace::{NodeFrame, NodeState};
+use glassraft_base::{NodeId, Role};
+use glassraft_consul::ConsulContents;
+use glassraft_raft::RaftContents;
+use glassraft_redis::RedisContents;
+use glassraft_run::{NodeFrame, NodeState};
+use glassraft_zookeeper::ZooKeeperContents;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;

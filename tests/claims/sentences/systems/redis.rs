@@ -1,9 +1,9 @@
 //! Redis, and its sentinels.
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::redis::RedisContents;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{EventKind, NodeEvent};
+use glassraft_base::Role;
+use glassraft_redis::RedisContents;
+use glassraft_run::NodeFrame;
+use glassraft_world::{EventKind, NodeEvent};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::Moment;

@@ -2,9 +2,9 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::SystemKind;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::zookeeper::ZooKeeperContents;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::EventKind;
+use glassraft_base::Role;
+use glassraft_run::NodeFrame;
+use glassraft_world::EventKind;
+use glassraft_zookeeper::ZooKeeperContents;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::is_majority;

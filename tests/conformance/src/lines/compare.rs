@@ -3,9 +3,9 @@
 use std::fmt;
 
 use anyhow::{Context, Result};
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::Setup;
+use glassraft_console::BlockingConsole;
 use glassraft_tests::transcripts::without_noise;
+use glassraft_world::Setup;
 
 use super::line::Line;
 use super::masks::Masks;

@@ -1,6 +1,6 @@
 //! Users, roles and permissions. The expected results are those of etcd.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthDisableRequest, AuthEnableRequest, AuthRoleAddRequest, AuthRoleDeleteRequest,
     AuthRoleGetRequest, AuthRoleGrantPermissionRequest, AuthRoleListRequest,
     AuthRoleRevokePermissionRequest, AuthUserAddRequest, AuthUserChangePasswordRequest,
@@ -9,7 +9,7 @@ use glassraft_core::etcd_api::{
     MemberAddRequest, MemberListRequest, Operation, Permission, PermissionType, Request,
     TxnRequest, UserAddOptions, WatchCreateRequest,
 };
-use glassraft_core::systems::etcd::catalog::{AuthInfo, Catalog};
+use glassraft_catalog::{AuthInfo, Catalog};
 
 use super::{delete, op, put, range, txn};
 

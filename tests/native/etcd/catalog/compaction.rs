@@ -1,7 +1,7 @@
 //! Compaction, with the example from the start of etcd's `mvcc/key_index.go`.
 
-use glassraft_core::etcd_api::Error;
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_base::etcd_api::Error;
+use glassraft_catalog::Catalog;
 
 use super::{do_delete, do_put, keys, range};
 

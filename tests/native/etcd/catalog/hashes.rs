@@ -1,7 +1,7 @@
 //! `HashKV`. The expected hashes are those of etcd 3.7.4 after the same requests.
 
-use glassraft_core::etcd_api::{Compare, CompareResult, Error, TargetUnion};
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_base::etcd_api::{Compare, CompareResult, Error, TargetUnion};
+use glassraft_catalog::Catalog;
 use glassraft_tests::recordings::Random;
 
 use super::{delete, do_delete, do_put, do_txn, op, put, txn};

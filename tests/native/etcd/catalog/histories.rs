@@ -1,6 +1,6 @@
 //! Random histories: compared with the model, continued from snapshots, and with compactions.
 
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_catalog::Catalog;
 use glassraft_tests::recordings::Random;
 
 use super::model::Model;

@@ -11,11 +11,11 @@ mod transactions;
 mod watched_catalog;
 mod watches;
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Changes, Compare, DeleteRangeRequest, Error, PutRequest, RangeRequest, RequestOp, RequestUnion,
     ResponseHeader, TxnRequest, TxnResponse,
 };
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_catalog::Catalog;
 
 fn put(key: &str, value: &str) -> PutRequest {
     PutRequest {

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Compare, DeleteRangeRequest, DeleteRangeResponse, Error, KeyValue, PutRequest, PutResponse,
     RangeRequest, RangeResponse, RequestOp, RequestUnion, ResponseHeader, ResponseOp,
     ResponseUnion, SortTarget, TargetUnion, TxnRequest, TxnResponse,

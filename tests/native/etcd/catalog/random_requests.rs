@@ -1,10 +1,10 @@
 //! Random requests with few keys, so that they conflict often.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Changes, Compare, DeleteRangeRequest, Error, PutRequest, RangeRequest, Request, RequestOp,
     TargetUnion, TxnRequest, TxnResponse,
 };
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_catalog::Catalog;
 use glassraft_tests::recordings::Random;
 use prost::bytes::Bytes;
 

@@ -3,7 +3,7 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::etcd_api::{Event, KeyValue, WatchCreateRequest};
+use glassraft_base::etcd_api::{Event, KeyValue, WatchCreateRequest};
 use glassraft_tests::recordings::Random;
 use prost::bytes::Bytes;
 

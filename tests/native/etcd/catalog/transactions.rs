@@ -1,11 +1,11 @@
 //! Transactions, leases, alarms and costs: invalid requests, and special cases recorded from etcd
 //! 3.7.4. The random tests with the model do not cover them.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AlarmRequest, AlarmType, Compare, Error, InternalRaftRequest, MAX_TXN_DEPTH, MAX_TXN_OPS,
     Operation, Request, RequestOp, TargetUnion, TxnRequest,
 };
-use glassraft_core::systems::etcd::catalog::{Catalog, operation_cost_bytes};
+use glassraft_catalog::{Catalog, operation_cost_bytes};
 
 use prost::Message as _;
 

@@ -1,10 +1,10 @@
 //! A catalog with a watch stream.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Changes, ResponseHeader, WatchCancelRequest, WatchCreateRequest, WatchRequest,
     WatchRequestUnion, WatchResponse,
 };
-use glassraft_core::systems::etcd::catalog::{Catalog, WatchStream};
+use glassraft_catalog::{Catalog, WatchStream};
 
 use super::do_put;
 

@@ -1,10 +1,10 @@
 //! Watchers of one stream. The expected responses are those of etcd.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Changes, Error, Event, PutRequest, TxnRequest, WatchCreateRequest, WatchProgressRequest,
     WatchRequestUnion, WatchResponse,
 };
-use glassraft_core::systems::etcd::catalog::{
+use glassraft_catalog::{
     Catalog, MAX_WATCH_REVISIONS, MAX_WATCHERS, WATCH_FRAGMENT_BYTES, WatchStream,
 };
 use prost::Message as _;

@@ -1,7 +1,6 @@
 //! Authentication and permissions of requests.
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthDisableRequest, AuthEnableRequest, AuthRoleAddRequest, AuthRoleGrantPermissionRequest,
     AuthRoleListRequest, AuthRoleRevokePermissionRequest, AuthUserAddRequest,
     AuthUserChangePasswordRequest, AuthUserDeleteRequest, AuthUserGetRequest,
@@ -10,8 +9,9 @@ use glassraft_core::etcd_api::{
     Response, StatusRequest, StreamRequest, StreamResponse, WatchCreateRequest, WatchRequest,
     WatchRequestUnion,
 };
-use glassraft_core::world::{Action, ActionError, EventId, EventKind, StreamEvent};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, add, get, n, put};
+use glassraft_world::{Action, ActionError, EventId, EventKind, StreamEvent};
 
 use super::{SECOND, compact, put_op, range_op, txn};
 

@@ -1,13 +1,13 @@
 //! Maintenance requests: status, hashes, snapshots and leader transfers.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{
     AlarmAction, Error, HashKvRequest, HashRequest, MemberListRequest, MoveLeaderRequest,
     RangeRequest, Request, Response, SnapshotRequest, VERSION, member_id,
 };
-use glassraft_core::systems::etcd::catalog::Catalog;
-use glassraft_core::world::Action;
+use glassraft_catalog::Catalog;
 use glassraft_tests::{Lab, add, n, put};
+use glassraft_world::Action;
 
 use super::{SECOND, alarm, compact, grant, isolate, range_op, status, txn};
 

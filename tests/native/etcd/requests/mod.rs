@@ -6,14 +6,14 @@ mod quota;
 mod random_runs;
 mod writes;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AlarmAction, AlarmRequest, AlarmType, CompactionRequest, Compare, Error, LeaseGrantRequest,
     PutRequest, RangeRequest, Request, RequestOp, RequestUnion, Response, StatusRequest,
     StatusResponse, TxnRequest,
 };
-use glassraft_core::world::Action;
+use glassraft_base::{Micros, NodeId};
 use glassraft_tests::{Lab, n};
+use glassraft_world::Action;
 
 pub(crate) const SECOND: Micros = 1_000_000;
 

@@ -1,13 +1,13 @@
 //! The storage quota and alarms.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::check::RunObserver;
-use glassraft_core::etcd_api::{
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{
     AlarmAction, AlarmMember, AlarmRequest, AlarmResponse, AlarmType, DefragmentRequest,
     DeleteRangeRequest, Error, LeaseLeasesRequest, Request, RequestUnion, Response, member_id,
 };
-use glassraft_core::world::Setup;
+use glassraft_run::check::RunObserver;
 use glassraft_tests::{Lab, get, n, put};
+use glassraft_world::Setup;
 
 use super::{SECOND, alarm, compact, grant, op, put_op, range_op, revision, status, txn};
 

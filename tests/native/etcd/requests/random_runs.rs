@@ -2,12 +2,12 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::check::RunObserver;
-use glassraft_core::etcd_api::Response;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, EventKind};
+use glassraft_base::etcd_api::Response;
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, n, trace};
+use glassraft_world::{EventId, EventKind};
 
 #[test]
 fn random_runs_with_all_requests_are_consistent_and_reproducible() {

@@ -1,12 +1,12 @@
 //! Writes and transactions.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     AuthStatusRequest, Compare, Error, LeaseGrantRequest, RangeRequest, Request, Response,
     ResponseUnion, TargetUnion, TxnResponse,
 };
-use glassraft_core::world::{Action, EventId, EventKind};
+use glassraft_base::{Micros, NodeId};
 use glassraft_tests::{Lab, get, n, put};
+use glassraft_world::{Action, EventId, EventKind};
 
 use super::{SECOND, compact, grant, isolate, put_op, range_op, revision, status, txn};
 
@@ -313,7 +313,7 @@ fn a_member_refuses_requests_when_too_many_are_pending() {
     let requests = [
         put("/a", "1"),
         txn(vec![], vec![range_op("/a", false)], vec![]),
-        Request::LeaseKeepAlive(glassraft_core::etcd_api::LeaseKeepAliveRequest { id: 7 }),
+        Request::LeaseKeepAlive(glassraft_base::etcd_api::LeaseKeepAliveRequest { id: 7 }),
         grant(60),
     ];
     for request in requests.iter().cycle().take(5_000) {

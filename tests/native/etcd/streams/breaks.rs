@@ -1,11 +1,11 @@
 //! Watchers during crashes, partitions, pauses and leader changes.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     CompactionRequest, Request, WatchCancelRequest, WatchCreateRequest, WatchRequestUnion,
 };
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Setup};
+use glassraft_run::Run;
 use glassraft_tests::{Lab, create_watch, put, trace, watch};
+use glassraft_world::{Action, Setup};
 
 use super::{Client, SECOND_US, apply_everywhere, change, others, watch_from};
 

@@ -1,15 +1,15 @@
 //! Streams in runs with random actions.
 
-use glassraft_core::base::RequestId;
-use glassraft_core::etcd_api::{
+use glassraft_base::RequestId;
+use glassraft_base::etcd_api::{
     DeleteRangeRequest, LeaseKeepAliveRequest, Request, StreamRequest, Version, WatchCancelRequest,
     WatchCreateRequest, WatchProgressRequest, WatchRequest, WatchRequestUnion,
 };
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::{Action, LinkChange};
+use glassraft_run::{Frame, Run};
 use glassraft_sample::sample;
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, create_watch, get, n, put, trace};
+use glassraft_world::{Action, LinkChange};
 
 use super::{Client, SECOND_US, change};
 
@@ -131,7 +131,7 @@ fn end_faults(lab: &mut Lab) {
 }
 
 fn line(version: &Version) -> String {
-    let event = glassraft_core::etcd_api::Event {
+    let event = glassraft_base::etcd_api::Event {
         r#type: i32::from(version.deleted),
         kv: Some(version.kv.clone()),
         prev_kv: None,

@@ -1,12 +1,12 @@
 //! Leases that a client keeps alive on a stream.
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, LeaseGrantRequest, LeaseKeepAliveRequest, LeaseRevokeRequest, Request, StreamRequest,
     StreamResponse,
 };
-use glassraft_core::world::{Action, EventId, EventKind, StreamEvent};
+use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab};
+use glassraft_world::{Action, EventId, EventKind, StreamEvent};
 
 use super::{SECOND_US, apply_everywhere, others};
 

@@ -1,10 +1,10 @@
 //! Invalid stream requests, and the limits of streams.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Error, LeaseKeepAliveRequest, StreamRequest, StreamUpdate, WatchRequestUnion,
 };
-use glassraft_core::world::{Action, ActionError, EventId, EventKind};
 use glassraft_tests::{Lab, add, n, printed, put, watch};
+use glassraft_world::{Action, ActionError, EventId, EventKind};
 
 use super::{Client, SECOND_US, apply_everywhere, watch_from};
 

@@ -7,13 +7,13 @@ mod limits;
 mod uses;
 mod watching;
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     DeleteRangeRequest, Error, Event, EventType, Request, StreamRequest, StreamResponse,
     WatchCreateRequest, WatchRequest, WatchRequestUnion, WatchResponse,
 };
-use glassraft_core::world::Action;
+use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_tests::{Lab, n};
+use glassraft_world::Action;
 
 const SECOND_US: Micros = 1_000_000;
 

@@ -1,6 +1,6 @@
 //! What a frame says of clients with open streams.
 
-use glassraft_core::trace::StreamUse;
+use glassraft_run::StreamUse;
 use glassraft_tests::{Lab, n};
 
 #[test]

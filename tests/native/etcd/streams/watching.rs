@@ -1,10 +1,10 @@
 //! Watchers without faults.
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     FilterType, WatchCancelRequest, WatchCreateRequest, WatchProgressRequest, WatchRequestUnion,
 };
-use glassraft_core::world::{EventId, EventKind, StreamEvent};
 use glassraft_tests::{Lab, create_watch, n, put, watch};
+use glassraft_world::{EventId, EventKind, StreamEvent};
 
 use super::{Client, SECOND_US, apply_everywhere, delete, watch_from};
 

@@ -1,8 +1,8 @@
 //! Changes of etcd's members wait until it accepts them.
 
-use glassraft_core::trace::NodeState;
 use glassraft_lessons::questions::MembershipChange::{self, Add, Promote, Remove};
 use glassraft_lessons::questions::{Arrangement, Obstacle, Preparation, is_awaited};
+use glassraft_run::NodeState;
 use glassraft_tests::{Lab, n};
 
 fn change(lab: &mut Lab, wanted: MembershipChange) -> Result<Option<Preparation>, Obstacle> {

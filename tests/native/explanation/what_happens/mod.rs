@@ -6,13 +6,12 @@ mod timeouts;
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::systems;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_lessons::questions::{Arrangement, WhatIf, first_key, offered};
+use glassraft_run::{Run, systems};
 use glassraft_sample::sample;
 use glassraft_tests::{Lab, n};
+use glassraft_world::{Setup, SystemKind};
 
 const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft];
 
@@ -171,7 +170,12 @@ fn every_system_replaces_a_slow_leader() {
 
 #[test]
 fn only_redis_loses_the_write_of_a_leader_that_crashes_after_its_ok() {
-    for system in systems::ALL.map(SystemKind::from) {
+    for system in [
+        SystemKind::Etcd,
+        SystemKind::Redis,
+        SystemKind::ZooKeeper,
+        SystemKind::Consul,
+    ] {
         let (run, _) = long_after(system, &[WhatIf::CrashAfterOk]);
         assert_eq!(
             replicas(&run) == 0,

@@ -1,13 +1,13 @@
 //! What each question has to bring about, read from frames and events without any knowledge of its script.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::check::RunObserver;
-use glassraft_core::etcd_api::Response;
-use glassraft_core::narration::Subject;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState, Run};
-use glassraft_core::world::{EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
+use glassraft_base::etcd_api::Response;
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
 use glassraft_lessons::fresh_values::fresh_values;
 use glassraft_lessons::questions::{Arrangement, WhatIf, first_key};
+use glassraft_run::check::RunObserver;
+use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
 
 macro_rules! demand {
     ($($holds:expr),+) => {{

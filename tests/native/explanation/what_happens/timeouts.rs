@@ -1,9 +1,9 @@
 //! `election-timeout` with a range.
 
-use glassraft_core::base::TimerKind;
-use glassraft_core::share::link;
-use glassraft_core::world::{EventId, EventKind, NodeEvent};
+use glassraft_base::TimerKind;
+use glassraft_share::link;
 use glassraft_tests::n;
+use glassraft_world::{EventId, EventKind, NodeEvent};
 
 use super::{SYSTEMS, cluster, type_lines};
 

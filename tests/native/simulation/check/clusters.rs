@@ -1,8 +1,8 @@
 //! The safety checks with clusters that were restored from a snapshot during the run.
 
-use glassraft_core::etcd_api::{CLUSTER_TOKEN, RestoreConfig};
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{Action, EventId};
+use glassraft_base::etcd_api::{CLUSTER_TOKEN, RestoreConfig};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, EventId};
 use prost::bytes::Bytes;
 
 use super::history::{History, catalog, change, entry, node};

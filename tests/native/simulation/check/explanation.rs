@@ -1,14 +1,12 @@
 //! The moments that explain why a student's program has broken a promise. Here, the test prints what the processes of
 //! three nodes would.
 
-use glassraft_core::base::RequestId;
-use glassraft_core::check::{Explanation, Heard, RunObserver, What, explain};
-use glassraft_core::promises::Promise;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
-};
+use glassraft_base::RequestId;
+use glassraft_run::Run;
+use glassraft_run::check::{Explanation, Heard, RunObserver, What, explain};
 use glassraft_tests::n;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind};
 use serde_json::{Value, json};
 
 struct Stage {

@@ -2,16 +2,16 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::RequestId;
-use glassraft_core::etcd_api::{
+use glassraft_base::RequestId;
+use glassraft_base::etcd_api::{
     EmptyResponse, Event, EventType, HashKvRequest, HashKvResponse, InternalRaftRequest,
     LeaseGrantRequest, LeaseGrantResponse, LeaseRevokeRequest, Operation, PutResponse, Request,
     Response, ResponseHeader, StreamResponse, Version, WatchResponse,
 };
-use glassraft_core::promises::Promise;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{EventId, EventKind, MessageKind, StreamEvent};
 use glassraft_tests::{Lab, n, printed, put, watch};
+use glassraft_world::promises::Promise;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, EventKind, MessageKind, StreamEvent};
 use prost::Message as _;
 
 use super::history::{History, change};

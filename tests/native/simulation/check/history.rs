@@ -3,18 +3,18 @@
 use std::rc::Rc;
 use std::sync::Arc;
 
-use glassraft_core::base::{Configuration, HaltReason, NodeId, Role};
-use glassraft_core::check::RunObserver;
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Changes, DeleteRangeRequest, InternalRaftRequest, KeyValue, Operation, Request, Version,
 };
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::raft_log::{Entries, LogEntry};
-use glassraft_core::systems::etcd::catalog::Catalog;
-use glassraft_core::world::{
+use glassraft_base::{Configuration, HaltReason, NodeId, Role};
+use glassraft_catalog::Catalog;
+use glassraft_run::check::RunObserver;
+use glassraft_tests::{n, put};
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::raft_log::{Entries, LogEntry};
+use glassraft_world::{
     Action, DurableState, Event, EventId, EventKind, MessageKind, NodeEvent, Packet, RestoredState,
 };
-use glassraft_tests::{n, put};
 use prost::Message as _;
 
 /// A sequence of events, and the checker that observes them.

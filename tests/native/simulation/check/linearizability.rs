@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::check::{
+use glassraft_base::etcd_api::{Compare, CompareTarget, TargetUnion};
+use glassraft_run::check::{
     Effect, KeySpan, Linearizability, LinearizabilityChecker, Operation, Outcome, Pair, Step,
     smallest_conflict,
 };
-use glassraft_core::etcd_api::{Compare, CompareTarget, TargetUnion};
 use glassraft_tests::chaos::XorShift;
 use todc_utils::linearizability::WGLChecker;
 use todc_utils::linearizability::history::{Action, History};

@@ -1,8 +1,8 @@
 //! Log matching on constructed histories.
 
-use glassraft_core::promises::Promise;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::world::{Action, NodeEvent};
+use glassraft_world::promises::Promise;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, NodeEvent};
 
 use super::history::{History, catalog, entry, node};
 

@@ -3,17 +3,17 @@
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, RequestId, Role};
-use glassraft_core::check::{
+use glassraft_base::etcd_api::{Error, Request};
+use glassraft_base::{NodeId, RequestId, Role};
+use glassraft_run::Run;
+use glassraft_run::check::{
     ClientOperation, Linearizability, MissedEvents, OperationOutcome, RunObserver,
 };
-use glassraft_core::etcd_api::{Error, Request};
-use glassraft_core::promises::Promise;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, Event, EventId, EventKind, NodeEvent, Setup};
 use glassraft_tests::chaos::XorShift;
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
+use glassraft_world::promises::Promise;
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, Setup};
 
 fn random_node(random: &mut XorShift, nodes: u8) -> NodeId {
     n(u8::try_from(random.roll(nodes.into())).expect("few nodes") + 1)

@@ -1,10 +1,10 @@
 //! The safety checks on constructed histories: each violation is found, and similar valid histories
 //! pass. `logs.rs` has those for log matching.
 
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::etcd::promises::{MAX_REMEMBERED, MAX_TERMS};
-use glassraft_core::world::{Action, NodeEvent};
+use glassraft_etcd::promises::{MAX_REMEMBERED, MAX_TERMS};
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, NodeEvent};
 
 use super::history::{History, catalog, change, entry, node};
 
@@ -373,7 +373,7 @@ fn only_the_first_violation_is_kept_and_others_are_counted() {
     let broken = Some((Promise::ElectionSafety, first));
     assert_eq!(history.checks.first_violation(), broken);
     assert!(verdict.is_violated_at(last) && verdict.is_violated_at(first));
-    assert!(!verdict.is_violated_at(glassraft_core::world::EventId(first.0 - 1)));
+    assert!(!verdict.is_violated_at(glassraft_world::EventId(first.0 - 1)));
 }
 
 /// The checker remembers a limited number of entries, so a property that depends on older ones is undecided.

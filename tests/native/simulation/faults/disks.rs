@@ -1,11 +1,11 @@
 //! Slow, full and lying disks.
 
-use glassraft_core::base::{Behaviour, HaltReason};
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::etcd_api::{Error, Response};
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{DiskChange, DurationRange, EventKind, NodeEvent, Setup};
+use glassraft_base::etcd_api::{Error, Response};
+use glassraft_base::{Behaviour, HaltReason};
+use glassraft_console::BlockingConsole;
+use glassraft_run::NodeState;
 use glassraft_tests::{Lab, get, put};
+use glassraft_world::{DiskChange, DurationRange, EventKind, NodeEvent, Setup};
 
 use super::{change_disk, events_since, others};
 

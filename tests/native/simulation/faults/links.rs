@@ -1,10 +1,10 @@
 //! Links that lose, duplicate, reorder and delay messages.
 
-use glassraft_core::world::{
+use glassraft_tests::{Lab, n, put};
+use glassraft_world::{
     EventId, EventKind, Latency, LatencyShape, LinkChange, LossReason, MessageFault, MessageKind,
     Setup,
 };
-use glassraft_tests::{Lab, n, put};
 
 use super::{
     change_all_links, change_link, change_message, count_losses, events_since, others,

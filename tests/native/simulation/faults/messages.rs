@@ -1,10 +1,10 @@
 //! Manual changes of single messages.
 
-use glassraft_core::trace::{Frame, InFlightMessage, NodeFrame};
-use glassraft_core::world::{
+use glassraft_run::{Frame, InFlightMessage, NodeFrame};
+use glassraft_tests::{Lab, put};
+use glassraft_world::{
     Action, ActionError, EventId, EventKind, LossReason, MessageFault, MessageKind, Packet, Setup,
 };
-use glassraft_tests::{Lab, put};
 
 use super::{change_message, find_message, wait_for_message};
 

@@ -6,13 +6,13 @@ mod messages;
 mod partitions;
 mod processes;
 
-use glassraft_core::base::{HaltReason, NodeId};
-use glassraft_core::trace::{Frame, InFlightMessage, MarkKind, MarkedAction};
-use glassraft_core::world::{
+use glassraft_base::{HaltReason, NodeId};
+use glassraft_run::{Frame, InFlightMessage, MarkKind, MarkedAction};
+use glassraft_tests::{Lab, n, put};
+use glassraft_world::{
     Action, ActionError, ClockChange, DiskChange, DurationRange, EventId, EventKind, LinkChange,
     LossReason, MessageFault, Packet, Workload,
 };
-use glassraft_tests::{Lab, n, put};
 
 /// All nodes except these.
 pub(crate) fn others(lab: &Lab, these: &[NodeId]) -> Vec<NodeId> {

@@ -1,10 +1,10 @@
 //! Partitions and cut links.
 
-use glassraft_core::base::Role;
-use glassraft_core::etcd_api::Error;
-use glassraft_core::trace::Frame;
-use glassraft_core::world::{Action, EventKind, LinkChange, LossReason, MessageKind, NodeEvent};
+use glassraft_base::Role;
+use glassraft_base::etcd_api::Error;
+use glassraft_run::Frame;
 use glassraft_tests::{Lab, n, put, role};
+use glassraft_world::{Action, EventKind, LinkChange, LossReason, MessageKind, NodeEvent};
 
 use super::{change_link, count_losses, events_since, others, partition, wait_for_message};
 

@@ -1,13 +1,13 @@
 //! Paused processes, and clocks with a wrong rate or time.
 
-use glassraft_core::base::{Role, TimerKind};
-use glassraft_core::etcd_api::Error;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{
+use glassraft_base::etcd_api::Error;
+use glassraft_base::{Role, TimerKind};
+use glassraft_run::NodeState;
+use glassraft_tests::{Lab, get, put, role};
+use glassraft_world::{
     Action, ActionError, ClockChange, EventId, EventKind, LinkChange, LossReason, MessageFault,
     MessageKind, NodeEvent,
 };
-use glassraft_tests::{Lab, get, put, role};
 
 use super::{change_link, count_losses, events_since, others, partition, wait_for_message};
 

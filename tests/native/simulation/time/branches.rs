@@ -1,13 +1,13 @@
 //! Branches: forks of a run, and switching between them.
 
-use glassraft_core::base::RequestId;
-use glassraft_core::trace::{
+use glassraft_base::RequestId;
+use glassraft_run::{
     BranchError, BranchId, Branches, ComparisonProgress, MAX_BRANCHES, ReplayTarget, Run,
     TraceHash, TraceLimits, compare_nodes,
 };
-use glassraft_core::world::{Action, ActionError, EventId, EventKind};
 use glassraft_sample::sample;
 use glassraft_tests::{n, put, trace_hash};
+use glassraft_world::{Action, ActionError, EventId, EventKind};
 
 use super::{Dice, disturb, random_run, replay};
 

@@ -3,11 +3,11 @@
 use std::borrow::Cow;
 use std::sync::Arc;
 
-use glassraft_core::trace::{
+use glassraft_run::{
     EventClass, EventFilter, FilteredEvents, Run, TraceLimits, event_fields, text,
 };
-use glassraft_core::world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 use glassraft_tests::n;
+use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 
 use super::{Dice, disturb, random_run, with_max_events};
 

@@ -9,11 +9,9 @@ mod steps;
 
 use std::rc::Rc;
 
-use glassraft_core::trace::{
-    Frame, Recording, Replay, ReplayError, ReplayTarget, Run, TraceLimits,
-};
-use glassraft_core::world::EventId;
+use glassraft_run::{Frame, Recording, Replay, ReplayError, ReplayTarget, Run, TraceLimits};
 use glassraft_tests::chaos::{self, Dice, disturb};
+use glassraft_world::EventId;
 
 /// A run with random actions until `events` events are recorded.
 fn random_run(seed: u64, events: u64, limits: TraceLimits) -> Run {

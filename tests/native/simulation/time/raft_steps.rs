@@ -2,19 +2,19 @@
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::soak::{SoakOptions, soak};
-use glassraft_core::trace::{
+use glassraft_base::{NodeId, Role};
+use glassraft_run::soak::{SoakOptions, soak};
+use glassraft_run::{
     Frame, InFlightMessage, MAX_RAFT_LOOK_BACK, NodeFrame, RaftStep, RaftStepTracker, RaftTrigger,
     Run, Search, SearchProgress, SeekError, StepBy,
 };
-use glassraft_core::world::{
+use glassraft_tests::chaos::{self, Dice, disturb};
+use glassraft_tests::{Lab, n, put};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, PeerProgress, ProgressState,
     RaftMessage, SystemKind,
 };
-use glassraft_tests::chaos::{self, Dice, disturb};
-use glassraft_tests::{Lab, n, put};
 
 use super::{random_run, with_max_events};
 

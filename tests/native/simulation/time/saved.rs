@@ -1,10 +1,10 @@
 //! Saving and loading of branches.
 
-use glassraft_core::share::{Position, Session, session};
-use glassraft_core::trace::{
+use glassraft_run::{
     BranchError, BranchId, Branches, Replay, ReplayTarget, RunPosition, SavedBranches, TraceLimits,
 };
-use glassraft_core::world::{Action, EventId};
+use glassraft_share::{Position, Session, session};
+use glassraft_world::{Action, EventId};
 
 use glassraft_tests::{Lab, n, trace_hash};
 
@@ -31,7 +31,7 @@ fn forked(seed: u64) -> Branches {
     branches
 }
 
-fn finish_replay(mut replay: Replay) -> glassraft_core::trace::Run {
+fn finish_replay(mut replay: Replay) -> glassraft_run::Run {
     while !replay
         .advance(|| true)
         .expect("the recording is valid")

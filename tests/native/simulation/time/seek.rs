@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::trace::{
+use glassraft_run::{
     Replay, ReplayError, ReplayTarget, Run, SeekError, StepKind, TraceHash, TraceLimits, text,
 };
-use glassraft_core::world::{Action, EventId, EventKind, Setup};
 use glassraft_sample::sample;
 use glassraft_tests::{n, trace_hash};
+use glassraft_world::{Action, EventId, EventKind, Setup};
 
 use super::{Dice, for_each_frame, random_run, replay, with_max_events};
 

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, Role, TimerKind};
-use glassraft_core::narration::{Sentence, describe_message_step};
-use glassraft_core::trace::{
+use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_explanation::narration::{Sentence, describe_message_step};
+use glassraft_run::{
     ChainEnd, Frame, NodeFrame, Run, SEARCH_LIMIT_US, Search, SearchProgress, StepKind,
     TraceLimits, text,
 };
-use glassraft_core::world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, Setup};
 use glassraft_tests::{n, put};
+use glassraft_world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, Setup};
 
 use super::{Dice, for_each_frame, random_run, with_max_events};
 

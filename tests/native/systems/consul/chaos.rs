@@ -3,12 +3,12 @@
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{Action, DurationRange, ProgramAction, Workload};
+use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_sample::sample;
 use glassraft_tests::chaos::{Dice, random_action};
 use glassraft_tests::{Lab, n};
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, DurationRange, ProgramAction, Workload};
 
 use super::lab::{SECOND, assert_promises, cluster, contents, isolate, send, succeed};
 

@@ -1,9 +1,9 @@
 //! The faults in section 7 of the document, in its order, with the times that it computes.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{Action, DurationRange, NodeEvent, Workload};
+use glassraft_base::{NodeId, Role};
 use glassraft_tests::Lab;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, DurationRange, NodeEvent, Workload};
 
 use super::lab::{
     SECOND, assert_promises, cluster, contents, fail, first, followers, isolate, next_event,

@@ -1,12 +1,12 @@
 //! A simulated Consul cluster with a console.
 
-use glassraft_core::base::{Contents, Micros, NodeId, RequestId, Role};
-use glassraft_core::systems::consul::ConsulContents;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
+use glassraft_base::{Contents, Micros, NodeId, RequestId, Role};
+use glassraft_consul::ConsulContents;
+use glassraft_run::Run;
+use glassraft_tests::{Lab, printed};
+use glassraft_world::{
     Action, Event, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
 };
-use glassraft_tests::{Lab, printed};
 
 /// A second of virtual time.
 pub(crate) const SECOND: Micros = 1_000_000;
@@ -72,9 +72,8 @@ pub(crate) fn isolate(lab: &mut Lab, node: NodeId) {
 
 /// Waits until another node than `old` leads. Returns it.
 pub(crate) fn next_leader(lab: &mut Lab, old: NodeId) -> NodeId {
-    let leads = |node: &glassraft_core::trace::NodeFrame| {
-        node.node != old && node.role() == Some(Role::Leader)
-    };
+    let leads =
+        |node: &glassraft_run::NodeFrame| node.node != old && node.role() == Some(Role::Leader);
     lab.until("another leader", |frame| {
         frame.nodes.iter().any(|node| leads(node))
     });

@@ -1,10 +1,10 @@
 //! Locks and sessions while their holders pause or die.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::systems::consul::{CheckStatus, SERF_HEALTH};
-use glassraft_core::trace::Run;
-use glassraft_core::world::ProgramAction;
+use glassraft_base::{Micros, NodeId};
+use glassraft_consul::{CheckStatus, SERF_HEALTH};
+use glassraft_run::Run;
 use glassraft_tests::{Lab, printed};
+use glassraft_world::ProgramAction;
 
 use super::lab::{
     SECOND, assert_promises, cluster, contents, fail, followers, program, send, succeed,

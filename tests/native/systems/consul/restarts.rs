@@ -1,8 +1,8 @@
 //! What is left after servers were killed, and when they serve again: as `hashicorp/raft` and Consul have it.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::world::{Action, DiskChange, DurationRange, EventId, EventKind, MessageKind};
+use glassraft_base::{NodeId, Role};
 use glassraft_tests::{Lab, n, role};
+use glassraft_world::{Action, DiskChange, DurationRange, EventId, EventKind, MessageKind};
 
 use super::lab::{SECOND, assert_promises, cluster, fail, run_line, succeed};
 

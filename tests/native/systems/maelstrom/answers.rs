@@ -2,10 +2,10 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::console::parse_actions;
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{EventId, EventKind, NodeEvent};
+use glassraft_console::parse_actions;
 use glassraft_tests::n;
+use glassraft_world::promises::Promise;
+use glassraft_world::{EventId, EventKind, NodeEvent};
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, Message, Program};
@@ -243,7 +243,7 @@ fn clients_work_as_in_each_exercise() {
 
 #[test]
 fn other_systems_have_no_exercises() {
-    let run = glassraft_core::trace::Run::new(glassraft_core::world::Setup::default(), 1)
-        .expect("the setup is valid");
+    let run =
+        glassraft_run::Run::new(glassraft_world::Setup::default(), 1).expect("the setup is valid");
     assert!(parse_actions(&run, "clients 3 workload echo").is_none());
 }

@@ -1,8 +1,8 @@
 //! "Why?" in a run of programs.
 
-use glassraft_core::trace::ChainEnd;
-use glassraft_core::world::{EventId, EventKind, NodeEvent, ProgramEvent};
+use glassraft_run::ChainEnd;
 use glassraft_tests::n;
+use glassraft_world::{EventId, EventKind, NodeEvent, ProgramEvent};
 
 use super::cluster::{Cluster, echo};
 

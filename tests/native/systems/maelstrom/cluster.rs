@@ -2,16 +2,16 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::check::RunObserver;
-use glassraft_core::console::parse_actions;
-use glassraft_core::promises::{Promise, Verdict};
-use glassraft_core::systems::maelstrom::ProgramChecker;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
+use glassraft_base::{NodeId, RequestId};
+use glassraft_console::parse_actions;
+use glassraft_maelstrom::ProgramChecker;
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
+use glassraft_tests::n;
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{
     Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemKind,
 };
-use glassraft_tests::n;
 use serde_json::{Value, json};
 
 /// What a program does with a message: the receivers and the bodies of its own.

@@ -2,14 +2,14 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::check::spread::{Novelty, Spread};
-use glassraft_core::console::Console;
-use glassraft_core::scene::{Scene, ScenePlayer, recorded_faults};
-use glassraft_core::share::{Start, link};
-use glassraft_core::systems::maelstrom::figures::{Figure, Rating};
-use glassraft_core::trace::Run;
-use glassraft_core::world::{EventId, Setup, SystemKind};
+use glassraft_console::Console;
+use glassraft_lessons::scene::{Scene, ScenePlayer, recorded_faults};
+use glassraft_maelstrom::figures::{Figure, Rating};
+use glassraft_run::Run;
+use glassraft_run::check::spread::{Novelty, Spread};
+use glassraft_share::{Start, link};
 use glassraft_tests::{n, trace_hash};
+use glassraft_world::{EventId, Setup, SystemKind};
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, Message};

@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::world::ConsistencyModel::{
-    self, ReadCommitted, Serializable, SnapshotIsolation, StrictSerializable,
-};
-use glassraft_core::world::{Action, Outcome, ProgramAction};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::n;
+use glassraft_world::ConsistencyModel::{
+    self, ReadCommitted, Serializable, SnapshotIsolation, StrictSerializable,
+};
+use glassraft_world::{Action, Outcome, ProgramAction};
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;

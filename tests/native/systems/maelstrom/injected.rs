@@ -1,8 +1,8 @@
 //! Correct runs of each workload pass, and the same runs with one altered reply do not.
 
-use glassraft_core::promises::{Promise, Verdict};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::workloads::SharedStore;
+use glassraft_world::promises::{Promise, Verdict};
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;

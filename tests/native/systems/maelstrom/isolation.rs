@@ -1,11 +1,11 @@
 //! The checker of transactions, on generated histories.
 
-use glassraft_core::promises::Promise;
-use glassraft_core::world::ConsistencyModel::{
+use glassraft_tests::chaos::Dice;
+use glassraft_world::ConsistencyModel::{
     self, ReadCommitted, ReadUncommitted, Serializable, SnapshotIsolation, StrictSerializable,
 };
-use glassraft_core::world::{EventId, Outcome};
-use glassraft_tests::chaos::Dice;
+use glassraft_world::promises::Promise;
+use glassraft_world::{EventId, Outcome};
 
 use super::histories::{History, Step, Transaction};
 

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::check::explain;
-use glassraft_core::world::{Action, ProgramAction};
+use glassraft_run::check::explain;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::n;
+use glassraft_world::{Action, ProgramAction};
 use serde_json::json;
 
 use super::cluster::Cluster;

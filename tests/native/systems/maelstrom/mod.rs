@@ -16,12 +16,12 @@ mod transactions;
 
 use std::collections::BTreeSet;
 
-use glassraft_core::base::Role;
-use glassraft_core::console::parse_actions;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::{Scene, recorded_faults};
-use glassraft_core::world::{Action, EventId, EventKind, NodeEvent, ProgramAction, SystemKind};
+use glassraft_base::Role;
+use glassraft_console::parse_actions;
+use glassraft_lessons::scene::{Scene, recorded_faults};
 use glassraft_tests::n;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramAction, SystemKind};
 use serde_json::{Value, json};
 
 use cluster::{Cluster, echo, hasty_store, single_store};

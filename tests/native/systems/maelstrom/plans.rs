@@ -1,8 +1,8 @@
 //! Tests that are made shorter.
 
-use glassraft_core::scene::Scene;
-use glassraft_core::soak::{FaultPlan, PlanOptions, PlannedFault};
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::Scene;
+use glassraft_run::soak::{FaultPlan, PlanOptions, PlannedFault};
+use glassraft_world::SystemKind;
 
 fn fault(lines: &[&str]) -> PlannedFault {
     PlannedFault {

@@ -2,9 +2,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::world::{EventId, EventKind, NodeEvent, Setup, Staleness, SystemKind};
+use glassraft_base::Behaviour;
 use glassraft_tests::n;
+use glassraft_world::{EventId, EventKind, NodeEvent, Setup, Staleness, SystemKind};
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, Message};

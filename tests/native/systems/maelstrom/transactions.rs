@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::world::{Action, ConsistencyModel, ProgramAction};
 use glassraft_tests::n;
+use glassraft_world::{Action, ConsistencyModel, ProgramAction};
 use serde_json::{Value, json};
 
 use super::cluster::{Cluster, Message};

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_core::world::ProgramAction;
+use glassraft_world::ProgramAction;
 
 use super::lab::Lab;
 use super::recording::{Step, StepKind, sections, steps};

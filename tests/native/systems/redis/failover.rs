@@ -1,6 +1,6 @@
 //! Failovers take the course that was recorded: the same lines in the same order, at about the same time.
 
-use glassraft_core::world::{Action, EventId};
+use glassraft_world::{Action, EventId};
 
 use super::lab::{Lab, node_at};
 use super::recording::{Logged, Section, StepKind, sections, steps, timeline};

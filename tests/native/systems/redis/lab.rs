@@ -2,12 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{Micros, NodeId, RequestId};
-use glassraft_core::systems::redis::Process;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
-    Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind,
-};
+use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_redis::Process;
+use glassraft_run::Run;
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramAction, Setup, SystemKind};
 
 use super::recording::Logged;
 

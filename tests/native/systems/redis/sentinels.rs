@@ -1,7 +1,7 @@
 //! What sentinels reply to clients.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::{Action, EventId, Latency, LatencyShape, LinkChange};
+use glassraft_base::NodeId;
+use glassraft_world::{Action, EventId, Latency, LatencyShape, LinkChange};
 
 use super::lab::Lab;
 

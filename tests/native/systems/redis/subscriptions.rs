@@ -1,6 +1,6 @@
 //! Messages to subscribers, in the order of time.
 
-use glassraft_core::world::ProgramAction;
+use glassraft_world::ProgramAction;
 
 use super::lab::Lab;
 use super::recording::{Step, StepKind, sections, steps};

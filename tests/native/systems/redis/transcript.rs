@@ -1,6 +1,6 @@
 //! What `redis-cli` prints, line by line as the real one.
 
-use glassraft_core::world::Action;
+use glassraft_world::Action;
 
 use super::lab::{Lab, node_at};
 use super::recording::{Step, StepKind, sections, steps};

@@ -3,17 +3,17 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::promises::Promise;
-use glassraft_core::share::{Start, link};
-use glassraft_core::systems::zookeeper::ZooKeeperContents;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::Run;
+use glassraft_share::{Start, link};
+use glassraft_tests::chaos::Dice;
+use glassraft_tests::{n, trace_hash};
+use glassraft_world::promises::Promise;
+use glassraft_world::{
     Action, ClockChange, DiskChange, DurationRange, EventId, EventKind, Latency, LatencyShape,
     LinkChange, MessageFault, NodeEvent, Outcome, ProgramEvent, Setup, SystemKind, Workload,
 };
-use glassraft_tests::chaos::Dice;
-use glassraft_tests::{n, trace_hash};
+use glassraft_zookeeper::ZooKeeperContents;
 
 use super::ensemble::Ensemble;
 

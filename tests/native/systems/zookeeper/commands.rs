@@ -1,7 +1,7 @@
 //! The commands of `zkCli.sh` with their options, older forms and mistakes, as the real program answers them.
 
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_console::BlockingConsole;
+use glassraft_world::{Setup, SystemKind};
 
 use super::ensemble::Ensemble;
 
@@ -25,7 +25,7 @@ fn steps() -> Vec<Step> {
 /// What a client prints, in an order that does not depend on whether an event or a response comes first.
 fn type_line(
     ensemble: &mut Ensemble,
-    client: glassraft_core::base::RequestId,
+    client: glassraft_base::RequestId,
     line: &str,
 ) -> Vec<String> {
     let before = ensemble.printed[&client].len();

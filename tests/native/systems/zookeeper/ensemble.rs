@@ -2,13 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::check::RunObserver;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::Run;
+use glassraft_run::check::RunObserver;
+use glassraft_tests::n;
+use glassraft_world::{
     Action, EventId, EventKind, NodeEvent, ProgramAction, ProgramEvent, Setup, SystemKind,
 };
-use glassraft_tests::n;
 
 /// A line of a server's log.
 #[derive(Clone, Debug)]
@@ -58,7 +58,7 @@ impl Ensemble {
             let nodes = &self.run.frame().nodes;
             let mut running = nodes.iter().filter(|node| node.role().is_some());
             let has_leader = self.run.frame().leader().is_some();
-            let is_ready = |contents: &glassraft_core::base::Contents| contents.is_ready();
+            let is_ready = |contents: &glassraft_base::Contents| contents.is_ready();
             if has_leader && running.all(|node| node.contents.as_ref().is_some_and(is_ready)) {
                 return;
             }

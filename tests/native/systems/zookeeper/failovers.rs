@@ -3,9 +3,9 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::world::{Action, ProgramAction};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_tests::n;
+use glassraft_world::{Action, ProgramAction};
 
 use super::ensemble::Ensemble;
 use super::masks::mask;

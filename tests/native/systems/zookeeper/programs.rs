@@ -1,10 +1,10 @@
 //! What the recordings lack: the programs in the console, and commands that were not recorded.
 
-use glassraft_core::base::RequestId;
-use glassraft_core::console::BlockingConsole;
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{Action, ProgramAction, Setup, SystemKind};
+use glassraft_base::RequestId;
+use glassraft_console::BlockingConsole;
 use glassraft_tests::n;
+use glassraft_world::promises::Promise;
+use glassraft_world::{Action, ProgramAction, Setup, SystemKind};
 
 use super::ensemble::Ensemble;
 

@@ -1,9 +1,9 @@
 //! What is left after servers were killed (`kill -9`), and when they serve again. The same was done to ZooKeeper 3.8.0 with
 //! the settings of `zoo_sample.cfg`, and each step had the result that is expected here.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_tests::{Lab, n, printed};
+use glassraft_world::{Setup, SystemKind};
 
 const SECOND: u64 = 1_000_000;
 

@@ -1,6 +1,6 @@
 //! The recorded session of `zkCli.sh`, line by line.
 
-use glassraft_core::base::RequestId;
+use glassraft_base::RequestId;
 
 use super::ensemble::Ensemble;
 use super::masks::mask;

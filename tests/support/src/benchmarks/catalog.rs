@@ -3,11 +3,11 @@
 use std::fmt::Write as _;
 use std::iter::once;
 
-use glassraft_core::etcd_api::{
+use glassraft_base::etcd_api::{
     Compare, CompareResult, CompareTarget, PutRequest, RangeRequest, RequestOp, RequestUnion,
     TargetUnion, TxnRequest,
 };
-use glassraft_core::systems::etcd::catalog::Catalog;
+use glassraft_catalog::Catalog;
 use imbl::OrdMap;
 use prost::bytes::Bytes;
 

@@ -1,10 +1,10 @@
 //! A run that is kept as `glassraft live` keeps it: without frames of the past, and with its actions in a log.
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::Console;
-use glassraft_core::share::{PackedLog, run_log};
-use glassraft_core::trace::{Run, TraceLimits};
-use glassraft_core::world::{Action, Setup};
+use glassraft_base::Micros;
+use glassraft_console::Console;
+use glassraft_run::{Run, TraceLimits};
+use glassraft_share::{PackedLog, run_log};
+use glassraft_world::{Action, Setup};
 
 use crate::{get, n, put};
 

@@ -3,8 +3,8 @@
 use std::fmt::Write as _;
 use std::rc::Rc;
 
-use glassraft_core::trace::{Replay, ReplayTarget, Run};
-use glassraft_core::world::{Action, EventId, Setup};
+use glassraft_run::{Replay, ReplayTarget, Run};
+use glassraft_world::{Action, EventId, Setup};
 
 use super::NODES;
 use crate::{CLIENT_TIMEOUT_US, n, put, trace_hash};

@@ -2,7 +2,7 @@
 
 use std::hint::black_box;
 
-use glassraft_core::logs::{Answers, Possibility, Table};
+use glassraft_logs::{Answers, Possibility, Table};
 
 const TABLES: usize = 2_000;
 const NODES: usize = 7;

@@ -1,6 +1,6 @@
 //! Recognises a question that was typed into the console.
 
-use glassraft_core::console::ConsoleEntry;
+use glassraft_console::ConsoleEntry;
 
 /// The words with which a question begins in English, German, Spanish, French and Portuguese.
 const OPENERS: &str = "what whats why how when where who which is are can could do does did should will would explain define \

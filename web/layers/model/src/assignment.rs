@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Assignment, Work};
+use glassraft_assignments::{Assignment, Work};
 
 /// Whose work on an assignment is shown.
 #[derive(Clone, Debug, PartialEq)]

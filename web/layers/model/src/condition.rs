@@ -1,6 +1,6 @@
 //! Conditions to run until.
 
-use glassraft_core::base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId};
 
 /// A common condition, offered in the dialog.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::{
+use glassraft_practice::{
     Answer, Feedback, Input, Kind, LessonForm, PracticeError, Question, QuestionId, Value,
 };
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 use glassraft_experiments::{Experiment, Measure, Series, Summary};
 
 /// One trial of an experiment.

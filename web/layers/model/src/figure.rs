@@ -1,10 +1,10 @@
 //! A table of logs as it is drawn, without a run: in the editor, in a storyboard, and while a class votes.
 
-use glassraft_core::base::{Configuration, NodeId, Role};
-use glassraft_core::logs::{Fate, Verdict};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_lessons::paper::{configuration_entries, snapshot_of};
+use glassraft_logs::{Fate, Verdict};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 
 use super::members::members_label;
 use super::node::DisplayState;

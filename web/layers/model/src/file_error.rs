@@ -1,7 +1,7 @@
 //! Why a file cannot be opened.
 
-use glassraft_core::bbolt;
-use glassraft_core::stdio::TextError;
+use glassraft_base::stdio::TextError;
+use glassraft_catalog::bbolt;
 
 /// The largest file that is read. The memory of a page has room for a few times as much.
 pub const MAX_FILE_MIB: u64 = 256;

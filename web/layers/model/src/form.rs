@@ -1,8 +1,8 @@
 //! The forms for settings and one-time actions.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{ElectionTimer, Frame};
-use glassraft_core::world::EventId;
+use glassraft_base::NodeId;
+use glassraft_run::{ElectionTimer, Frame};
+use glassraft_world::EventId;
 
 /// Why the input of a field is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

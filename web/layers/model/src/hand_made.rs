@@ -1,9 +1,9 @@
 //! A request that the user makes up for a node of the paper's Raft.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 
 /// The most entries that the form begins with.
 const MAX_PREFILLED: usize = 32;
@@ -154,11 +154,11 @@ fn terms(typed: &str, latest: u64) -> Option<String> {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::console::parse_actions;
-    use glassraft_core::logs::Table;
-    use glassraft_core::systems::raft::{Order, Request};
-    use glassraft_core::trace::Run;
-    use glassraft_core::world::{Setup, SystemKind};
+    use glassraft_console::parse_actions;
+    use glassraft_logs::Table;
+    use glassraft_raft::{Order, Request};
+    use glassraft_run::Run;
+    use glassraft_world::{Setup, SystemKind};
 
     use super::*;
 

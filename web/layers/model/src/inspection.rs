@@ -1,6 +1,6 @@
 //! What the page shows in place of the view: a backup, or a part of a test of a student's program.
 
-use glassraft_core::world::EventId;
+use glassraft_world::EventId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Inspection {

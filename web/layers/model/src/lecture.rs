@@ -1,6 +1,6 @@
 //! What a lecturer is asked in place of the sentence above the view.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 
 /// A question of the page to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]

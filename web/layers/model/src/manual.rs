@@ -1,6 +1,6 @@
 //! The places in the manual to which the app links.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 
 use super::page::Tab;
 use super::screen::Screen;

@@ -1,6 +1,6 @@
 //! A configuration in few letters.
 
-use glassraft_core::base::{Configuration, NodeId};
+use glassraft_base::{Configuration, NodeId};
 
 /// `{1,2,4}`, or `{1–3}+{3–5}` for a joint configuration, whose old voters come first.
 pub fn members_label(configuration: &Configuration) -> String {

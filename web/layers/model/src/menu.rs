@@ -1,7 +1,7 @@
 //! The menus of nodes, links and messages.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_world::{EventId, SystemKind};
 
 use super::form::FormSubject;
 

@@ -1,11 +1,10 @@
 //! The ways to get a rule wrong, in the paper's Raft and in etcd.
 
-use glassraft_core::base::BrokenRule;
-use glassraft_core::harm::Harm;
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::world::SystemKind;
-use glassraft_raft::Report;
+use glassraft_base::BrokenRule;
+use glassraft_lessons::harm::Harm;
+use glassraft_raft::{Report, RuleChange};
+use glassraft_world::SystemKind;
+use glassraft_world::promises::Promise;
 
 use super::path::Item;
 

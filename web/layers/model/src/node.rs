@@ -1,7 +1,7 @@
 //! The states of nodes and messages in the view.
 
-use glassraft_core::base::Role;
-use glassraft_core::trace::{Frame, InFlightMessage, NodeFrame, NodeState};
+use glassraft_base::Role;
+use glassraft_run::{Frame, InFlightMessage, NodeFrame, NodeState};
 
 /// A mark on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

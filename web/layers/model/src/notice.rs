@@ -1,13 +1,13 @@
 //! Notices for the user, and why a command fails.
 
-use glassraft_core::base::Wording;
-use glassraft_core::practice::PracticeError;
-use glassraft_core::promises::Promise;
-use glassraft_core::scene::SceneError;
-use glassraft_core::share::{LinkError, ReadError, StartError};
-use glassraft_core::trace::{BranchError, BranchId, FollowError, ReplayError};
-use glassraft_core::world::{ActionError, EventId, SetupError};
+use glassraft_base::Wording;
 use glassraft_lessons::questions::{Obstacle, Preparation};
+use glassraft_lessons::scene::SceneError;
+use glassraft_practice::PracticeError;
+use glassraft_run::{BranchError, BranchId, FollowError, ReplayError};
+use glassraft_share::{LinkError, ReadError, StartError};
+use glassraft_world::promises::Promise;
+use glassraft_world::{ActionError, EventId, SetupError};
 
 use super::file_error::FileError;
 use super::saved_session::{SavedAt, StorageError};

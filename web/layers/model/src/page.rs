@@ -1,8 +1,8 @@
 //! The parts of the page that other modules name: views, tabs, dialogs, export formats.
 
-use glassraft_core::share::export;
-use glassraft_core::trace::Run;
-use glassraft_core::world::EventId;
+use glassraft_run::Run;
+use glassraft_share::export;
+use glassraft_world::EventId;
 
 /// How much of the page is shown. The end of the address says it: `#seed=7&view=embed`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

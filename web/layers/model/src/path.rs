@@ -1,7 +1,7 @@
 //! The path: the built-in lessons and tasks by topic, in the order in which a student meets them.
 
-use glassraft_core::scene::{BuiltInScene, Scene, SceneSource, built_in_scenes};
-use glassraft_core::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
+use glassraft_lessons::scene::{BuiltInScene, Scene, SceneSource, built_in_scenes};
+use glassraft_lessons::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
 
 /// Lessons and tasks that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -1,8 +1,8 @@
 //! Which of the three views shows the run: the one that the user has chosen, or else that of the lesson.
 
-use glassraft_core::scene::Picture;
-use glassraft_core::share::link;
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::Picture;
+use glassraft_share::link;
+use glassraft_world::SystemKind;
 
 /// What the user and the lesson want to see.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{
+use glassraft_lessons::lecture::{
     BuiltInLecture, Content, Lecture, LecturePlace, LectureSource, Part,
 };
-use glassraft_core::scene::{BuiltInScene, SceneError};
+use glassraft_lessons::scene::{BuiltInScene, SceneError};
 
 /// What the keys of a slide remote move through, apart from the pauses of a lesson.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use glassraft_assignments::Work;
 use glassraft_collections::{SortedMap, SortedSet};
-use glassraft_core::assignment::Work;
-use glassraft_core::practice::{self, Feedback, Record};
-use glassraft_core::scene::{BuiltInScene, built_in_scenes};
-use glassraft_core::task::BuiltInTask;
+use glassraft_lessons::scene::{BuiltInScene, built_in_scenes};
+use glassraft_lessons::task::BuiltInTask;
+use glassraft_practice::{Feedback, Record};
 use serde::{Deserialize, Serialize};
 
 use super::path::{Item, lesson_named, parsed};
@@ -59,7 +59,7 @@ pub enum Advance {
         is_right: bool,
     },
     /// Has answered a generated question.
-    Practised(Rc<practice::Question>, Feedback),
+    Practised(Rc<glassraft_practice::Question>, Feedback),
     Solved(&'static BuiltInTask),
     /// Has asked for another hint for the task with this title.
     Hinted(String),

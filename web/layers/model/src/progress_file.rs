@@ -1,9 +1,9 @@
 //! A student's progress as a file, for another device.
 
+use glassraft_assignments::Work;
+use glassraft_base::stdio::clean_text;
 use glassraft_collections::SortedSet;
-use glassraft_core::assignment::Work;
-use glassraft_core::practice::Record;
-use glassraft_core::stdio::clean_text;
+use glassraft_practice::Record;
 use serde::{Deserialize, Serialize};
 
 use super::progress::Progress;

@@ -1,12 +1,12 @@
 //! What the user has entered for an exhaustive search, and its address: `explore&break=forget-vote&terms=2&logs=1+1+-`.
 
+use glassraft_base::Wording;
 use glassraft_collections::SortedMap;
-use glassraft_core::base::Wording;
-use glassraft_core::logs::Table;
-use glassraft_core::share::TableStart;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
 use glassraft_explore::{Goal, Outcome, Question};
 use glassraft_lessons::search::{BOUNDS, question_about};
+use glassraft_logs::Table;
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_share::TableStart;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Query {
@@ -150,7 +150,7 @@ fn encoded(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::share::link::fragment_of;
+    use glassraft_share::link::fragment_of;
 
     use super::*;
 

@@ -1,6 +1,6 @@
 //! The figure of a practice question.
 
-use glassraft_core::practice::{Question, ShownNode};
+use glassraft_practice::{Question, ShownNode};
 
 use super::figure::{Figure, FigureEntry, FigureRow, state_of};
 

@@ -1,7 +1,7 @@
 //! Questions of several lessons, asked one after the other.
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::scene::{BuiltInScene, PlayedQuestion, Text};
+use glassraft_lessons::scene::{BuiltInScene, PlayedQuestion, Text};
 use rand::SeedableRng as _;
 use rand::seq::SliceRandom as _;
 use rand_pcg::Pcg32;
@@ -97,7 +97,7 @@ pub fn shuffle_answers(question: &mut PlayedQuestion, seed: u64) {
 mod tests {
     use std::collections::BTreeSet;
 
-    use glassraft_core::scene::{Scene, ScenePlayer, built_in_scenes};
+    use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
 
     use super::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::share::{self, ReadError, SessionError, scenario};
+use glassraft_share::{ReadError, SessionError, scenario};
 use serde::{Deserialize, Serialize};
 
 use super::Speed;
@@ -59,7 +59,7 @@ pub struct SessionSummary {
 
 impl SessionSummary {
     /// The summary of a session that was saved at this time, still without id and name.
-    pub fn new(session: &share::Session, saved_at: SavedAt) -> Self {
+    pub fn new(session: &glassraft_share::Session, saved_at: SavedAt) -> Self {
         let active = session.branches.active_branch();
         Self {
             saved_at,
@@ -101,7 +101,7 @@ pub struct SessionList {
 #[derive(Clone, Debug, PartialEq)]
 pub struct SessionToOpen {
     /// Its content.
-    pub session: share::Session,
+    pub session: glassraft_share::Session,
     /// The id under which it is saved from now on; `None` for a new one.
     pub id: Option<String>,
     /// Whether it plays.
@@ -113,9 +113,9 @@ pub struct SessionToOpen {
     pub task: Option<TaskToOpen>,
 }
 
-impl From<share::Session> for SessionToOpen {
+impl From<glassraft_share::Session> for SessionToOpen {
     /// A session from a file becomes a new one. It plays unless the file names a moment.
-    fn from(session: share::Session) -> Self {
+    fn from(session: glassraft_share::Session) -> Self {
         Self {
             playing: session.shown.is_none(),
             session,

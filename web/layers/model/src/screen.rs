@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{TableStart, link};
 use glassraft_experiments::Experiment;
+use glassraft_lessons::scene::SceneSource;
 use glassraft_lessons::timing::Timing;
+use glassraft_share::{TableStart, link};
 
 use super::assignment::OpenAssignment;
 use super::exercise::{Exercise, PracticeLink};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Wording};
-use glassraft_core::logs::{Example, Table, TableError};
-use glassraft_core::systems::raft::Settings;
+use glassraft_base::{NodeId, Wording};
 use glassraft_lessons::timing::Timing;
 pub use glassraft_lessons::what_if::{Answered, Asked, TableTopic};
+use glassraft_logs::{Example, Table, TableError};
+use glassraft_raft::Settings;
 
 /// The maximum number of changes that can be undone.
 const MAX_UNDONE: usize = 100;

@@ -1,7 +1,7 @@
 //! The figure of a table, with the marks of its answers.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::logs::{Cell, Possibility, Row};
+use glassraft_base::{NodeId, Role};
+use glassraft_logs::{Cell, Possibility, Row};
 
 use super::figure::{Figure, FigureEntry, FigureRow, Ring, state_of};
 use super::node::DisplayState;

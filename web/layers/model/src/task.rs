@@ -1,7 +1,7 @@
 //! The task that belongs to a run.
 
-use glassraft_core::scene::SceneError;
-use glassraft_core::task::{Task, TaskSource};
+use glassraft_lessons::scene::SceneError;
+use glassraft_lessons::task::{Task, TaskSource};
 use serde::{Deserialize, Serialize};
 
 /// Whose attempt at a task a run is. The names are stored in the database, so they must not change.

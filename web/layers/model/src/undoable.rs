@@ -1,6 +1,6 @@
 //! What *Undo* takes back.
 
-use glassraft_core::etcd_api::Request;
+use glassraft_base::etcd_api::Request;
 use glassraft_raft::Order;
 use glassraft_run::Memo;
 use glassraft_world::{Action, LinkChange, ProgramAction, TimeoutRange};

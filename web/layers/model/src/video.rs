@@ -1,6 +1,6 @@
 //! What a video or a handout is about, and how a video is saved.
 
-use glassraft_core::base::{Micros, NodeId};
+use glassraft_base::{Micros, NodeId};
 
 /// The part of a run that is shown.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

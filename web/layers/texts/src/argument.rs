@@ -1,8 +1,8 @@
 //! What a message is about: numbers, names and other phrases.
 
 use fluent_bundle::FluentValue;
-use glassraft_core::base::NodeId;
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_world::SystemKind;
 
 use super::markup;
 use super::phrase::{Phrase, Piece};

@@ -1,6 +1,6 @@
 //! Durations with their units.
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 
 use super::common;
 

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_core::lecture::{BuiltInLecture, Lecture, built_in_lectures};
-use glassraft_core::scene::Translation;
+use glassraft_lessons::lecture::{BuiltInLecture, Lecture, built_in_lectures};
+use glassraft_lessons::scene::Translation;
 
 use crate::model::{Item, Topic};
 

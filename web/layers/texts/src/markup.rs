@@ -2,7 +2,7 @@
 //!
 //! An argument can have such signs in itself, so it is enclosed in characters that mean nothing else.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 
 use super::phrase::{Phrase, Piece};
 

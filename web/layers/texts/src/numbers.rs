@@ -1,6 +1,6 @@
 //! Numbers as the language writes them.
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 
 use super::common;
 

@@ -1,6 +1,6 @@
 //! Sentences in pieces, so that names and code look the same in every language.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 
 /// A part of a phrase.
 #[derive(Clone, Debug, PartialEq)]

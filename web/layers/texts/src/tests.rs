@@ -7,11 +7,11 @@ use std::sync::LazyLock;
 use std::{env, fs};
 
 use fluent_bundle::FluentValue;
-use glassraft_core::base::{MAX_NODES, Wording};
-use glassraft_core::lecture::{Lecture, Part, built_in_lectures};
-use glassraft_core::scene::{Scene, Text, Translation};
-use glassraft_core::task::Task;
+use glassraft_base::{MAX_NODES, Wording};
 use glassraft_languages::{ENGLISH, Language, po_section};
+use glassraft_lessons::lecture::{Lecture, Part, built_in_lectures};
+use glassraft_lessons::scene::{Scene, Text, Translation};
+use glassraft_lessons::task::Task;
 use regex::Regex;
 
 use crate::model::{Item, Topic, Voice};
@@ -221,10 +221,7 @@ fn a_downloaded_language_translates_every_template_of_the_core() {
     assert_eq!(short.po_files["core"].len(), whole.po_files["core"].len());
     set_language(add_language(short));
     let template = "there is no leader";
-    let told = super::told(&glassraft_core::base::Wording::Template(
-        template,
-        Vec::new(),
-    ));
+    let told = super::told(&glassraft_base::Wording::Template(template, Vec::new()));
     assert_eq!(told, whole.po_files["core"][template]);
 }
 

@@ -1,6 +1,6 @@
 //! Words of the core in the language of the page.
 
-use glassraft_core::base::Wording;
+use glassraft_base::Wording;
 use glassraft_languages::digest;
 
 use super::common;

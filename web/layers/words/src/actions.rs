@@ -2,11 +2,12 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::SortedSet;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::console::notation;
-use glassraft_core::world::{Action, ClockChange, DiskChange, LinkChange, MessageFault};
-use glassraft_world::{NewCluster, Reseed, TimeoutRange};
+use glassraft_console::notation;
+use glassraft_world::{
+    Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, Reseed, TimeoutRange,
+};
 
 use crate::model::Voice;
 use crate::texts::{

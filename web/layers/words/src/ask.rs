@@ -1,10 +1,9 @@
 //! What a node can be asked about a key, as labels and as lines of the console.
 
-use glassraft_core::base::{BrokenRule, NodeId, Role};
-use glassraft_core::narration::Subject;
-use glassraft_core::systems;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::{BrokenRule, NodeId, Role};
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, NodeFrame, NodeState, systems};
+use glassraft_world::{Setup, SystemKind};
 
 use crate::lecture::{self, quoted};
 use crate::model::{Draft, DraftError};
@@ -185,7 +184,7 @@ impl Asked<'_> {
             .values()
             .filter(|program| program.node == self.node.node);
         if has_sessions && here.any(|program| program.prompt.is_none() || program.is_paused) {
-            format!("{} {line}", systems::info_of(system).programs[0])
+            format!("{} {line}", systems::info(system).programs[0])
         } else {
             line
         }

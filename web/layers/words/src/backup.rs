@@ -1,6 +1,6 @@
 //! Sentences about a backup of a real etcd.
 
-use glassraft_core::share::backup::{Backup, Fit};
+use glassraft_share::backup::{Backup, Fit};
 
 use crate::texts::numbers::grouped;
 use crate::texts::{Phrase, Piece, backup, common, phrase};

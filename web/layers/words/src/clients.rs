@@ -1,8 +1,8 @@
 //! Sentences about what clients ask for and hear.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{Error, lock_name};
-use glassraft_core::narration::{Sentence, Subject};
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Error, lock_name};
+use glassraft_explanation::narration::{Sentence, Subject};
 
 use crate::kubernetes;
 use crate::model::Voice;

@@ -2,8 +2,8 @@
 
 use std::cmp::Ordering;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::{Refusal, Sentence, Tally};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Refusal, Sentence, Tally};
 
 use crate::model::Voice;
 use crate::texts::{Phrase, elections, phrase};

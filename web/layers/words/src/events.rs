@@ -1,9 +1,9 @@
 //! Sentences about single events.
 
-use glassraft_core::base::{NodeId, Role, TimerKind};
-use glassraft_core::narration::Subject;
-use glassraft_core::systems::message_name;
-use glassraft_core::world::{EventKind, MessageKind, NodeEvent, Packet, StreamEvent};
+use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_explanation::narration::Subject;
+use glassraft_run::systems::message_name;
+use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, StreamEvent};
 
 use crate::model::Voice;
 use crate::shared::{card, typed};

@@ -1,10 +1,10 @@
 //! Why a student's program has broken a promise.
 
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Request, RequestUnion, TargetUnion};
 use glassraft_collections::SortedSet;
-use glassraft_core::base::NodeId;
-use glassraft_core::check::{Client, ClientOperation, Explanation, Heard, LostWrite, Moment, What};
-use glassraft_core::etcd_api::{Request, RequestUnion, TargetUnion};
-use glassraft_core::promises::Promise;
+use glassraft_run::check::{Client, ClientOperation, Explanation, Heard, LostWrite, Moment, What};
+use glassraft_world::promises::Promise;
 
 use crate::promises;
 use crate::shared::{code, value};

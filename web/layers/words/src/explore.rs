@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Wording;
-use glassraft_core::harm::Script;
-use glassraft_core::systems::raft::RuleChanges;
+use glassraft_base::Wording;
+use glassraft_lessons::harm::Script;
 use glassraft_lessons::scene::writer::LessonWriter;
 use glassraft_lessons::search::{Answer, Finding, Moment, Spelling};
+use glassraft_raft::RuleChanges;
 
 use crate::changes::{damage, expect_logs};
 use crate::model::{Figure, Searched};

@@ -1,8 +1,8 @@
 //! What texts are made of, where the types of the core do not say it.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Tally;
-use glassraft_core::trace::StreamUse;
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::Tally;
+use glassraft_run::StreamUse;
 
 /// Where an entry is stored.
 #[derive(Clone, Debug, PartialEq, Eq)]

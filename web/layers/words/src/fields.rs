@@ -2,8 +2,8 @@
 //!
 //! The raft crate has one struct for all messages, so `index`, `log_term` and `commit` mean something else in each kind.
 
-use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
 use glassraft_raft::answers_snapshot;
+use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
 
 use crate::texts::{logs_view, raft_rules, whole_paper};
 

@@ -1,6 +1,6 @@
 //! Forms.
 
-use glassraft_core::trace::ElectionTimer;
+use glassraft_run::ElectionTimer;
 
 use crate::model::{FormField, FormSubject, InputError};
 use crate::texts::numbers::seconds;

@@ -1,7 +1,7 @@
 //! With several keys, a sentence names a write as `x←5`, because its value alone would not tell.
 
-use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::trace::RaftStep;
+use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_run::RaftStep;
 
 use crate::shared::value;
 use crate::text::with_key;

@@ -1,7 +1,7 @@
 //! Objects of Kubernetes.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::kubernetes::{self, Head, ObjectWrite};
+use glassraft_base::NodeId;
+use glassraft_base::kubernetes::{self, Head, ObjectWrite};
 
 use crate::texts::kubernetes as texts;
 use crate::texts::{Argument, Phrase, Piece, phrase, told};

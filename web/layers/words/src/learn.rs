@@ -1,9 +1,9 @@
 //! The path, and homework.
 
-use glassraft_core::assignment::{Part, Points, Status};
-use glassraft_core::scene::{Scene, SceneSource};
-use glassraft_core::task::PreparedTask;
-use glassraft_core::task::homework::Verdict;
+use glassraft_assignments::homework::Verdict;
+use glassraft_assignments::{Part, Points, Status};
+use glassraft_lessons::scene::{Scene, SceneSource};
+use glassraft_lessons::task::PreparedTask;
 
 use crate::model::{Item, QuizKind, Topic};
 use crate::texts;

@@ -1,6 +1,6 @@
 //! What a lecturer types or chooses, as texts and as lines of the console.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 
 use crate::model::{Draft, DraftError};
 use crate::texts::{Phrase, Piece, lecture};
@@ -62,9 +62,9 @@ pub(crate) fn quoted(word: &str) -> Result<String, DraftError> {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::console::BlockingConsole;
-    use glassraft_core::systems;
-    use glassraft_core::world::Setup;
+    use glassraft_console::BlockingConsole;
+    use glassraft_run::systems;
+    use glassraft_world::Setup;
 
     use crate::systems::first_key;
 

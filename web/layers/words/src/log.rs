@@ -1,7 +1,7 @@
 //! Sentences about the way of an entry, from the leader's log to all catalogs.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::{Sentence, Subject};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Sentence, Subject};
 
 use crate::kubernetes;
 use crate::model::Voice;

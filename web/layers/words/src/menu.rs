@@ -1,6 +1,6 @@
 //! The menus of nodes, links and messages.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 
 use crate::model::{MenuAction, MenuTarget};
 use crate::texts::{self, Phrase, phrase};

@@ -1,7 +1,7 @@
 //! The narrator's sentences in the terms of each system.
 
-use glassraft_core::narration::Sentence;
-use glassraft_core::world::SystemKind;
+use glassraft_explanation::narration::Sentence;
+use glassraft_world::SystemKind;
 
 use crate::model::Voice;
 use crate::texts::Phrase;

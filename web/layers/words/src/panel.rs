@@ -1,9 +1,9 @@
 //! The panel beside the view, with its tables.
 
-use glassraft_core::etcd_api::lock_name;
-use glassraft_core::kubernetes::name_of;
-use glassraft_core::narration::Subject;
-use glassraft_core::promises::Promise;
+use glassraft_base::etcd_api::lock_name;
+use glassraft_base::kubernetes::name_of;
+use glassraft_explanation::narration::Subject;
+use glassraft_world::promises::Promise;
 
 use crate::kubernetes;
 use crate::model::Tab;

@@ -1,9 +1,9 @@
 //! Sentences about the paper's Raft, where they differ from those about etcd.
 
-use glassraft_core::base::{Configuration, HaltReason, NodeId, Role};
-use glassraft_core::narration::Sentence;
-use glassraft_core::systems::raft::{Order, Request, Setting, Settings};
-use glassraft_core::world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
+use glassraft_base::{Configuration, HaltReason, NodeId, Role};
+use glassraft_explanation::narration::Sentence;
+use glassraft_raft::{Order, Request, Setting, Settings};
+use glassraft_world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use crate::model::{Call, Voice, as_shown};
 use crate::texts::{

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{Content, Part, Vote};
-use glassraft_core::logs::Verdict;
-use glassraft_core::scene::{SceneError, SceneSource};
-use glassraft_core::share::RunStart;
 use glassraft_experiments::Experiment;
+use glassraft_lessons::lecture::{Content, Part, Vote};
 use glassraft_lessons::scene::writer::LessonWriter;
+use glassraft_lessons::scene::{SceneError, SceneSource};
+use glassraft_logs::Verdict;
+use glassraft_share::RunStart;
 
 use crate::model::{Plan, Punctuality, Screen, TableDraft, TableTopic};
 use crate::texts::{self, Phrase, lessons, phrase};

@@ -1,12 +1,12 @@
 //! The controls of time, and the charts of requests.
 
+use glassraft_base::etcd_api::Request;
 use glassraft_base::markers::PROGRAM_SUCCESS;
-use glassraft_core::base::{Micros, RequestId};
-use glassraft_core::check::ClientOperation;
-use glassraft_core::console::notation;
-use glassraft_core::etcd_api::Request;
-use glassraft_core::trace::StepKind;
-use glassraft_core::world::{Action, Outcome, Output};
+use glassraft_base::{Micros, RequestId};
+use glassraft_console::notation;
+use glassraft_run::StepKind;
+use glassraft_run::check::ClientOperation;
+use glassraft_world::{Action, Outcome, Output};
 
 use crate::model::{Speed, Voice};
 use crate::text::readable;

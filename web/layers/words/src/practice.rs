@@ -1,7 +1,7 @@
 //! A practice question in words, also for those who cannot see its picture.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::practice::{Field, Question, Record};
+use glassraft_base::NodeId;
+use glassraft_practice::{Field, Question, Record};
 
 use crate::texts::{self, Phrase, Piece, phrase, told};
 

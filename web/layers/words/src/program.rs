@@ -1,9 +1,9 @@
 //! What is known of a student's program: only what it says.
 
-use glassraft_core::base::Role;
-use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::systems::maelstrom::line::MessageLine;
-use glassraft_core::world::{EventKind, NodeEvent};
+use glassraft_base::Role;
+use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_maelstrom::line::MessageLine;
+use glassraft_world::{EventKind, NodeEvent};
 
 use crate::model::Voice;
 use crate::shared::{code, named};

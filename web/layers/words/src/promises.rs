@@ -1,7 +1,7 @@
 //! The promises of the systems, and the rules that protect them.
 
-use glassraft_core::base::BrokenRule;
-use glassraft_core::promises::Promise;
+use glassraft_base::BrokenRule;
+use glassraft_world::promises::Promise;
 
 use crate::texts::{promise_names, promise_statements, rules};
 
@@ -84,8 +84,8 @@ pub fn rule(rule: BrokenRule) -> &'static str {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::systems;
-    use glassraft_core::world::SystemKind;
+    use glassraft_run::systems;
+    use glassraft_world::SystemKind;
 
     use super::*;
 

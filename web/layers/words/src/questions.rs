@@ -1,7 +1,7 @@
 //! "What happens if …".
 
-use glassraft_core::world::SystemKind;
 use glassraft_lessons::questions::{Obstacle, Preparation, WhatIf};
+use glassraft_world::SystemKind;
 
 use crate::texts::{Phrase, duration, phrase, questions};
 

@@ -1,7 +1,7 @@
 //! What people ask about a real cluster in an incident.
 
-use glassraft_core::base::Micros;
-use glassraft_core::trace::{ClusterReport, MemberReport};
+use glassraft_base::Micros;
+use glassraft_run::{ClusterReport, MemberReport};
 
 use crate::texts::numbers::grouped;
 use crate::texts::{Phrase, Piece, phrase, real_cluster};
@@ -211,7 +211,7 @@ fn latency(us: Micros) -> String {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::etcd_api::StatusResponse;
+    use glassraft_base::etcd_api::StatusResponse;
 
     use super::*;
 

@@ -1,7 +1,7 @@
 //! Which message of `web/texts/` tells an event.
 
-use glassraft_core::base::{Configuration, HaltReason, NodeId};
-use glassraft_core::narration::Sentence;
+use glassraft_base::{Configuration, HaltReason, NodeId};
+use glassraft_explanation::narration::Sentence;
 
 use crate::model::Voice;
 use crate::texts::{Argument, Phrase, list, phrase, sentences};

@@ -1,8 +1,8 @@
 //! How the servers of other systems than etcd are.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Situation;
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::Situation;
+use glassraft_world::SystemKind;
 
 use crate::model::Voice;
 use crate::shared::value;

@@ -1,9 +1,9 @@
 //! What sentences name: values, keys and entries.
 
+use glassraft_base::etcd_api::lock_name;
+use glassraft_base::kubernetes::name_of;
 use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
-use glassraft_core::etcd_api::lock_name;
-use glassraft_core::kubernetes::name_of;
-use glassraft_core::narration::Subject;
+use glassraft_explanation::narration::Subject;
 
 use crate::kubernetes;
 use crate::model::Voice;
@@ -151,7 +151,7 @@ pub(super) fn lease_id(lease: i64) -> String {
 
 #[cfg(test)]
 mod tests {
-    use glassraft_core::raft_log::LogEntry;
+    use glassraft_world::raft_log::LogEntry;
 
     use super::*;
 

@@ -1,8 +1,8 @@
 //! How the cluster is.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::{Sentence, Situation};
-use glassraft_core::world::{Action, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_world::{Action, SystemKind};
 
 use crate::model::Voice;
 use crate::servers;

@@ -2,10 +2,10 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::{Sentence, Subject, Tally};
-use glassraft_core::world::Setup;
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{Count, Highlight, MemberFate, ReadStep, Reading, Stop, Verdict};
+use glassraft_world::Setup;
 
 use crate::model::Voice;
 use crate::narrated::sentence;

@@ -1,11 +1,11 @@
 //! What differs between the systems, and sentences about the others than etcd. Both voices use them.
 
-use glassraft_core::base::{NodeId, Role, TimerKind};
-use glassraft_core::narration::Sentence;
-use glassraft_core::world::{
+use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_explanation::narration::Sentence;
+pub use glassraft_lessons::questions::{first_key, write_line};
+use glassraft_world::{
     Action, DiskChange, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
 };
-pub use glassraft_lessons::questions::{first_key, write_line};
 
 use crate::servers;
 use crate::shared::{named, typed};

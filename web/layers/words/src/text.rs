@@ -1,6 +1,6 @@
 //! Shortening and escaping of texts that users have typed.
 
-use glassraft_core::base::{cut, shorten};
+use glassraft_base::{cut, shorten};
 
 use crate::texts::{Argument, common, numbers::decimal, phrase};
 

@@ -1,8 +1,8 @@
 //! The texts of videos and handouts.
 
-use glassraft_core::narration::Subject;
-use glassraft_core::scene::{Pause, PlayedScene, SpanStyle, Text};
-use glassraft_core::world::SystemKind;
+use glassraft_explanation::narration::Subject;
+use glassraft_lessons::scene::{Pause, PlayedScene, SpanStyle, Text};
+use glassraft_world::SystemKind;
 
 use crate::model::{StepName, VideoFormat, VideoSubject};
 use crate::texts::{self, Phrase, Piece, numbers::seconds, phrase, video};

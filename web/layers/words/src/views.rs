@@ -1,10 +1,9 @@
 //! The labels of the three views.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Tally;
-use glassraft_core::systems;
-use glassraft_core::trace::{ChainEnd, StreamUse};
-use glassraft_core::world::{LossReason, MessageKind, Packet, SystemKind};
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Tally;
+use glassraft_run::{ChainEnd, StreamUse, systems};
+use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::fields::Fields;
 use crate::model::{DisplayState, MessageFlag, Voice};

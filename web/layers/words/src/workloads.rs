@@ -1,11 +1,11 @@
 //! Texts about tests of a student's program.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::check::spread::{Novelty, Party, Telling};
-use glassraft_core::systems::maelstrom::figures::{Broadcast, Figure, Rating};
-use glassraft_core::systems::maelstrom::line::MessageLine;
-use glassraft_core::systems::maelstrom::transactions::Dependency;
-use glassraft_core::world::{ServiceMessage, Staleness};
+use glassraft_base::NodeId;
+use glassraft_maelstrom::figures::{Broadcast, Figure, Rating};
+use glassraft_maelstrom::line::MessageLine;
+use glassraft_maelstrom::transactions::Dependency;
+use glassraft_run::check::spread::{Novelty, Party, Telling};
+use glassraft_world::{ServiceMessage, Staleness};
 
 use crate::texts::numbers::{decimal, grouped, seconds};
 use crate::texts::{Argument, Phrase, Piece, phrase, workloads};

@@ -1,10 +1,10 @@
 //! The lines in a story.
 
-use glassraft_core::kubernetes::printed;
-use glassraft_core::narration::Subject;
-use glassraft_core::world::SystemKind;
+use glassraft_base::kubernetes::printed;
+use glassraft_explanation::narration::Subject;
 use glassraft_explanation::stop::{ReadStep, Reading};
 use glassraft_explanation::story::{Ahead, Deed, Line, Topic};
+use glassraft_world::SystemKind;
 
 use crate::kubernetes::condition;
 use crate::raft::entries;

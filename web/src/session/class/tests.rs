@@ -1,6 +1,6 @@
 //! The class follows the lecturer's commands and the reports of its process.
 
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
 
 use crate::model::{ClassOrder, ClassReport, Item, PageView, VotePhase};
 use crate::session::scene_view::SceneView;

@@ -1,6 +1,6 @@
 //! The page about a changed rule.
 
-use glassraft_core::systems::raft::{RuleChange, Setting};
+use glassraft_raft::{RuleChange, Setting};
 
 use crate::model::Screen;
 use crate::words::changes::{harm_lesson, harm_task, vote_lesson};

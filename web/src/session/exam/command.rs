@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Table, TableError};
-use glassraft_core::practice::{Kind, LessonForm, Value};
-use glassraft_core::systems::raft::{RuleChange, Setting};
+use glassraft_base::NodeId;
 use glassraft_lessons::timing::Timing;
+use glassraft_logs::{Table, TableError};
+use glassraft_practice::{Kind, LessonForm, Value};
+use glassraft_raft::{RuleChange, Setting};
 
 use crate::model::{Asked, Mistake, Query, Searched, TableTopic};
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::{Frame, Run};
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::Picture;
+use glassraft_run::{Frame, Run};
+use glassraft_world::SystemKind;
 
 use crate::model::{Advance, Mistake, Notice, PageView, Progress, Prompt, Screen};
 use crate::session::work::SceneOpening;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::{Kind, LessonForm, QuestionId};
+use glassraft_practice::{Kind, LessonForm, QuestionId};
 
 use crate::model::{Advance, Exercise, Notice, PageView, PracticeLink, Screen};
 use crate::session::work::SceneOpening;

@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, Wording};
 use glassraft_collections::SortedSet;
-use glassraft_core::base::{Micros, Wording};
-use glassraft_core::console::current_table;
-use glassraft_core::scene::Picture;
-use glassraft_core::share::{RunStart, TableStart};
-use glassraft_core::systems::raft::{Setting, Settings};
-use glassraft_core::trace::Run;
+use glassraft_console::current_table;
+use glassraft_lessons::scene::Picture;
 use glassraft_lessons::timing::{Outcome, StepKind, Timing};
+use glassraft_raft::{Setting, Settings};
+use glassraft_run::Run;
+use glassraft_share::{RunStart, TableStart};
 
 use crate::browser;
 use crate::model::{CommandError, FIRST_TABLE, Notice, Prompt, Screen, TableDraft, TableTopic};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::practice::{Kind, LessonForm};
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_lessons::scene::Picture;
+use glassraft_practice::{Kind, LessonForm};
+use glassraft_run::Run;
+use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{FIRST_TABLE, PageView, Progress, Prompt, Screen, TableTopic};
 

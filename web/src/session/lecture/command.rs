@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{LecturePlace, LectureSource};
-use glassraft_core::scene::BuiltInScene;
+use glassraft_lessons::lecture::{LecturePlace, LectureSource};
+use glassraft_lessons::scene::BuiltInScene;
 
 use crate::model::{Draft, Prompt};
 

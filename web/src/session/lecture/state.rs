@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{Content, LecturePlace, LectureSource};
-use glassraft_core::scene::{BuiltInScene, SceneError, SceneSource};
+use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
+use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
 
 use crate::model::{Draft, Plan, Prompt, Screen, Talk};
 use crate::session::scene_view::SceneView;

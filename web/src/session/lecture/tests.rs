@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{LecturePlace, LectureSource};
+use glassraft_lessons::lecture::{LecturePlace, LectureSource};
 
 use crate::model::Draft;
 

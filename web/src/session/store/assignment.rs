@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Assignment, Work};
-use glassraft_core::share::{RunStart, link};
+use glassraft_assignments::{Assignment, Work};
+use glassraft_share::{RunStart, link};
 
 use crate::browser;
 use crate::model::{

@@ -2,7 +2,7 @@
 
 use std::rc::{Rc, Weak};
 
-use glassraft_core::share::{Position, link};
+use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{ClassOrder, ClassReport, CommandError, Notice, PageView};

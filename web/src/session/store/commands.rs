@@ -2,11 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::scene::Picture;
-use glassraft_core::scene::SceneSource;
-use glassraft_core::trace::StepKind;
+use glassraft_base::NodeId;
 use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_run::StepKind;
 
 use crate::browser;
 use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme, Voice};

@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use glassraft_core::console::prompt_node;
-use glassraft_core::scene::Picture;
-use glassraft_core::share::{Position, RunStart};
-use glassraft_core::systems::raft::{Order, Setting};
-use glassraft_core::task::TaskSource;
-use glassraft_core::trace::Run;
-use glassraft_core::world::SystemKind;
+use glassraft_console::prompt_node;
+use glassraft_lessons::scene::Picture;
+use glassraft_lessons::task::TaskSource;
+use glassraft_raft::{Order, Setting};
+use glassraft_run::Run;
+use glassraft_share::{Position, RunStart};
+use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::{CommandError, Mistake, Screen, Tab};

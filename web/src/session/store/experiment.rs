@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::Picture;
-use glassraft_core::share::{Position, RunStart};
-use glassraft_core::trace::Branches;
 use glassraft_experiments::Experiment;
+use glassraft_lessons::scene::Picture;
+use glassraft_run::Branches;
+use glassraft_share::{Position, RunStart};
 
 use crate::model::{CommandError, Notice, PageView, Screen, TrialId, WatchedTrial};
 use crate::session::command::ExperimentCommand;

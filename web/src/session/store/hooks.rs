@@ -2,7 +2,7 @@
 
 use std::rc::{Rc, Weak};
 
-use glassraft_core::trace::{Branch, BranchId};
+use glassraft_run::{Branch, BranchId};
 use yew::prelude::*;
 
 use crate::session::comparison::BranchFindings;

@@ -1,12 +1,12 @@
 //! The session that a new page shows.
 
-use glassraft_core::base::Behaviour;
-use glassraft_core::lecture::LectureSource;
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::{self, LinkError, RunStart, link};
-use glassraft_core::task::TaskSource;
-use glassraft_core::trace::Recording;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::Behaviour;
+use glassraft_lessons::lecture::LectureSource;
+use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::task::TaskSource;
+use glassraft_run::Recording;
+use glassraft_share::{LinkError, RunStart, link};
+use glassraft_world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
@@ -170,7 +170,7 @@ pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
 fn open_run(fragment: &str, task: Option<TaskToOpen>) -> Result<Opened, AddressError> {
     let (_, moment) = link::split_moment(fragment);
     let recording = link::decode_with(fragment, default_start()).map_err(AddressError::Link)?;
-    let is_older = share::may_differ(recording.setup.behaviour, &recording.actions);
+    let is_older = glassraft_share::may_differ(recording.setup.behaviour, &recording.actions);
     let session = match task {
         Some(linked) => Session::open_attempt(linked, recording, moment, is_older),
         None => Session::open_recorded(recording, moment, is_older),

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
-use glassraft_core::task::TaskSource;
+use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::task::TaskSource;
 
 use crate::browser;
 use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Screen};

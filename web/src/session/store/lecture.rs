@@ -1,7 +1,7 @@
 //! The runs that a lecture asks for, and the clean start that can be taken back.
 
-use glassraft_core::share::RunStart;
-use glassraft_core::world::SystemKind;
+use glassraft_share::RunStart;
+use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::{CommandError, Destination, PageView};

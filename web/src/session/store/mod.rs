@@ -33,8 +33,8 @@ use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};
 use wasm_bindgen_futures::spawn_local;
 
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::{BranchId, StepKind};
+use glassraft_lessons::scene::Picture;
+use glassraft_run::{BranchId, StepKind};
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};

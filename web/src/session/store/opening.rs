@@ -3,15 +3,15 @@
 use std::mem::replace;
 use std::rc::Rc;
 
-use glassraft_core::assignment::is_assignment;
-use glassraft_core::lecture::{LectureSource, is_lecture};
-use glassraft_core::scene::SceneSource;
-use glassraft_core::share::backup::Backup;
-use glassraft_core::share::{Position, RunStart, link, read_session, wrapped_json};
-use glassraft_core::systems::raft::Order;
-use glassraft_core::task::{TaskSource, is_task};
-use glassraft_core::trace::{RecordedAction, Recording};
-use glassraft_core::world::Setup;
+use glassraft_assignments::is_assignment;
+use glassraft_lessons::lecture::{LectureSource, is_lecture};
+use glassraft_lessons::scene::SceneSource;
+use glassraft_lessons::task::{TaskSource, is_task};
+use glassraft_raft::Order;
+use glassraft_run::{RecordedAction, Recording};
+use glassraft_share::backup::Backup;
+use glassraft_share::{Position, RunStart, link, read_session, wrapped_json};
+use glassraft_world::Setup;
 
 use crate::browser;
 use crate::model::{

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::LectureSource;
+use glassraft_lessons::lecture::LectureSource;
 
 use crate::browser;
 use crate::model::{CommandError, PageView, Plan};

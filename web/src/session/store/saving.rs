@@ -1,7 +1,7 @@
 //! Keeping the run in the address and in the browser's database.
 
-use glassraft_core::practice::LessonForm;
-use glassraft_core::share::{self, link};
+use glassraft_practice::LessonForm;
+use glassraft_share::link;
 use gloo::timers::callback::Timeout;
 
 use crate::browser;
@@ -157,7 +157,7 @@ impl Store {
     }
 
     /// The current session with its summary, under a name.
-    pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, share::Session) {
+    pub(crate) fn to_saved(&self, name: &str) -> (SessionSummary, glassraft_share::Session) {
         let session = self.0.session.borrow().to_saved(name.to_owned());
         let view = self.view();
         // Other screens and a lecture have an address of their own.

@@ -2,7 +2,7 @@
 
 use std::cell::RefMut;
 
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
 
 use crate::browser;
 use crate::model::{CommandError, PageView, PictureChoice, Screen, SessionToOpen};

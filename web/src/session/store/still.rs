@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::narration::Sentence;
-use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::share::RunStart;
-use glassraft_core::task::TaskSource;
-use glassraft_core::trace::{Branches, Run};
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_base::{Micros, NodeId};
+use glassraft_explanation::narration::Sentence;
 use glassraft_lessons::questions::{Arrangement, WhatIf};
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::task::TaskSource;
+use glassraft_run::{Branches, Run};
+use glassraft_share::RunStart;
+use glassraft_world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Voice};
 use crate::session::narration::narrate;

@@ -3,8 +3,8 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use glassraft_core::scene::{Picture, SceneSource};
-use glassraft_core::share::{Position, link};
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView};

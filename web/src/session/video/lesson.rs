@@ -1,7 +1,7 @@
 //! The video of a scene. At each pause it stands still for as long as its text takes to read.
 
-use glassraft_core::share::Position;
-use glassraft_core::trace::RunPosition;
+use glassraft_run::RunPosition;
+use glassraft_share::Position;
 
 use crate::model::{StepName, VideoSubject};
 use crate::session::pace::Pace;

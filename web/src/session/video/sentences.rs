@@ -2,11 +2,11 @@
 
 use std::mem::discriminant;
 
-use glassraft_core::base::Micros;
-use glassraft_core::narration::Sentence;
-use glassraft_core::share::Position;
-use glassraft_core::trace::Run;
-use glassraft_core::world::EventId;
+use glassraft_base::Micros;
+use glassraft_explanation::narration::Sentence;
+use glassraft_run::Run;
+use glassraft_share::Position;
+use glassraft_world::EventId;
 
 use crate::session::narration::narrate;
 use crate::session::pace::is_notable;

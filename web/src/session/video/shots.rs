@@ -1,9 +1,9 @@
 //! The pictures of a video: where it stands still, and the motion in between.
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::narration::Subject;
-use glassraft_core::share::Position;
-use glassraft_core::trace::Run;
+use glassraft_explanation::narration::Subject;
+use glassraft_run::Run;
+use glassraft_share::Position;
 
 use crate::model::{StepName, VideoSubject};
 use crate::session::pace::Pace;

@@ -1,11 +1,11 @@
 //! The steps of a write, of an election, and of the last seconds.
 
+use glassraft_base::Micros;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::Micros;
-use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::share::Position;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Action, EventId, SystemKind};
+use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_run::Run;
+use glassraft_share::Position;
+use glassraft_world::{Action, EventId, SystemKind};
 
 use crate::model::{StepName, VideoSubject};
 use crate::session::pace::Pace;

@@ -1,12 +1,11 @@
 //! Videos of real runs have the steps that their names promise.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::Console;
-use glassraft_core::scene::{SceneSource, built_in_scenes};
-use glassraft_core::share::Position;
-use glassraft_core::systems;
-use glassraft_core::trace::Run;
-use glassraft_core::world::{Setup, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_console::Console;
+use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_run::{Run, systems};
+use glassraft_share::Position;
+use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{StepName, VideoSubject};
 use crate::session::state::Session;

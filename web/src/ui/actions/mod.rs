@@ -3,12 +3,12 @@
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::presets::PartitionPreset;
-use glassraft_core::kubernetes::is_own_key;
-use glassraft_core::narration::recent_keys;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_base::NodeId;
+use glassraft_base::kubernetes::is_own_key;
+use glassraft_console::presets::PartitionPreset;
+use glassraft_explanation::narration::recent_keys;
 use glassraft_lessons::fresh_values::fresh_values;
+use glassraft_run::{Frame, NodeFrame, NodeState};
 use yew::{Callback, MouseEvent};
 
 use crate::model::{Draft, DraftError, Prompt};

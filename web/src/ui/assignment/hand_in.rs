@@ -1,6 +1,6 @@
 //! The last card of an assignment: the link that holds all the student's work.
 
-use glassraft_core::assignment::{Assignment, Part, Work};
+use glassraft_assignments::{Assignment, Part, Work};
 use yew::prelude::*;
 
 use crate::storage::is_stored;

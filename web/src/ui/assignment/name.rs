@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Assignment, Identifier, MAX_STUDENT_CHARS, Work};
+use glassraft_assignments::{Assignment, Identifier, MAX_STUDENT_CHARS, Work};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

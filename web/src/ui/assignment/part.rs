@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Assignment, MAX_EXPLANATION_CHARS, Part, Work};
+use glassraft_assignments::{Assignment, MAX_EXPLANATION_CHARS, Part, Work};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

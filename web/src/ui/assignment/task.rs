@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::Part;
-use glassraft_core::task::PreparedTask;
+use glassraft_assignments::Part;
+use glassraft_lessons::task::PreparedTask;
 use yew::prelude::*;
 
 use crate::browser;

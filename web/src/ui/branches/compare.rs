@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::trace::{Branch, BranchId, NodeComparison};
-use glassraft_core::world::SystemKind;
+use glassraft_run::{Branch, BranchId, NodeComparison};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Voice;

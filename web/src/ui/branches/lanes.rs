@@ -1,8 +1,8 @@
 //! The timelines of two branches from their first difference on. Only nodes that differ are drawn.
 
-use glassraft_core::base::Micros;
-use glassraft_core::trace::{NodeState, TimelineSpan};
-use glassraft_core::world::SystemKind;
+use glassraft_base::Micros;
+use glassraft_run::{NodeState, TimelineSpan};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};

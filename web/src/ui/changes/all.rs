@@ -1,6 +1,6 @@
 //! All rules with their changes, and the lessons in which etcd breaks a rule.
 
-use glassraft_core::systems::raft::RuleChange;
+use glassraft_raft::RuleChange;
 use yew::prelude::*;
 
 use crate::model::Topic;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::harm::Harm;
+use glassraft_lessons::harm::Harm;
 use yew::prelude::*;
 
 use crate::browser;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::{SceneSource, Text};
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::{SceneSource, Text};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{

@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::PlayedQuestion;
+use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
 use crate::browser::{self, use_size};

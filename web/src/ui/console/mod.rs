@@ -7,8 +7,8 @@ mod status;
 
 use std::rc::Rc;
 
-use glassraft_core::console::{ConsoleEntry, EntryId};
-use glassraft_core::stdio::{OutputLine, StdStream};
+use glassraft_base::stdio::{OutputLine, StdStream};
+use glassraft_console::{ConsoleEntry, EntryId};
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;

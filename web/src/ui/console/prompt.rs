@@ -1,7 +1,7 @@
 //! The prompt.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::console::EntryId;
+use glassraft_base::NodeId;
+use glassraft_console::EntryId;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The condition or command that the run waits for.
 
-use glassraft_core::base::{NodeId, shorten};
-use glassraft_core::trace::{SEARCH_LIMIT_US, StepKind};
+use glassraft_base::{NodeId, shorten};
+use glassraft_run::{SEARCH_LIMIT_US, StepKind};
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,7 +1,7 @@
 //! The details of the shown event: its fields, its causes and its effects.
 
-use glassraft_core::trace::{ChainEnd, EventField};
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_run::{ChainEnd, EventField};
+use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::model::Voice;

@@ -2,9 +2,9 @@
 
 use std::borrow::Cow;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{EventClass, EventFilter};
-use glassraft_core::world::{MessageKind, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_run::{EventClass, EventFilter};
+use glassraft_world::{MessageKind, SystemKind};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 

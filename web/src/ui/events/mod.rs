@@ -3,7 +3,7 @@
 mod detail;
 mod filters;
 
-use glassraft_core::trace::{EventClass, EventFilter};
+use glassraft_run::{EventClass, EventFilter};
 use yew::prelude::*;
 
 use crate::session::{EventRow, SessionCommand, use_store, use_view};

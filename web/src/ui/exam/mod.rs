@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::{Kind, Record, Topic};
-use glassraft_core::systems::raft::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
+use glassraft_practice::{Kind, Record, Topic};
+use glassraft_raft::RuleChange::{CommitByCounting, ForgetVote, SkipLogCheck};
 use yew::prelude::*;
 
 use crate::model::Mistake;

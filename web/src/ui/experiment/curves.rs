@@ -1,7 +1,7 @@
 //! The chart of failovers, as in Figure 16: the share of trials that have a new leader after each time.
 
+use glassraft_base::Micros;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::Micros;
 use glassraft_experiments::Published;
 
 use crate::model::{Measured, Results};

@@ -1,6 +1,6 @@
 //! An axis of times.
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 
 /// Times that differ by more than this factor get a logarithmic axis, so that the slowest trial leaves room for the others.
 const MAX_LINEAR_RATIO: u64 = 50;

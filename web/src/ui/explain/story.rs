@@ -1,7 +1,6 @@
 //! A story, in which each line leads to its moment, and the way to the other recent ones.
 
-use glassraft_core::narration::Subject;
-use glassraft_explanation::narration::has_several_keys;
+use glassraft_explanation::narration::{Subject, has_several_keys};
 use glassraft_explanation::stop::stop_of;
 use glassraft_explanation::story::{Line, Story, Topic};
 use wasm_bindgen::JsCast;

@@ -1,8 +1,8 @@
 //! The fields of a query. Each edit goes to the store, so that the address follows it.
 
-use glassraft_core::logs::{Reading, Table};
 use glassraft_explore::{Goal, Question};
 use glassraft_lessons::search::{BOUNDS, Bound};
+use glassraft_logs::{Reading, Table};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
 use yew::prelude::*;
 

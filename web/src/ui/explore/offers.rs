@@ -1,6 +1,6 @@
 //! The list from which the changed rules of a search are chosen.
 
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
+use glassraft_raft::{RuleChange, RuleChanges};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

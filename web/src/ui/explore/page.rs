@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Wording;
+use glassraft_base::Wording;
 use web_sys::Element;
 use yew::prelude::*;
 

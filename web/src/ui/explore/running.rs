@@ -3,7 +3,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
-use glassraft_core::base::Wording;
+use glassraft_base::Wording;
 use glassraft_explore::{Budget, Question, Search};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;

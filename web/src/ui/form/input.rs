@@ -1,11 +1,11 @@
 //! The input of a form as commands of the console.
 
+use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::console::notation;
-use glassraft_core::systems::raft::Order;
-use glassraft_core::trace::Frame;
-use glassraft_core::world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemKind};
+use glassraft_console::notation;
+use glassraft_raft::Order;
+use glassraft_run::Frame;
+use glassraft_world::{Action, ActionError, DiskChange, LinkChange, Setup, SystemKind};
 
 use crate::model::{FormField, FormSubject, InputError};
 use crate::session::{SessionCommand, Store};

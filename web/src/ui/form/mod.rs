@@ -1,6 +1,6 @@
 //! Forms for settings and one-time actions.
 //!
-//! A form speaks the language of the console (`glassraft_core::console::notation`): a field
+//! A form speaks the language of the console (`glassraft_console::notation`): a field
 //! shows its value as a user types it there, and the input becomes a line of the console. An
 //! invalid value is reported at its field, and nothing is changed.
 
@@ -10,7 +10,7 @@ mod timing;
 
 use std::rc::Rc;
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 

@@ -1,12 +1,11 @@
 //! The fields of each form with their current values.
 
-use glassraft_core::base::{NodeId, NodeOptions};
-use glassraft_core::console::{notation, presets};
-use glassraft_core::etcd_api;
-use glassraft_core::systems::raft::Settings;
-use glassraft_core::trace::{Frame, Machine, NodeState};
-use glassraft_core::world::{DiskSetup, SystemKind, Workload};
+use glassraft_base::{NodeId, NodeOptions, etcd_api};
+use glassraft_console::{notation, presets};
 use glassraft_lessons::questions::timeouts_of;
+use glassraft_raft::Settings;
+use glassraft_run::{Frame, Machine, NodeState};
+use glassraft_world::{DiskSetup, SystemKind, Workload};
 
 use crate::model::{FormField, FormSubject};
 use crate::session::View;

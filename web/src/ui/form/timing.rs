@@ -1,7 +1,7 @@
 //! Timeouts, their spread, delay and loss, in milliseconds and per cent. A value may also have its unit.
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::notation;
+use glassraft_base::Micros;
+use glassraft_console::notation;
 use glassraft_world::DurationRange;
 
 const MILLION: u64 = 1_000_000;

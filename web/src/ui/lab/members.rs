@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::Frame;
+use glassraft_base::NodeId;
 use glassraft_lessons::questions::{Arrangement, MembershipChange, newcomer};
+use glassraft_run::Frame;
 use yew::prelude::*;
 
 use crate::model::FormSubject;

@@ -5,7 +5,7 @@ mod console_files;
 mod members;
 mod partitions;
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::FormSubject;

@@ -1,7 +1,7 @@
 //! Partitions: common ones, and any groups.
 
-use glassraft_core::console::presets::PartitionPreset;
-use glassraft_core::world::Action;
+use glassraft_console::presets::PartitionPreset;
+use glassraft_world::Action;
 use yew::prelude::*;
 
 use crate::model::FormSubject;

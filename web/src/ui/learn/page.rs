@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::Work;
+use glassraft_assignments::Work;
 use yew::prelude::*;
 
 use crate::model::{Progress, Topic};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::{PlayedScene, PlayedStep};
+use glassraft_lessons::scene::{PlayedScene, PlayedStep};
 use yew::prelude::*;
 
 use crate::model::Quiz;

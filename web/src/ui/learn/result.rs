@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::model::{Item, Quiz, QuizAnswer};

@@ -1,11 +1,11 @@
 //! What a click on a catalog offers: to read, write or delete a key at that node.
 
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::Key;
+use glassraft_base::kubernetes::is_own_key;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::Key;
-use glassraft_core::kubernetes::is_own_key;
-use glassraft_core::narration::recent_keys;
-use glassraft_core::trace::NodeState;
+use glassraft_explanation::narration::recent_keys;
+use glassraft_run::NodeState;
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,13 +1,13 @@
 //! The items of menus.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::console::presets;
-use glassraft_core::systems::raft::Order;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::{
+use glassraft_base::{NodeId, Role};
+use glassraft_console::presets;
+use glassraft_lessons::sides::{Sides, move_node};
+use glassraft_raft::Order;
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
 };
-use glassraft_lessons::sides::{Sides, move_node};
 
 use crate::model::{FormSubject, MenuAction, MenuTarget, Prompt};
 use crate::session::View;

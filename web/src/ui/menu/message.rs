@@ -1,7 +1,7 @@
 //! The contents of a message: its type, its sender and receiver, and its fields.
 
-use glassraft_core::trace::InFlightMessage;
-use glassraft_core::world::{EventId, Packet, RaftMessage, SystemKind};
+use glassraft_run::InFlightMessage;
+use glassraft_world::{EventId, Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{MessageFlag, Voice};

@@ -8,7 +8,7 @@ mod place;
 pub(crate) use items::{companions, is_allowed};
 pub(crate) use message::{message_card, sent_message};
 
-use glassraft_core::etcd_api::Key;
+use glassraft_base::etcd_api::Key;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;

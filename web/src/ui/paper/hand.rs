@@ -1,9 +1,9 @@
 //! The form for a hand-made request. It stands below the picture, so that the logs stay in sight.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::console::parse_actions;
-use glassraft_core::trace::{NodeState, Run};
-use glassraft_core::world::ActionError;
+use glassraft_base::{NodeId, Role};
+use glassraft_console::parse_actions;
+use glassraft_run::{NodeState, Run};
+use glassraft_world::ActionError;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,6 +1,6 @@
 //! The line that explains why nothing happens in manual mode.
 
-use glassraft_core::systems::raft::{Order, Setting};
+use glassraft_raft::{Order, Setting};
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};

@@ -1,8 +1,8 @@
 //! A chart above the timeline: the operations that no order explains, when linearizability is broken.
 
-use glassraft_core::base::Micros;
-use glassraft_core::promises::Promise;
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_base::Micros;
+use glassraft_world::promises::Promise;
+use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::browser::{self, use_size};

@@ -1,8 +1,8 @@
 //! The marks above the timeline. Their labels do not overlap.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::{MarkKind, MarkedAction};
-use glassraft_core::world::EventId;
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::{MarkKind, MarkedAction};
+use glassraft_world::EventId;
 
 use crate::session::ShownMark;
 use crate::texts::{self, Phrase, phrase};
@@ -123,8 +123,8 @@ fn action_label(action: MarkedAction, node: NodeId) -> Option<Phrase> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use glassraft_core::base::NodeId;
-    use glassraft_core::trace::TimelineMark;
+    use glassraft_base::NodeId;
+    use glassraft_run::TimelineMark;
 
     fn shown(at: u64, kind: MarkKind) -> ShownMark {
         let mark = TimelineMark {

@@ -12,8 +12,8 @@ mod timeline;
 
 pub(crate) use thin::ThinTimeline;
 
-use glassraft_core::trace::{BranchId, StepKind};
-use glassraft_core::world::SystemKind;
+use glassraft_run::{BranchId, StepKind};
+use glassraft_world::SystemKind;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The numbered moments of a scene on a timeline. Those to come have a number only, so that nothing
 //! is given away.
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 use yew::prelude::*;
 
 use crate::session::SceneView;

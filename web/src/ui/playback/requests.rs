@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::world::Outcome;
+use glassraft_base::Micros;
+use glassraft_world::Outcome;
 use yew::prelude::*;
 
 use crate::browser::use_size;

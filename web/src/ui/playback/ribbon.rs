@@ -1,8 +1,8 @@
 //! One bar for the whole cluster: whether it has a leader or is electing one.
 
+use glassraft_base::{Micros, Role};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{Micros, Role};
-use glassraft_core::trace::{NodeState, TimelineSpan};
+use glassraft_run::{NodeState, TimelineSpan};
 use yew::prelude::*;
 
 use crate::session::TimelineWindow;

@@ -1,10 +1,10 @@
 //! A chart above the timeline: the nodes of a student's run, their messages, and the moments that explain a broken
 //! promise.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::Moment;
-use glassraft_core::trace::{NodeState, TimelineSpan};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{Micros, NodeId};
+use glassraft_run::check::Moment;
+use glassraft_run::{NodeState, TimelineSpan};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser::use_size;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 use yew::prelude::*;
 
 use crate::browser::use_size;

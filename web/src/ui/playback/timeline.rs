@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::world::EventId;
+use glassraft_base::Micros;
 use glassraft_explanation::survival::NoReturn;
+use glassraft_world::EventId;
 use web_sys::Element;
 use yew::prelude::*;
 

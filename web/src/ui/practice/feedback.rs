@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::{Feedback, Question, Reason};
+use glassraft_practice::{Feedback, Question, Reason};
 use yew::prelude::*;
 
 use crate::browser;

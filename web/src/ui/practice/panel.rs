@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::{Kind, LessonForm, Record, Topic};
+use glassraft_practice::{Kind, LessonForm, Record, Topic};
 use yew::prelude::*;
 
 use crate::session::{PracticeCommand, use_store, use_view};

@@ -1,6 +1,6 @@
 //! Sheets of questions on paper. Each variant begins a new page, and the answer keys follow after all variants.
 
-use glassraft_core::practice::{Input, Part, Question, Reason, Value, Variant};
+use glassraft_practice::{Input, Part, Question, Reason, Value, Variant};
 use yew::prelude::*;
 
 use crate::texts::told;

@@ -1,7 +1,7 @@
 //! The controls for the parts of a question. After the check, they show what was right and what was not.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::practice::{Input, MAX_LOG, Part, ShownNode, Value};
+use glassraft_base::NodeId;
+use glassraft_practice::{Input, MAX_LOG, Part, ShownNode, Value};
 use yew::prelude::*;
 
 use crate::model::{Exercise, Figure, FigureRow};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::practice::LessonForm;
+use glassraft_practice::LessonForm;
 use yew::prelude::*;
 
 use crate::model::Exercise;

@@ -3,7 +3,7 @@
 use std::cell::Cell;
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::Mistake;

@@ -1,7 +1,7 @@
 //! The deciding rule in one line, wherever the panel has no room.
 
-use glassraft_core::scene::Picture;
 use glassraft_explanation::stop::{Highlight, Verdict};
+use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser::set_style;

@@ -1,6 +1,6 @@
 //! The rule that has decided the shown step, with the other checks of that step.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{Insight, View, use_store, use_view};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::narration::Sentence;
-use glassraft_core::scene::Picture;
-use glassraft_core::trace::RaftStep;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Highlight, Stop};
+use glassraft_lessons::scene::Picture;
+use glassraft_run::RaftStep;
 
 use crate::session::{Insight, SceneView, View};
 use crate::texts::raft_rules;

@@ -1,6 +1,6 @@
 //! The question of a step. The class answers before the run does.
 
-use glassraft_core::scene::PlayedQuestion;
+use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
 use crate::session::{SceneView, SessionCommand, Store, use_store};

@@ -4,8 +4,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::console::ConsoleEntry;
-use glassraft_core::scene::PlayedPart;
+use glassraft_console::ConsoleEntry;
+use glassraft_lessons::scene::PlayedPart;
 use yew::prelude::*;
 
 use crate::model::{Destination, Item, Question, Screen};

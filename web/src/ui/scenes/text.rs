@@ -1,8 +1,8 @@
 //! The texts and commands of a scene as HTML.
 
-use glassraft_core::console::ConsoleEntry;
-use glassraft_core::scene::{SpanStyle, Text};
-use glassraft_core::stdio::StdStream;
+use glassraft_base::stdio::StdStream;
+use glassraft_console::ConsoleEntry;
+use glassraft_lessons::scene::{SpanStyle, Text};
 use yew::prelude::*;
 
 use crate::texts;

@@ -2,12 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::scene::Picture;
-use glassraft_core::systems;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
 use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf, newcomer};
+use glassraft_lessons::scene::Picture;
+use glassraft_run::{NodeState, systems};
+use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::Unavailable::{

@@ -1,7 +1,7 @@
 //! Opening a result.
 
-use glassraft_core::world::SystemKind;
 use glassraft_lessons::questions::Arrangement;
+use glassraft_world::SystemKind;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 

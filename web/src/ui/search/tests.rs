@@ -3,9 +3,9 @@
 use std::fs;
 use std::path::Path;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::task::{TaskSource, built_in_tasks};
-use glassraft_core::world::{MAX_NODES, SystemKind};
+use glassraft_base::NodeId;
+use glassraft_lessons::task::{TaskSource, built_in_tasks};
+use glassraft_world::{MAX_NODES, SystemKind};
 
 use crate::model::{ManualPage, Unavailable};
 use crate::session::Store;

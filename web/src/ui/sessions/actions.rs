@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use glassraft_core::share;
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -167,7 +166,7 @@ impl SessionActions {
         let stem = file.rsplit_once('.').map_or(file, |(stem, _)| stem);
         let stem = shorten(stem);
         self.run(async move |this| {
-            let mut session = share::read_session(&text?).map_err(StorageError::File)?;
+            let mut session = glassraft_share::read_session(&text?).map_err(StorageError::File)?;
             if session.name.is_empty() {
                 session.name = stem;
             }

@@ -1,6 +1,6 @@
 //! What to say: at a step of a scene, and without one.
 
-use glassraft_core::scene::PlayedQuestion;
+use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
 use crate::session::{SceneView, use_store, use_view};

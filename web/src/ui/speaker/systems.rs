@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::session::{Lane, use_store, use_view};

@@ -1,8 +1,8 @@
 //! What a step shows of one system.
 
-use glassraft_core::base::Micros;
-use glassraft_core::console::ConsoleEntry;
-use glassraft_core::world::SystemKind;
+use glassraft_base::Micros;
+use glassraft_console::ConsoleEntry;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};

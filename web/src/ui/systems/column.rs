@@ -1,7 +1,7 @@
 //! The columns of the table: one for each step.
 
-use glassraft_core::base::Micros;
-use glassraft_core::scene::Text;
+use glassraft_base::Micros;
+use glassraft_lessons::scene::Text;
 use std::rc::Rc;
 
 use crate::session::Lane;

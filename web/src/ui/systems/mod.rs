@@ -5,8 +5,8 @@ mod column;
 
 use std::rc::Rc;
 
-use glassraft_core::scene::{Scene, SceneSource, built_in_scenes};
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes};
+use glassraft_world::SystemKind;
 use gloo::events::EventListener;
 use gloo::timers::callback::Interval;
 use gloo::utils::window;
@@ -255,7 +255,7 @@ fn Row(props: &RowProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct OthersProps {
     source: PtrEq<SceneSource>,
-    notes: Vec<glassraft_core::scene::Text>,
+    notes: Vec<glassraft_lessons::scene::Text>,
 }
 
 /// What else is worth knowing, and the other questions.
@@ -273,7 +273,7 @@ fn Others(props: &OthersProps) -> Html {
     let others = scenes
         .iter()
         .filter(|(scene, _)| scene.source != props.source.text());
-    let button = |(scene, title): &(&'static glassraft_core::scene::BuiltInScene, String)| {
+    let button = |(scene, title): &(&'static glassraft_lessons::scene::BuiltInScene, String)| {
         let open = SessionCommand::OpenScene(Rc::new(SceneSource::BuiltIn(scene)));
         html! { <button type="button" data-testid={format!("scene-{}", scene.name)} onclick={store.on_click(open)}>{ title }</button> }
     };

@@ -3,11 +3,11 @@
 use std::iter::zip;
 use std::sync::Arc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::{Key, KeyValue, Version};
-use glassraft_core::kubernetes::{self, Head};
-use glassraft_core::trace::{Keyspace, NodeFrame};
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Key, KeyValue, Version};
+use glassraft_base::kubernetes::{self, Head};
+use glassraft_run::{Keyspace, NodeFrame};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;

@@ -1,6 +1,6 @@
 //! What the nodes of another system than etcd hold: each fact with its value on every node.
 
-use glassraft_core::base::{Contents, NodeId};
+use glassraft_base::{Contents, NodeId};
 use yew::prelude::*;
 
 use crate::model::DisplayState;

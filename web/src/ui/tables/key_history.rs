@@ -1,8 +1,8 @@
 //! The dialog with the versions of a key.
 
-use glassraft_core::etcd_api::Key;
-use glassraft_core::kubernetes;
-use glassraft_core::trace::KeyVersion;
+use glassraft_base::etcd_api::Key;
+use glassraft_base::kubernetes;
+use glassraft_run::KeyVersion;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, use_store, use_view};

@@ -2,11 +2,11 @@
 
 use std::rc::Rc;
 
+use glassraft_base::Role;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::Role;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{LinkOverrides, NodeFrame};
-use glassraft_core::world::SystemKind;
+use glassraft_run::{LinkOverrides, NodeFrame};
+use glassraft_world::SystemKind;
+use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};

@@ -1,6 +1,6 @@
 //! The column headers of nodes.
 
-use glassraft_core::base::{NodeId, Role};
+use glassraft_base::{NodeId, Role};
 use yew::prelude::*;
 
 use crate::model::DisplayState;

@@ -1,6 +1,6 @@
 //! The promises of the system, which are checked in every run.
 
-use glassraft_core::promises::Promise;
+use glassraft_world::promises::Promise;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, Violation, use_store, use_view};

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::Points;
-use glassraft_core::task::homework::{Export, Filled, Policy, Results};
+use glassraft_assignments::Points;
+use glassraft_assignments::homework::{Export, Filled, Policy, Results};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::{File, HtmlInputElement};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! The goals of a task, each with what the page sees at the shown moment.
 
-use glassraft_core::scene::Text;
-use glassraft_core::task::GoalState;
+use glassraft_lessons::scene::Text;
+use glassraft_lessons::task::GoalState;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, TaskView};

@@ -1,6 +1,6 @@
 //! The table of students by the parts of an assignment.
 
-use glassraft_core::assignment::{Gradebook, Points, Status, StudentMarks};
+use glassraft_assignments::{Gradebook, Points, Status, StudentMarks};
 use yew::prelude::*;
 
 use crate::browser;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::task::Deed;
+use glassraft_lessons::task::Deed;
 use yew::prelude::*;
 
 use crate::browser;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::task::homework::Roster;
-use glassraft_core::task::{TaskSource, built_in_tasks};
+use glassraft_assignments::homework::Roster;
+use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use yew::prelude::*;
 
 use crate::model::{FileError, Item, Notice};

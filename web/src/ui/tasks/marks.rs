@@ -3,10 +3,9 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Assignment, Gradebook, is_assignment};
-use glassraft_core::task::TaskSource;
-use glassraft_core::task::homework::Results;
-use glassraft_core::task::homework::{Marking, Roster};
+use glassraft_assignments::homework::{Marking, Results, Roster};
+use glassraft_assignments::{Assignment, Gradebook, is_assignment};
+use glassraft_lessons::task::TaskSource;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 

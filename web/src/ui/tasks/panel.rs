@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::assignment::{Part, Work};
-use glassraft_core::scene::Text;
+use glassraft_assignments::{Part, Work};
+use glassraft_lessons::scene::Text;
 use web_sys::Element;
 use yew::prelude::*;
 

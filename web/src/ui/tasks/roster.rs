@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_core::task::homework::{Content, Document, Overrides, Roster};
+use glassraft_assignments::homework::{Content, Document, Overrides, Roster};
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::window;
 use wasm_bindgen::JsCast as _;

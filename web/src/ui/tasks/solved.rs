@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::task::Solved;
+use glassraft_lessons::task::Solved;
 use yew::prelude::*;
 
 use crate::model::Destination;

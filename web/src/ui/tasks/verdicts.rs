@@ -1,6 +1,6 @@
 //! The table of verdicts on the links to a single task.
 
-use glassraft_core::task::homework::{Marking, Row, Verdict};
+use glassraft_assignments::homework::{Marking, Row, Verdict};
 use yew::prelude::*;
 
 use crate::browser;

@@ -5,7 +5,7 @@ mod voting;
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{BuiltInLecture, LectureSource, built_in_lectures};
+use glassraft_lessons::lecture::{BuiltInLecture, LectureSource, built_in_lectures};
 use yew::prelude::*;
 
 use crate::model::ManualPage;

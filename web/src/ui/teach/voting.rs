@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::{LectureSource, built_in_lectures};
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::lecture::{LectureSource, built_in_lectures};
+use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::model::{Item, ManualPage};

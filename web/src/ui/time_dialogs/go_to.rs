@@ -1,6 +1,6 @@
 //! The dialog for going to an event or a time.
 
-use glassraft_core::console::EventOrTime;
+use glassraft_console::EventOrTime;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

@@ -1,9 +1,9 @@
 //! The sequence diagram of a question. Unlike the Sequence view, it gives each moment a column that bears its exact time.
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::SortedMap;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::world::MessageKind;
 use glassraft_lessons::timing::{Flight, Outcome, StepKind, Timing, ms};
+use glassraft_world::MessageKind;
 use yew::prelude::*;
 
 use crate::texts::{sequence, what_if};

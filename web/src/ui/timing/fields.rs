@@ -1,8 +1,8 @@
 //! A field for each node and each link. A change rewrites the line, which thereby teaches its syntax.
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::logs::MAX_ROWS;
+use glassraft_base::{Micros, NodeId};
 use glassraft_lessons::timing::{Timing, ms};
+use glassraft_logs::MAX_ROWS;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

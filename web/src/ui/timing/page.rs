@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Wording;
+use glassraft_base::Wording;
 use glassraft_lessons::timing::{Names, Outcome, Reading, Step, Timing, ms};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;

@@ -3,8 +3,8 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_core::lecture::{Content, Part, Vote};
-use glassraft_core::scene::{Scene, SceneSource};
+use glassraft_lessons::lecture::{Content, Part, Vote};
+use glassraft_lessons::scene::{Scene, SceneSource};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! A picture of a video or of a handout, as an SVG file with the style rules of the view in it.
 
-use glassraft_core::scene;
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene;
+use glassraft_world::SystemKind;
 use wasm_bindgen::JsValue;
 use yew::prelude::*;
 

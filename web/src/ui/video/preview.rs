@@ -1,6 +1,6 @@
 //! The video as far as it is drawn, and a small picture of each step.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 

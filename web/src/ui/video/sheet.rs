@@ -3,8 +3,8 @@
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::scene::{Picture, PlayedScene};
-use glassraft_core::world::SystemKind;
+use glassraft_lessons::scene::{Picture, PlayedScene};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::StepName;

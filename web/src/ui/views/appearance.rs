@@ -1,8 +1,8 @@
 //! The parts of a node that the views draw.
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::SystemKind;
 
 use crate::model::{DisplayState, Voice};
 use crate::session::View;

@@ -1,8 +1,8 @@
 //! The catalogs as controls, in the Cluster and Logs views alike. Keyboard users reach them from their nodes.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::etcd_api::Key;
-use glassraft_core::kubernetes::is_own_key;
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::Key;
+use glassraft_base::kubernetes::is_own_key;
 use yew::prelude::*;
 
 use crate::model::MenuTarget;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::scene::Picture;
+use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser::Size;

@@ -1,9 +1,9 @@
 //! The clients of the nodes: what they are doing, and the mark that shows it.
 
-use glassraft_core::base::{NodeId, RequestId};
-use glassraft_core::trace::StreamUse;
-use glassraft_core::world::Outcome;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_explanation::stop::Reading;
+use glassraft_run::StreamUse;
+use glassraft_world::Outcome;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};

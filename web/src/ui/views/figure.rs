@@ -1,7 +1,7 @@
 //! A table of logs without a run, in the look of the Logs view.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Fate, Verdict};
+use glassraft_base::NodeId;
+use glassraft_logs::{Fate, Verdict};
 use yew::prelude::*;
 
 use crate::browser::Size;

@@ -6,10 +6,10 @@
 use std::rc::Rc;
 
 use glassraft_collections::SortedSet;
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, InFlightMessage, LostMessage, News};
-use glassraft_core::world::{EventId, LossReason, MessageKind, Packet};
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{EventId, LossReason, MessageKind, Packet};
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, MessageFlag, Voice, as_shown};

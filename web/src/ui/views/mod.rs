@@ -41,9 +41,9 @@ pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
 pub(crate) use text_width::text_em;
 pub(crate) use traced::{trace_indexes, trace_logs};
 
-use glassraft_core::etcd_api::Key;
-use glassraft_core::scene::Picture;
-use glassraft_core::world::{EventId, SystemKind};
+use glassraft_base::etcd_api::Key;
+use glassraft_lessons::scene::Picture;
+use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,6 +1,6 @@
 //! What a node has in the Cluster and Logs views alike: its controls, and its highlight when a caption names it.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use yew::prelude::*;
 
 use crate::model::{MenuTarget, PageView};

@@ -1,6 +1,6 @@
 //! What a practice question shows, in the look of the Logs view: the logs, what else their nodes know, and the message.
 
-use glassraft_core::practice::{Field, Message, Question, ShownNode};
+use glassraft_practice::{Field, Message, Question, ShownNode};
 use yew::prelude::*;
 
 use crate::browser::Size;

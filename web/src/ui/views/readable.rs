@@ -1,6 +1,6 @@
 //! The Logs view has a sentence for every step of a node, and several of them can come within a fraction of a second.
 
-use glassraft_core::scene::Picture;
+use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser;

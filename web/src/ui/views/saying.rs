@@ -1,8 +1,8 @@
 //! What a message says in words: an acknowledgement, a vote, or the news of a commit.
 
-use glassraft_core::base::Role;
-use glassraft_core::trace::{InFlightMessage, News};
-use glassraft_core::world::{MessageKind, Packet};
+use glassraft_base::Role;
+use glassraft_run::{InFlightMessage, News};
+use glassraft_world::{MessageKind, Packet};
 
 use crate::session::View;
 use crate::texts::{flights, phrase};

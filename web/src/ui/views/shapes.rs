@@ -1,8 +1,8 @@
 //! The shapes of nodes and messages. They differ without colour, too.
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::is_of_program;
-use glassraft_core::world::{MessageKind, Packet};
+use glassraft_base::Role;
+use glassraft_run::systems::is_of_program;
+use glassraft_world::{MessageKind, Packet};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, MessageFlag};

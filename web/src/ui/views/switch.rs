@@ -1,6 +1,6 @@
 //! The switch between the Cluster, Logs and Sequence views. Above the chart of a lesson, it leads to the experiment's settings.
 
-use glassraft_core::scene::Picture;
+use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::model::{next_picture, pictures_of};

@@ -2,7 +2,7 @@
 
 use std::f64::consts::TAU;
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use yew::prelude::*;
 
 use crate::session::View;

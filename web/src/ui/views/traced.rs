@@ -1,6 +1,6 @@
 //! The logs at one line of a lab's trace, in the look of the Logs view. Its nodes keep the lab's numbers, from 0.
 
-use glassraft_core::base::Role as NodeRole;
+use glassraft_base::Role as NodeRole;
 use glassraft_traces::{Cell, Moment, Role, Row};
 use yew::prelude::*;
 

@@ -1,7 +1,7 @@
 //! The messages that no node has taken: those that were lost, and those that wait at a paused node.
 
-use glassraft_core::trace::{InFlightMessage, LOSS_SHOWN_US, LostMessage, NodeState};
-use glassraft_core::world::{LossReason, Packet};
+use glassraft_run::{InFlightMessage, LOSS_SHOWN_US, LostMessage, NodeState};
+use glassraft_world::{LossReason, Packet};
 
 use crate::session::View;
 

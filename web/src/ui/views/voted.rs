@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::lecture::Content;
-use glassraft_core::practice::Question;
+use glassraft_lessons::lecture::Content;
+use glassraft_practice::Question;
 use yew::prelude::*;
 
 use crate::browser::Size;

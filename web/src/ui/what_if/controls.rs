@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::logs::{MAX_ROWS, Table};
-use glassraft_core::systems::raft::{PaperRule, RuleChange, Setting};
+use glassraft_logs::{MAX_ROWS, Table};
+use glassraft_raft::{PaperRule, RuleChange, Setting};
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,7 +1,7 @@
 //! The cursor in the grid, and what keys do to the table there.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Cell, Row, Table, TableError};
+use glassraft_base::NodeId;
+use glassraft_logs::{Cell, Row, Table, TableError};
 
 /// A place in a row: 0 is the badge, then come the entries after any snapshot, and the last place appends one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -4,7 +4,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::logs::{Cell, Verdict};
+use glassraft_logs::{Cell, Verdict};
 use yew::prelude::*;
 
 use crate::browser::{self, Size, use_size};

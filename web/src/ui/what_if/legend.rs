@@ -1,6 +1,6 @@
 //! The marks in a table, and their legend.
 
-use glassraft_core::logs::Fate;
+use glassraft_logs::Fate;
 use yew::prelude::*;
 
 use crate::model::{Asked, Figure, TableDraft, members_label};

@@ -1,7 +1,7 @@
 //! The controls for the selected entry or node. Each change appears in the text field, which thereby teaches its syntax.
 
-use glassraft_core::base::{Configuration, NodeId};
-use glassraft_core::logs::{Cell, Row, Table};
+use glassraft_base::{Configuration, NodeId};
+use glassraft_logs::{Cell, Row, Table};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 

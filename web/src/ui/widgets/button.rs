@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::bbolt::is_database;
-use glassraft_core::share::backup::{Backup, Packing, unpack};
-use glassraft_core::stdio::decode_text;
+use glassraft_base::stdio::decode_text;
+use glassraft_catalog::bbolt::is_database;
+use glassraft_share::backup::{Backup, Packing, unpack};
 use wasm_bindgen_futures::spawn_local;
 use web_sys::File;
 use yew::prelude::*;

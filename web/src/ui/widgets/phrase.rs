@@ -1,6 +1,6 @@
 //! Phrases as HTML.
 
-use glassraft_core::scene::SceneSource;
+use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::browser;

@@ -1,8 +1,8 @@
 //! The messages and latencies of the last test, beside the limits of the challenges 3d and 3e.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::systems::maelstrom::figures::{Broadcast, Figure, Figures, Measure};
-use glassraft_core::world::Topology;
+use glassraft_base::NodeId;
+use glassraft_maelstrom::figures::{Broadcast, Figure, Figures, Measure};
+use glassraft_world::Topology;
 use yew::prelude::*;
 
 use crate::model::Inspection;

@@ -1,10 +1,10 @@
 //! The logs of the workload `kafka`, as clients have heard of them up to the shown moment. Two messages at one offset
 //! meet in one place.
 
+use glassraft_base::RequestId;
 use glassraft_collections::{DynSort as _, SortedMap};
-use glassraft_core::base::RequestId;
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::maelstrom::kafka::{Log, Placed};
+use glassraft_maelstrom::kafka::{Log, Placed};
+use glassraft_world::promises::Promise;
 use yew::prelude::*;
 
 use crate::model::Inspection;

@@ -1,9 +1,9 @@
 //! One request across all nodes: a row for each, below the one that told it first.
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
-use glassraft_core::world::EventId;
+use glassraft_run::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::browser::{Size, use_size};

@@ -1,6 +1,6 @@
 //! The lines do what their labels say.
 
-use glassraft_core::console::BlockingConsole;
+use glassraft_console::BlockingConsole;
 use glassraft_lessons::fresh_values::fresh_values;
 
 use crate::systems::first_key;

@@ -1,13 +1,12 @@
 //! A change as Markdown in the user's language: its run as a lesson, a question for a class, and a task.
 
-use glassraft_core::console::notation;
-use glassraft_core::harm::{Harm, Script};
-use glassraft_core::logs::Table;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::systems::raft::RuleChange;
-use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_lessons::harm::has_task;
+use glassraft_console::notation;
+use glassraft_lessons::harm::{Harm, Script, has_task};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer};
+use glassraft_logs::Table;
+use glassraft_raft::RuleChange;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 
 use crate::promises;
 use crate::texts::{Argument, Phrase, Piece, changes, list, plan, series};

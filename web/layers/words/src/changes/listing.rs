@@ -1,8 +1,8 @@
 //! The changes of the paper's Raft under the headings of their rules, narrowed down by a filter.
 
-use glassraft_core::harm::Harm;
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::raft::{PaperRule, RuleChange};
+use glassraft_lessons::harm::Harm;
+use glassraft_raft::{PaperRule, RuleChange};
+use glassraft_world::promises::Promise;
 
 use crate::raft::Group;
 use crate::texts::{changes, explore};

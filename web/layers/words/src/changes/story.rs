@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use glassraft_base::markers::RETRY;
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
-use glassraft_core::narration::Sentence;
-use glassraft_core::systems::raft::{Order, RuleChange};
-use glassraft_core::trace::{Frame, NodeFrame, Run};
-use glassraft_core::world::{
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::narration::Sentence;
+use glassraft_lessons::harm::{Comparison, Harm, PlayedScript, Script, ScriptStep};
+use glassraft_raft::{Order, RuleChange};
+use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::{
     Action, EventId, EventKind, MessageFault, MessageKind, NodeEvent, ProgramEvent, SystemKind,
 };
 

@@ -1,11 +1,10 @@
 //! What a mistake is called, which rule it is about, and what it does.
 
-use glassraft_core::base::{BrokenRule, Wording};
-use glassraft_core::harm::{Harm, Script};
-use glassraft_core::promises::Promise;
-use glassraft_core::systems::raft::{PaperRule, RuleChange};
-use glassraft_core::world::SystemKind;
-use glassraft_lessons::harm::{self, Searched};
+use glassraft_base::{BrokenRule, Wording};
+use glassraft_lessons::harm::{self, Harm, Script, Searched};
+use glassraft_raft::{PaperRule, RuleChange};
+use glassraft_world::SystemKind;
+use glassraft_world::promises::Promise;
 
 use crate::model::Mistake;
 use crate::promises;

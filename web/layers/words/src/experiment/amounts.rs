@@ -1,6 +1,6 @@
 //! Times and shares. Measured times are in milliseconds, so that a column can be compared at a glance.
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 use glassraft_experiments::Span;
 
 use crate::texts::{common, experiment, numbers};

@@ -2,11 +2,10 @@
 //!
 //! The reasons of Figure 2 do not hold for such a step, so it shows no check, and only tells what the node has done.
 
-use glassraft_core::base::Role;
-use glassraft_core::systems::raft::{RuleChange, RuleChanges};
-use glassraft_core::trace::RaftStep;
-use glassraft_core::world::MessageKind;
-use glassraft_world::Ruling;
+use glassraft_base::Role;
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_run::RaftStep;
+use glassraft_world::{MessageKind, Ruling};
 
 use crate::paper::configuration;
 use crate::texts::{Phrase, changes, phrase, raft_rules, told};

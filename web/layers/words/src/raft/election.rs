@@ -1,10 +1,10 @@
 //! Elections, as voters and candidates see them.
 
+use glassraft_base::{NodeId, Role, TimerKind};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{NodeId, Role, TimerKind};
-use glassraft_core::trace::RaftTrigger;
-use glassraft_core::world::{MessageKind, Packet, RaftMessage, SystemKind};
 use glassraft_raft::configuration_of;
+use glassraft_run::RaftTrigger;
+use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
 
 use crate::fields;
 use crate::texts::{Phrase, list, phrase, raft_rules};

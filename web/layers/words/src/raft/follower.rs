@@ -1,7 +1,7 @@
 //! What a follower does with the messages of its leader.
 
-use glassraft_core::base::Role;
-use glassraft_core::world::Packet;
+use glassraft_base::Role;
+use glassraft_world::Packet;
 
 use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
 

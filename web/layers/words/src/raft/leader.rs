@@ -1,10 +1,10 @@
 //! What a leader does: it sends entries, backs up, and commits.
 
+use glassraft_base::{BrokenRule, NodeId, Role, TimerKind};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{BrokenRule, NodeId, Role, TimerKind};
-use glassraft_core::trace::{RaftStep, RaftTrigger};
-use glassraft_core::world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
 use glassraft_raft::answers_snapshot;
+use glassraft_run::{RaftStep, RaftTrigger};
+use glassraft_world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
 
 use crate::texts::{Phrase, paper, phrase, raft_rules, whole_paper};
 

@@ -1,6 +1,6 @@
 //! Membership changes in the paper's Raft (§6), where a configuration counts as soon as it is in the log.
 
-use glassraft_core::base::Role;
+use glassraft_base::Role;
 use glassraft_raft::configuration_of;
 use glassraft_world::Ruling;
 

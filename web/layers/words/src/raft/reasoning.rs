@@ -2,12 +2,11 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_core::base::{BrokenRule, NodeId};
-use glassraft_core::narration::Subject;
-use glassraft_core::systems::raft::RuleChanges;
-use glassraft_core::trace::{NodeFrame, RaftStep};
-use glassraft_core::world::{MessageKind, Packet, Setup, SystemKind};
-use glassraft_world::Ruling;
+use glassraft_base::{BrokenRule, NodeId};
+use glassraft_explanation::narration::Subject;
+use glassraft_raft::RuleChanges;
+use glassraft_run::{NodeFrame, RaftStep};
+use glassraft_world::{MessageKind, Packet, Ruling, Setup, SystemKind};
 
 use crate::model::is_made_up;
 use crate::shared::value;

@@ -1,7 +1,6 @@
 //! Snapshots in the paper's Raft (§7 and Figure 13).
 
-use glassraft_core::world::Packet;
-use glassraft_world::Ruling;
+use glassraft_world::{Packet, Ruling};
 
 use crate::texts::{Phrase, phrase, raft_rules, whole_paper};
 

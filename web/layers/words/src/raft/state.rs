@@ -1,8 +1,8 @@
 //! What happens to a node in any role: it goes down, starts, and applies entries and configurations.
 
-use glassraft_core::base::BrokenRule;
-use glassraft_core::systems::raft::RaftContents;
-use glassraft_core::trace::{NodeFrame, NodeState, RaftTrigger};
+use glassraft_base::BrokenRule;
+use glassraft_raft::RaftContents;
+use glassraft_run::{NodeFrame, NodeState, RaftTrigger};
 
 use crate::texts::{Phrase, list, paper, phrase, raft_rules};
 

@@ -1,10 +1,9 @@
 //! What a step begins with, and the comparison of terms that every message passes.
 
-use glassraft_core::base::{Role, TimerKind};
-use glassraft_core::systems::raft::{Order, RuleChanges};
-use glassraft_core::trace::{RaftStep, RaftTrigger};
-use glassraft_core::world::{MessageKind, Packet, RaftMessage, Setup};
-use glassraft_world::Ruling;
+use glassraft_base::{Role, TimerKind};
+use glassraft_raft::{Order, RuleChanges};
+use glassraft_run::{RaftStep, RaftTrigger};
+use glassraft_world::{MessageKind, Packet, RaftMessage, Ruling, Setup};
 
 use crate::texts::{Argument, Phrase, phrase, raft_rules, whole_paper};
 use crate::{fields, paper};

@@ -1,8 +1,8 @@
 //! The rule of a stop. It is that of its step of Raft, except that a read or a leader's own disk write has no such step.
 
-use glassraft_core::world::Setup;
 use glassraft_explanation::stop::{Highlight, ReadStep, Stop, Verdict};
 use glassraft_raft::RuleChanges;
+use glassraft_world::Setup;
 
 use crate::texts::{raft_rules, write_story};
 

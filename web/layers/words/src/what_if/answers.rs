@@ -1,8 +1,8 @@
 //! The report about a table as cards, and its headline.
 
-use glassraft_core::base::{Configuration, NodeId, Wording};
-use glassraft_core::logs::{Cell, Fate, Verdict};
+use glassraft_base::{Configuration, NodeId, Wording};
 use glassraft_lessons::what_if::{Chance, Course, Prospect, Reach};
+use glassraft_logs::{Cell, Fate, Verdict};
 
 use crate::model::{Answered, Asked, TableDraft, TableTopic, members_label};
 use crate::texts::{Argument, Phrase, list, phrase, told, what_if};

@@ -1,8 +1,8 @@
 //! What a table states besides the terms in its logs, in sentences that a lecturer can read aloud.
 
+use glassraft_base::NodeId;
 use glassraft_collections::SortedMap;
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Cell, Row, Table};
+use glassraft_logs::{Cell, Row, Table};
 
 use crate::model::{Answered, Voice};
 use crate::texts::{Phrase, copies, given, list, phrase, whole_paper};

@@ -1,8 +1,8 @@
 //! Lessons about a table, as Markdown in the user's language: an example on real nodes, and the questions for a class.
 
-use glassraft_core::logs::Example;
-use glassraft_core::scene::{self, Beat};
 use glassraft_lessons::scene::writer::{LessonWriter, OfferedAnswer, manual_start};
+use glassraft_lessons::scene::{self, Beat};
+use glassraft_logs::Example;
 
 use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, list, plan, what_if};

@@ -1,6 +1,6 @@
 //! How the leader of a table repairs its followers, in words and as a lesson.
 
-use glassraft_core::scene::Repair;
+use glassraft_lessons::scene::Repair;
 use glassraft_lessons::scene::writer::LessonWriter;
 use glassraft_lessons::what_if::{Course, Repaired};
 

@@ -1,9 +1,8 @@
 //! An example as a series of small tables, each with its caption.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Example, Fate};
+use glassraft_base::NodeId;
 use glassraft_lessons::what_if::Pace;
-use glassraft_logs::{Held, Passage, Sentence};
+use glassraft_logs::{Example, Fate, Held, Passage, Sentence};
 
 use crate::model::{Answered, Asked, Figure, FigureEntry, FigureRow, Ring, state_of};
 use crate::texts::{Phrase, list, phrase, told, what_if};

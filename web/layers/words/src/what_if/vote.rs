@@ -1,8 +1,8 @@
 //! The questions about a table that a class votes on. The wrong answers are those of common misconceptions.
 
+use glassraft_base::NodeId;
 use glassraft_collections::SortedMap;
-use glassraft_core::base::NodeId;
-use glassraft_core::logs::{Possibility, Verdict};
+use glassraft_logs::{Possibility, Verdict};
 
 use crate::model::{Answered, Asked, TableTopic};
 use crate::texts::{Phrase, what_if};

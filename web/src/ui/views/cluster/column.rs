@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
+use glassraft_world::SystemKind;
 use web_sys::Element;
 use yew::prelude::*;
 

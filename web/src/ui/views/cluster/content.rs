@@ -6,10 +6,10 @@ mod places;
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
 use glassraft_lessons::in_sight::{NamedEntries, WantedKeys, newest_keys};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::SystemKind;
 
 use crate::ui::entries::spells;
 use crate::ui::views::appearance::is_outdated;

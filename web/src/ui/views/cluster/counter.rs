@@ -1,7 +1,7 @@
 //! Draws what a leader or a candidate counts: a box for each voter, and as many words as can be read there.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Tally;
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::Tally;
 use yew::prelude::*;
 
 use crate::texts;

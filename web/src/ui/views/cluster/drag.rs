@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::world::Action;
 use glassraft_lessons::sides::move_node;
+use glassraft_world::Action;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
 use gloo::utils::window;
 use wasm_bindgen::JsCast;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::SystemKind;
+use glassraft_run::NodeState;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{Session, use_store, use_view};

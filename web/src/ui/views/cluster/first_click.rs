@@ -1,6 +1,6 @@
 //! The label that invites the user to the first click. The first crash removes it for good.
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::browser;

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
 use glassraft_collections::{DynSort as _, SortedMap};
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::News;
-use glassraft_core::world::{EventId, LossReason, MessageKind, Packet, SystemKind};
+use glassraft_run::News;
+use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{MessageFlag, as_shown};

@@ -2,12 +2,12 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId, Role};
-use glassraft_core::narration::{Sentence, Subject, Tally};
-use glassraft_core::trace::{NodeFrame, NodeState};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_raft::has_majority;
+use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;

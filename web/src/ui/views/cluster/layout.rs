@@ -1,6 +1,6 @@
 //! The places in the view: a column for each node, and in each the heights of its parts.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use glassraft_lessons::sides::Sides;
 
 use crate::browser::Size;

@@ -1,7 +1,7 @@
 //! Samples of the Cluster view's marks for the legend, each within 18 units of the origin.
 
-use glassraft_core::base::Role;
-use glassraft_core::narration::Tally;
+use glassraft_base::Role;
+use glassraft_explanation::narration::Tally;
 use yew::prelude::*;
 
 use crate::model::DisplayState;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::{Frame, LinkOverride};
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, LinkOverride};
 use yew::prelude::*;
 
 use crate::model::MenuTarget;

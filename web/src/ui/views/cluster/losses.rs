@@ -1,8 +1,8 @@
 //! The number of lost messages at the line of a partition.
 
 use glassraft_collections::SortedMap;
-use glassraft_core::trace::LostMessage;
-use glassraft_core::world::{LossReason, MessageKind, Packet};
+use glassraft_run::LostMessage;
+use glassraft_world::{LossReason, MessageKind, Packet};
 use yew::prelude::*;
 
 use crate::session::View;

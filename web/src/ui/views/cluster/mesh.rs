@@ -1,13 +1,13 @@
 //! Programs of students as a network: in the places that their neighbours give them, and above their services. Columns
 //! have no room for 25 nodes, and programs without a log have nothing to put into one.
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::SortedMap;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::narration::has_terms;
-use glassraft_core::systems::maelstrom::figures::Broadcast;
-use glassraft_core::systems::maelstrom::line::MessageLine;
-use glassraft_core::trace::{Frame, NodeState};
-use glassraft_core::world::{EventId, MAX_NODES, Service, SystemKind, Topology};
+use glassraft_explanation::narration::has_terms;
+use glassraft_maelstrom::figures::Broadcast;
+use glassraft_maelstrom::line::MessageLine;
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::{EventId, MAX_NODES, Service, SystemKind, Topology};
 use yew::prelude::*;
 
 use crate::browser::Size;

@@ -2,10 +2,10 @@
 
 use std::f64::consts::TAU;
 
+use glassraft_base::NodeId;
 use glassraft_collections::SortedMap;
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::Frame;
-use glassraft_core::world::{Service, Topology};
+use glassraft_run::Frame;
+use glassraft_world::{Service, Topology};
 
 use crate::browser::Size;
 use crate::ui::views::geometry::Point;

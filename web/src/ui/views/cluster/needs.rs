@@ -1,9 +1,9 @@
 //! Which parts the Cluster view has at the shown moment.
 
+use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::world::SystemKind;
 use glassraft_lessons::sides::Sides;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};

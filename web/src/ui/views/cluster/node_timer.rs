@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 use yew::prelude::*;
 
 use crate::session::use_view;

@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::trace::Frame;
 use glassraft_lessons::sides::{SideVoters, Sides};
+use glassraft_run::Frame;
 use yew::prelude::*;
 
 use crate::session::use_view;

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::world::EventId;
+use glassraft_base::NodeId;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::session::{SceneView, use_store, use_view};

@@ -1,7 +1,7 @@
 //! The messages that wait until the process of a paused node continues: a stack with their number.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::NodeState;
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
 use yew::prelude::*;
 
 use crate::session::View;

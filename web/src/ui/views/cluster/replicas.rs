@@ -2,14 +2,14 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId, Role};
-use glassraft_core::narration::{Sentence, Subject};
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::SystemKind;
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_lessons::paper::configuration_entries;
 use glassraft_raft::has_majority;
+use glassraft_run::NodeFrame;
+use glassraft_world::SystemKind;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::session::View;
 

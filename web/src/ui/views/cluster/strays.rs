@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_collections::SortedMap;
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::world::SystemKind;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{STRAY_SHOWN_US, Session, StrayMessage, use_store, use_view};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_core::world::EventId;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -17,7 +17,7 @@ use super::{client_box, losses, queues};
 #[derive(PartialEq, Properties)]
 pub(super) struct TrafficProps {
     pub(super) layout: Rc<Layout>,
-    /// By [`glassraft_core::base::NodeId::index`].
+    /// By [`glassraft_base::NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     /// Whether messages are drawn that tell their receivers nothing new.
     pub(super) shows_all: bool,

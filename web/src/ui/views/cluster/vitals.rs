@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::{ClusterReport, MemberReport};
+use glassraft_base::NodeId;
+use glassraft_run::{ClusterReport, MemberReport};
 use yew::prelude::*;
 
 use crate::session::use_view;

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Contents;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, LinkOverrides, NodeFrame, NodeState};
+use glassraft_base::Contents;
+use glassraft_run::{Frame, LinkOverrides, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
 
 use crate::session::View;
 

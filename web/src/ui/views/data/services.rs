@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use glassraft_collections::SortedSet;
-use glassraft_core::systems::consul::{Catalog, CheckStatus, ConsulContents};
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_consul::{Catalog, CheckStatus, ConsulContents};
+use glassraft_run::{Frame, NodeFrame};
 
 /// The service as which the servers register themselves.
 const OWN_SERVICE: &str = "consul";

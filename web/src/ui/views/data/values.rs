@@ -3,12 +3,12 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use glassraft_core::base::Role;
-use glassraft_core::etcd_api::lock_name;
-use glassraft_core::kubernetes::{self, Head};
-use glassraft_core::narration::Subject;
-use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_core::world::SystemKind;
+use glassraft_base::Role;
+use glassraft_base::etcd_api::lock_name;
+use glassraft_base::kubernetes::{self, Head};
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::SystemKind;
 
 use crate::texts;
 use crate::words::{self, beginning, ending};
@@ -286,8 +286,8 @@ fn was_deleted(node: &NodeFrame, key: &[u8]) -> bool {
 mod tests {
     use std::cell::Cell;
 
-    use glassraft_core::console::BlockingConsole;
-    use glassraft_core::world::{Setup, SystemKind};
+    use glassraft_console::BlockingConsole;
+    use glassraft_world::{Setup, SystemKind};
 
     use super::Freshness::{New, Old, Same};
     use super::{KeyValues, variants};

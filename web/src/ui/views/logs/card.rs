@@ -1,9 +1,9 @@
 //! The cards below the logs: the message of the current step and the answer to it, with the field names of the paper.
 
+use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::RaftStep;
-use glassraft_core::world::{Packet, RaftMessage, SystemKind};
+use glassraft_run::RaftStep;
+use glassraft_world::{Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
 
 use crate::texts::{self, list, phrase};

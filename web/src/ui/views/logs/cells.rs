@@ -1,11 +1,11 @@
 //! The log in a row: its snapshot, entries and folds, and the marks that point into it.
 
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::NodeFrame;
+use glassraft_explanation::narration::Subject;
 use glassraft_lessons::in_sight::lagging_applied;
 use glassraft_lessons::paper::{snapshot_of, undiscarded};
 use glassraft_raft::configuration_of;
+use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
 use crate::texts::{self, phrase};

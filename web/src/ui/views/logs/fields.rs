@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, Role};
-use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_core::world::SystemKind;
+use glassraft_base::{Configuration, Role};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::SystemKind;
 
 use crate::model::{DisplayState, Voice, members_label};
 use crate::{texts, words};

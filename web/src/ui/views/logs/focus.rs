@@ -1,16 +1,16 @@
 //! What matters in the logs at this moment: whose beliefs are marked, which cells the current step has compared, and
 //! which indexes must therefore stay unfolded.
 
+use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, RaftStep};
-use glassraft_core::world::PeerProgress;
+use glassraft_explanation::narration::Subject;
 use glassraft_lessons::in_sight::{
     NamedEntries, compared, first_conflict, first_difference, lagging_applied, leaders, of_users,
 };
 use glassraft_lessons::paper::{configuration_entries, undiscarded};
+use glassraft_run::{Frame, RaftStep};
+use glassraft_world::PeerProgress;
+use glassraft_world::raft_log::LogEntry;
 
 use super::super::named::Named;
 use super::columns::Wishes;

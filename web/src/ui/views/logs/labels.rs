@@ -1,9 +1,9 @@
 //! What a cell says beside its term, and how much room that takes.
 
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::Frame;
+use glassraft_explanation::narration::Subject;
 use glassraft_lessons::in_sight::NamedEntries;
+use glassraft_run::Frame;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::model::is_made_up;
 use crate::texts;

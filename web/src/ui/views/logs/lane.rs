@@ -1,6 +1,6 @@
 //! The lane beside the badges, in which messages travel from row to row.
 
-use glassraft_core::base::NodeId;
+use glassraft_base::NodeId;
 
 use super::super::geometry::Point;
 use super::heights::Heights;

@@ -1,11 +1,10 @@
 //! The line below the rows when the members change: what a candidate or the leader counts, with a meter for each majority.
 
+use glassraft_base::{NodeId, Role};
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::narration::Tally;
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::PeerProgress;
-use glassraft_world::Ruling;
+use glassraft_explanation::narration::Tally;
+use glassraft_run::NodeFrame;
+use glassraft_world::{PeerProgress, Ruling};
 use yew::prelude::*;
 
 use crate::texts::{self, Phrase, phrase, whole_paper};

@@ -21,9 +21,9 @@ mod table;
 
 use std::rc::Rc;
 
-use glassraft_core::base::{Configuration, NodeId};
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::{EventId, PeerProgress};
+use glassraft_base::{Configuration, NodeId};
+use glassraft_run::NodeFrame;
+use glassraft_world::{EventId, PeerProgress};
 use yew::prelude::*;
 
 use crate::browser::Size;

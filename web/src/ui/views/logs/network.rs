@@ -1,9 +1,9 @@
 //! The network: the sides of a partition before the badges, and cut links and messages in the lane after them.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::trace::LostMessage;
-use glassraft_core::world::{EventId, LossReason, Packet};
+use glassraft_base::NodeId;
 use glassraft_lessons::sides::SideVoters;
+use glassraft_run::LostMessage;
+use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
 use crate::model::MessageFlag;

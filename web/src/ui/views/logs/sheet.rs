@@ -2,13 +2,13 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, RaftStep};
-use glassraft_core::world::{RaftMessage, SystemKind};
+use glassraft_base::NodeId;
 use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, hidden_keys, is_contradicted, leaders};
 use glassraft_lessons::paper::has_own_members;
 use glassraft_lessons::sides::Sides;
+use glassraft_run::{Frame, NodeFrame, RaftStep};
+use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{RaftMessage, SystemKind};
 
 use crate::browser::Size;
 use crate::model::{PageView, Voice};

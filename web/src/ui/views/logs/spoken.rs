@@ -1,10 +1,10 @@
 //! A row in sentences, for screen readers. It includes what a small picture leaves out.
 
-use glassraft_core::base::NodeId;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::NodeFrame;
+use glassraft_base::NodeId;
 use glassraft_lessons::in_sight::{first_conflict, first_where, is_contradicted};
 use glassraft_lessons::paper::undiscarded;
+use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{self, Phrase, list, logs_view, phrase};
 use crate::ui::entries::{EntryId, copies};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::{NodeId, Role};
-use glassraft_core::trace::NodeFrame;
-use glassraft_core::world::SystemKind;
+use glassraft_base::{NodeId, Role};
 use glassraft_lessons::in_sight::hidden_keys;
+use glassraft_run::NodeFrame;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;

@@ -1,6 +1,6 @@
 //! The arrows, and the other events that a keyboard can reach and a screen reader tells.
 
-use glassraft_core::world::EventId;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::model::Voice;

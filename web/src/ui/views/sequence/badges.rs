@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::NodeId;
-use glassraft_core::narration::recent_keys;
-use glassraft_core::world::SystemKind;
+use glassraft_base::NodeId;
+use glassraft_explanation::narration::recent_keys;
 use glassraft_explanation::sequence::Party;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use glassraft_core::base::Micros;
+use glassraft_base::Micros;
 use glassraft_explanation::sequence::{Chart, Extent, Scale};
 
 use crate::session::SceneView;

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
+use glassraft_base::Micros;
 use glassraft_collections::{DynSort as _, SortedMap};
-use glassraft_core::base::Micros;
-use glassraft_core::world::SystemKind;
 use glassraft_explanation::sequence::{
     Arrow, Chart, Content, Extent, Fault, Note, Party, Remark, SLANT_EM, Scale, WAIT_EM,
 };
+use glassraft_world::SystemKind;
 
 use crate::model::Voice;
 use crate::texts::duration;

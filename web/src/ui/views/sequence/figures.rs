@@ -2,9 +2,9 @@
 
 use std::ops::Range;
 
-use glassraft_core::base::{Micros, NodeId};
-use glassraft_core::trace::NodeState;
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::sequence::Party;
+use glassraft_run::NodeState;
 
 use crate::ui::views::geometry::Point;
 

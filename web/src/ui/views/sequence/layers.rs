@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
+use glassraft_base::Micros;
 use glassraft_collections::DynSort as _;
-use glassraft_core::base::Micros;
-use glassraft_core::trace::NodeState;
 use glassraft_explanation::sequence::Party;
+use glassraft_run::NodeState;
 use yew::prelude::*;
 
 use crate::texts::duration;

@@ -1,8 +1,8 @@
 //! The legend, which explains what is visible, as far as it has room. The help lists all marks.
 
-use glassraft_core::base::Role;
-use glassraft_core::trace::NodeState;
-use glassraft_core::world::{MessageKind, SystemKind};
+use glassraft_base::Role;
+use glassraft_run::NodeState;
+use glassraft_world::{MessageKind, SystemKind};
 use yew::prelude::*;
 
 use crate::model::{DisplayState, Voice};

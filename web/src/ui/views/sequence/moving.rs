@@ -1,9 +1,9 @@
 //! What changes with every animation frame: the arrows under way, and the ends of the lanes.
 
+use glassraft_base::Micros;
 use glassraft_collections::SortedMap;
-use glassraft_core::base::Micros;
-use glassraft_core::trace::Frame;
 use glassraft_explanation::sequence::{Chart, Content};
+use glassraft_run::Frame;
 
 use crate::ui::views::geometry::Point;
 

@@ -1,8 +1,8 @@
 //! Where a chart has the values that a text names.
 
-use glassraft_core::narration::recent_keys;
-use glassraft_core::trace::Frame;
+use glassraft_explanation::narration::recent_keys;
 use glassraft_explanation::sequence::{Answer, Chart, Remark};
+use glassraft_run::Frame;
 
 use crate::ui::views::named::Named;
 

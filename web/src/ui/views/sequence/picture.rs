@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
-use glassraft_core::base::Micros;
-use glassraft_core::trace::BranchId;
+use glassraft_base::Micros;
 use glassraft_explanation::sequence::Chart;
+use glassraft_run::BranchId;
 use yew::prelude::*;
 
 use crate::browser::Size;

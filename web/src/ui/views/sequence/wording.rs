@@ -1,9 +1,9 @@
 //! The words of the diagram, and the looks of its arrows.
 
-use glassraft_core::base::Role;
-use glassraft_core::narration::Subject;
-use glassraft_core::world::{MessageKind, Packet, SystemKind};
+use glassraft_base::Role;
+use glassraft_explanation::narration::Subject;
 use glassraft_explanation::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use crate::model::{DisplayState, Voice, members_label};
 use crate::texts::{self, list, phrase, sequence};

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_core::kubernetes;
-use glassraft_core::trace::{Frame, NodeFrame};
-use glassraft_core::world::SystemKind;
+use glassraft_base::kubernetes;
 use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, hidden_keys};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::SystemKind;
 
 use crate::ui::views::data::{Instance, KeyValues, ShownValue, instances};
 use crate::ui::views::named::Named;

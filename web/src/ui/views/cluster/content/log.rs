@@ -1,7 +1,7 @@
 //! What each node has at the places of the logs.
 
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame};
+use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::raft_log::LogEntry;
 
 use crate::ui::entries::is_doomed;
 

@@ -6,10 +6,10 @@
 use std::rc::Rc;
 
 use glassraft_collections::DynSort as _;
-use glassraft_core::narration::Subject;
-use glassraft_core::raft_log::LogEntry;
-use glassraft_core::trace::{Frame, NodeFrame, NodeState};
+use glassraft_explanation::narration::Subject;
 use glassraft_lessons::in_sight::{NamedEntries, first_difference};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::LogEntry;
 
 use crate::ui::entries::{key_lengths, keyed_value};
 use crate::ui::views::text_width::text_em;

@@ -12,11 +12,10 @@ use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_world::{Action, EventId, SystemKind, Workload};
 
-use crate::model::Voice;
 use crate::session::Store;
-use crate::ui::headline;
-use crate::ui::stop_caption;
+use crate::texts::Voice;
 use crate::ui::views::still::{self, SCREENS, Screen};
+use crate::ui::{headline, stop_caption};
 use crate::words;
 
 use super::lectures::lecture;

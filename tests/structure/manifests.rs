@@ -7,16 +7,12 @@ use super::sources::Sources;
 
 /// The crates behind the facade by their folders, lowest layer first. Those of one layer do not use each other.
 const LAYERS: &[&[&str]] = &[
-    &["collections"],
-    &["base"],
+    &["collections", "base"],
     &["world", "catalog", "logs", "diagnosis"],
     &["etcd", "redis", "zookeeper", "consul", "raft", "maelstrom"],
-    &["explore"],
-    &["run"],
-    &["console", "share"],
-    &["explanation"],
-    &["experiments"],
-    &["lessons"],
+    &["explore", "run"],
+    &["console", "share", "explanation", "experiments"],
+    &["lessons", "futures"],
     &["practice"],
     &["assignments"],
 ];

@@ -15,7 +15,6 @@ mod csv;
 mod experiment;
 mod failover;
 mod figure16;
-pub mod futures;
 mod knob;
 mod notation;
 mod parameter;

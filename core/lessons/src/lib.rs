@@ -1,5 +1,6 @@
 //! What teaches with a run: scenes, tasks and lectures.
 //!
+//! - [`advance`] brings a run to the app's next stop, or to the first stop of a write;
 //! - [`fresh_values`] chooses values that a run has not written yet;
 //! - [`harm`] has the verdict on each change to the paper's Raft, and a run that shows it;
 //! - [`in_sight`] chooses the entries and keys that a picture has to show;
@@ -13,6 +14,7 @@
 //! - [`timing`] says who leads, and when, for given timeouts and delays;
 //! - [`what_if`] decides what the app and the program say about a table of logs.
 
+pub mod advance;
 mod by_system_id;
 pub mod fresh_values;
 pub mod harm;

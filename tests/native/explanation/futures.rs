@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use glassraft_experiments::Sample;
-use glassraft_experiments::futures::{Futures, Group, Outcome, Question, Safety, tally};
 use glassraft_explanation::story::Stories;
+use glassraft_futures::{Futures, Group, Outcome, Question, Safety, tally};
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::text::line;

@@ -6,7 +6,8 @@ use glassraft_base::NodeId;
 use glassraft_explanation::stop::{
     Count, Highlight, Meter, Stop, Verdict, acknowledged, next_stop, previous_stop,
 };
-use glassraft_explanation::story::{Ahead, Deed, Stories, Story, Topic, begin_write};
+use glassraft_explanation::story::{Ahead, Deed, Stories, Story, Topic};
+use glassraft_lessons::advance::begin_write;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Run, StepKind, systems};
 use glassraft_tests::{Lab, n, put};

@@ -15,8 +15,9 @@ use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
     Destination, FuturesCommand, Inspection, Item, Notice, PageView, Prompt, QuizKind,
-    SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId, Voice,
+    SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
 };
+use crate::texts::Voice;
 
 use super::class::ClassCommand;
 use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};

@@ -9,7 +9,7 @@ use glassraft_run::{EventClass, EventFilter, KeyHistory, event_fields, text};
 use glassraft_world::promises::Verdict;
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
-use crate::model::Voice;
+use crate::texts::Voice;
 use crate::words::{self, Phrase};
 
 use super::narration::{self, narrate};

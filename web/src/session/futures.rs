@@ -4,7 +4,7 @@ use std::mem::discriminant;
 use std::rc::Rc;
 
 use glassraft_experiments::Sample;
-use glassraft_experiments::futures::{FUTURES, Question};
+use glassraft_futures::{FUTURES, Question};
 use glassraft_run::ReplayTarget;
 use glassraft_world::EventId;
 

@@ -9,7 +9,7 @@ use glassraft_run::{BranchId, Branches};
 use glassraft_share::Position;
 
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
-use crate::texts::{self, lessons};
+use crate::{texts, words};
 
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
@@ -142,11 +142,11 @@ impl Lesson {
             return;
         }
         if let Some(scene) = &mut self.scene {
-            let translation = lessons::translation(Item::of_scene(&scene.source));
+            let translation = words::lessons::translation(Item::of_scene(&scene.source));
             Rc::make_mut(&mut scene.played).translate(&translation);
         }
         if let Some(task) = &mut self.task {
-            task.translation = lessons::translation(Item::of_task(&task.source));
+            task.translation = words::lessons::translation(Item::of_task(&task.source));
             Rc::make_mut(&mut task.prepared).translate(&task.translation);
         }
     }

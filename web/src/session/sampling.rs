@@ -2,8 +2,8 @@
 
 use glassraft_base::Micros;
 use glassraft_experiments::Sample;
-use glassraft_experiments::futures::{Future, Futures, Question, Safety, tally};
 use glassraft_explanation::survival::NoReturn;
+use glassraft_futures::{Future, Futures, Question, Safety, tally};
 use glassraft_run::{BranchId, Replay, ReplayTarget, Run};
 use glassraft_share::Position;
 

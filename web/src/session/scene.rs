@@ -15,7 +15,7 @@ use glassraft_run::{Branches, RunPosition};
 use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{CommandError, Item, Question, parsed, shuffle_answers};
-use crate::texts::lessons;
+use crate::words;
 
 use super::pace::Pace;
 use super::scene_progress::SceneProgress;
@@ -82,7 +82,7 @@ impl Session {
         let (source, opening) = (work.source, work.opening);
         let focus = work.player.focus().map(Rc::from);
         let (mut runs, mut played) = work.player.into_runs();
-        played.translate(&lessons::translation(Item::of_scene(&source)));
+        played.translate(&words::lessons::translation(Item::of_scene(&source)));
         if let Err(error) = progress {
             // Show the author the moment at which the scene fails.
             let failed = runs.swap_remove(runs.len() - 1);

@@ -14,7 +14,7 @@ use glassraft_share::Position;
 use glassraft_world::SystemKind;
 
 use crate::model::{DisplayState, Item};
-use crate::texts::lessons;
+use crate::words;
 
 /// The signs with which a verdict begins.
 const VERDICTS: [char; 2] = ['✓', '✕'];
@@ -193,7 +193,7 @@ impl LanePlayer {
             return Ok(None);
         }
         let (run, mut scene) = player.into_played();
-        scene.translate(&lessons::translation(Item::of_scene(&self.source)));
+        scene.translate(&words::lessons::translation(Item::of_scene(&self.source)));
         Ok(Some(Lane::new(system, &run, &scene)))
     }
 }

@@ -1,10 +1,8 @@
 //! Steps, forwards and back, and their animation.
 
 use glassraft_base::NodeId;
-use glassraft_explanation::stop::{
-    Stop, acknowledged, horizon, next_stop, previous_stop, run_to_stop,
-};
-use glassraft_explanation::story::begin_write;
+use glassraft_explanation::stop::{Stop, acknowledged, horizon, next_stop, previous_stop};
+use glassraft_lessons::advance::{begin_write, run_to_stop};
 use glassraft_run::{Replay, Search, StepBy, StepKind};
 use glassraft_world::{Event, EventId, RaftMessage, SystemKind};
 

@@ -7,7 +7,7 @@ use glassraft_lessons::task::{Deed, GoalState, Judge, PreparedTask, Solved, Task
 use glassraft_run::BranchId;
 
 use crate::model::{Item, TaskOwner, TaskToOpen};
-use crate::texts::lessons;
+use crate::words;
 
 /// The task of a session.
 pub(super) struct TaskProgress {
@@ -31,7 +31,7 @@ pub(super) struct TaskProgress {
 
 impl TaskProgress {
     pub(super) fn new(opened: TaskToOpen, mut task: PreparedTask) -> Self {
-        let translation = lessons::translation(Item::of_task(&opened.source));
+        let translation = words::lessons::translation(Item::of_task(&opened.source));
         task.translate(&translation);
         let prepared = Rc::new(task);
         Self {

@@ -22,8 +22,9 @@ use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView,
     PictureChoice, Progress, Prompt, Question, Quiz, Screen, SearchRequest, Speed, Tab, TableDraft,
-    TableTopic, Theme, Undoable, Voice, reads_like_question,
+    TableTopic, Theme, Undoable, reads_like_question,
 };
+use crate::texts::Voice;
 
 use super::captions::Caption;
 use super::class::ClassState;

@@ -3,7 +3,7 @@
 use std::iter::repeat_n;
 use std::rc::Rc;
 
-use glassraft_experiments::futures::{FUTURES, Group, Outcome, Question};
+use glassraft_futures::{FUTURES, Group, Outcome, Question};
 use yew::prelude::*;
 
 use crate::model::{Forecast, FuturesCommand, PageView};

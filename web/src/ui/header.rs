@@ -6,16 +6,15 @@ use glassraft_world::{MAX_NODES, SystemKind};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::browser;
-use crate::model::{Destination, ManualPage, Notice, PageDialog, PageView, Screen, Theme, Voice};
+use crate::model::{Destination, ManualPage, Notice, PageDialog, PageView, Screen, Theme};
 use crate::session::{
     ClassCommand, FollowedCluster, LearnCommand, LectureCommand, SceneView, SessionCommand, Store,
     View, use_store, use_view,
 };
-use crate::texts::{self, Piece, phrase};
+use crate::texts::{self, Piece, Voice, phrase};
 use crate::ui::search::SearchButton;
 use crate::ui::widgets::{Button, Dropdown, Select, manual_link, phrase_html};
-use crate::words;
+use crate::{browser, words};
 
 use super::language::LanguageField;
 

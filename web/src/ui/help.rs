@@ -5,9 +5,9 @@ use glassraft_lessons::scene::Picture;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
-use crate::model::{DisplayState, ManualPage, MessageFlag, Voice};
+use crate::model::{DisplayState, ManualPage, MessageFlag};
 use crate::session::use_view;
-use crate::texts::{self, keys};
+use crate::texts::{self, Voice, keys};
 use crate::ui::search::search_key;
 use crate::ui::views::{
     flag_shape, marks_of_columns, marks_of_logs, marks_of_network, marks_of_sequence,

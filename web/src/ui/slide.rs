@@ -26,7 +26,7 @@ impl SlideTexts {
             let scene = view.throttled.scene.as_ref()?;
             let mut takeaway = scene.played.remember.clone()?;
             // A phone may have another language than the projector.
-            texts::lessons::translation(scene.lesson.map(Item::Lesson)).apply(&mut takeaway);
+            words::lessons::translation(scene.lesson.map(Item::Lesson)).apply(&mut takeaway);
             return Some(Self {
                 title: texts::scenes::remember().into(),
                 lines: vec![(None, takeaway)],

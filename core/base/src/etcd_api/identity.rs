@@ -1,7 +1,6 @@
 //! The identifiers of clusters and members, as etcd derives them
 //! (`etcdserver/api/membership/member.go` and `cluster.go`).
 
-use glassraft_collections::DynSort as _;
 use sha1::{Digest, Sha1};
 
 /// The default token of a new cluster (`embed/config.go`, `initial-cluster-token`).
@@ -29,7 +28,7 @@ pub fn member_id_with_token(node: u64, token: &str) -> u64 {
 #[must_use]
 pub fn added_member_id(peer_urls: &[String], seconds: u64) -> u64 {
     let mut urls: Vec<&String> = peer_urls.iter().collect();
-    urls.sort_dyn();
+    urls.sort_unstable();
     let mut hash = Sha1::new();
     for url in urls {
         hash.update(url);
@@ -64,7 +63,7 @@ pub fn node_of_peer_url(url: &str) -> Option<u64> {
 #[must_use]
 pub fn cluster_id(members: impl IntoIterator<Item = u64>) -> u64 {
     let mut members: Vec<u64> = members.into_iter().collect();
-    members.sort_dyn();
+    members.sort_unstable();
     let mut hash = Sha1::new();
     for member in members {
         hash.update(member.to_be_bytes());

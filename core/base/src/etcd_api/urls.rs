@@ -1,14 +1,12 @@
 //! Peer URLs as etcd validates them (`client/pkg/types/urls.go`, `NewURLs`).
 
-use glassraft_collections::DynSort as _;
-
 /// Validates and sorts URLs.
 pub fn parse_urls(texts: impl IntoIterator<Item = impl AsRef<str>>) -> Result<Vec<String>, String> {
     let mut urls = texts
         .into_iter()
         .map(|text| parse_url(text.as_ref().trim()))
         .collect::<Result<Vec<_>, _>>()?;
-    urls.sort_dyn();
+    urls.sort_unstable();
     Ok(urls)
 }
 

@@ -1,8 +1,6 @@
 //! The checks of etcd's API layer, before a request reaches the store
 //! (`etcdserver/api/v3rpc/key.go`).
 
-use glassraft_collections::DynSort as _;
-
 use super::{
     DeleteRangeRequest, Error, PutRequest, RangeRequest, Request, RequestOp, RequestUnion,
     SortOrder, SortTarget, TxnRequest,
@@ -169,7 +167,7 @@ impl<'a> WriteSet<'a> {
                 let mut success = Self::of(&inner.success)?;
                 let failure = Self::of(&inner.failure)?;
                 success.puts.extend(failure.puts);
-                success.puts.sort_dyn();
+                success.puts.sort_unstable();
                 success.puts.dedup();
                 writes.check_puts(&success.puts)?;
                 writes.puts.extend(success.puts);
@@ -185,7 +183,7 @@ impl<'a> WriteSet<'a> {
             }
         }
         writes.check_puts(&writes.puts[first_own..])?;
-        writes.puts.sort_dyn();
+        writes.puts.sort_unstable();
         if writes.puts.windows(2).any(|pair| pair[0] == pair[1]) {
             Err(Error::DuplicateKey)
         } else {
@@ -212,7 +210,7 @@ impl<'a> WriteSet<'a> {
 
 /// Sorts keys and ranges, and merges those that overlap.
 fn merge_spans(spans: &mut Vec<Span<'_>>) {
-    spans.sort_dyn();
+    spans.sort_unstable();
     let mut merged: Vec<Span<'_>> = Vec::with_capacity(spans.len());
     for &(first, end) in spans.iter() {
         match merged.last_mut() {

@@ -1,8 +1,7 @@
 //! The types of Kubernetes 1.37: `fields.txt`, which `tests/tools/kubernetes/fields` prints.
 
+use std::collections::BTreeMap;
 use std::sync::LazyLock;
-
-use glassraft_collections::SortedMap;
 
 /// `apps/v1 Deployment = apps/v1.Deployment`, and then `apps/v1.Deployment: 1 metadata meta/v1.ObjectMeta …`.
 const TABLE: &str = include_str!("fields.txt");
@@ -28,10 +27,10 @@ pub(super) fn fields(name: &str) -> &'static [Field] {
     TYPES.1.get(name).map_or(&[], Vec::as_slice)
 }
 
-type Kinds = SortedMap<(&'static str, &'static str), &'static str>;
+type Kinds = BTreeMap<(&'static str, &'static str), &'static str>;
 
-static TYPES: LazyLock<(Kinds, SortedMap<&'static str, Vec<Field>>)> = LazyLock::new(|| {
-    let (mut kinds, mut types) = (Kinds::new(), SortedMap::new());
+static TYPES: LazyLock<(Kinds, BTreeMap<&'static str, Vec<Field>>)> = LazyLock::new(|| {
+    let (mut kinds, mut types) = (Kinds::new(), BTreeMap::new());
     for line in TABLE.lines() {
         if let Some((kind, name)) = line.split_once(" = ") {
             let (api_version, kind) = kind.split_once(' ').unwrap_or_default();

@@ -3,8 +3,9 @@
 //! `etcdctl snapshot save` writes them, `restore` reads them. The page offers them as downloads
 //! and adds the files that the user brings.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
-use glassraft_collections::SortedMap;
 
 const MAX_FILES: usize = 32;
 
@@ -13,7 +14,7 @@ const MAX_BYTES: usize = 64 << 20;
 
 /// Files by name.
 #[derive(Clone, Debug, Default)]
-pub struct Files(SortedMap<String, Bytes>);
+pub struct Files(BTreeMap<String, Bytes>);
 
 impl Files {
     /// All files, sorted by name.

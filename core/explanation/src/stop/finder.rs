@@ -8,7 +8,6 @@ use std::iter::from_fn;
 use std::mem::take;
 
 use glassraft_base::{Micros, Role, TimerKind};
-use glassraft_console::Console;
 use glassraft_run::{
     Frame, NodeFrame, Run, SEARCH_LIMIT_US, SeekError, StepBy, StepKind, StepMatcher, Trace,
 };
@@ -23,7 +22,7 @@ use super::reads::ReadStep;
 use super::votes::reaches;
 
 /// How far a step looks ahead for a timer or a message that is due, in µs.
-const MAX_WAIT_US: Micros = 120_000_000;
+pub const MAX_WAIT_US: Micros = 120_000_000;
 
 /// The last event of the next step after the first `events` events; `None` if there is none yet.
 ///
@@ -86,26 +85,6 @@ pub fn horizon(run: &Run) -> Micros {
     due.fold(now, Micros::max) + SEARCH_LIMIT_US
 }
 
-/// Lets a run continue to its next stop, along with the commands that wait in its console. `None` if they end without one.
-pub fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<EventId> {
-    if !has_own_stops(run, by) {
-        return None;
-    }
-    let (mut finder, limit) = (
-        Finder::new(by, run.frame().clone()),
-        run.now() + MAX_WAIT_US,
-    );
-    while (console.waiting_entry().is_some() || console.advances_time()) && run.now() < limit {
-        let until = run.now() + run.setup().options.tick_us;
-        let found =
-            console.advance_until_found(run, until, |later| finder.next(later.trace(), u64::MAX));
-        if found.is_some() {
-            return found;
-        }
-    }
-    None
-}
-
 /// The moment at which the default step shows an event, as a number of events.
 #[must_use]
 pub fn stop_of(run: &Run, id: EventId) -> u64 {
@@ -117,7 +96,9 @@ pub fn stop_of(run: &Run, id: EventId) -> u64 {
     own.unwrap_or(id).0 + 1
 }
 
-fn has_own_stops(run: &Run, by: StepBy) -> bool {
+/// Whether the app's stops differ from the steps of the console.
+#[must_use]
+pub fn has_own_stops(run: &Run, by: StepBy) -> bool {
     matches!(by, StepBy::Kind(StepKind::Change) | StepBy::Raft)
         && run.setup().system_kind().has_raft_log()
 }
@@ -133,7 +114,8 @@ pub(super) fn stops(
     from_fn(move || finder.next(trace, end))
 }
 
-struct Finder {
+/// Finds one stop after another in a trace, which may grow meanwhile.
+pub struct Finder {
     by: StepBy,
     changes: StepMatcher,
     /// The state before the next event.
@@ -145,7 +127,9 @@ struct Finder {
 }
 
 impl Finder {
-    fn new(by: StepBy, frame: Frame) -> Self {
+    /// Begins after this frame.
+    #[must_use]
+    pub fn new(by: StepBy, frame: Frame) -> Self {
         Self {
             by,
             changes: StepMatcher::new(StepKind::Change, &frame),
@@ -155,7 +139,8 @@ impl Finder {
         }
     }
 
-    fn next(&mut self, trace: &Trace, end: u64) -> Option<EventId> {
+    /// The last event of the next stop before the event `end`.
+    pub fn next(&mut self, trace: &Trace, end: u64) -> Option<EventId> {
         let mut later = trace
             .since(EventId(self.frame.events))
             .take_while(|(id, _)| id.0 < end);

@@ -19,8 +19,8 @@ mod votes;
 
 pub(crate) use acknowledgements::beginning_with;
 pub use acknowledgements::{Acknowledgement, acknowledged};
+pub use finder::{Finder, MAX_WAIT_US, has_own_stops, horizon, next_stop, previous_stop, stop_of};
 pub(crate) use finder::{backs_up, is_new_rejection};
-pub use finder::{horizon, next_stop, previous_stop, run_to_stop, stop_of};
 pub use highlight::{Count, Highlight, MemberFate, Verdict};
 pub use instant::arrival;
 pub(crate) use instant::redirection;
@@ -28,4 +28,5 @@ pub use reading::Reading;
 pub use reads::ReadStep;
 pub use subject::{Meter, Stop};
 pub(crate) use telling::catalog_lags;
-pub(crate) use votes::{answer_to, reaches, split_vote};
+pub use votes::reaches;
+pub(crate) use votes::{answer_to, split_vote};

@@ -11,7 +11,8 @@ use super::instant::produced;
 use crate::narration::{Sentence, Tally};
 
 /// Whether a node can get a reply from another.
-pub(crate) fn reaches(frame: &Frame, from: NodeId, to: NodeId) -> bool {
+#[must_use]
+pub fn reaches(frame: &Frame, from: NodeId, to: NodeId) -> bool {
     let runs = frame
         .node(to)
         .is_some_and(|node| matches!(node.state, NodeState::Up(_)));

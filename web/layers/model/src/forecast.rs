@@ -1,6 +1,6 @@
 //! What the app shows of the futures of a moment.
 
-use glassraft_experiments::futures::{FUTURES, Group, Outcome, Question, Safety};
+use glassraft_futures::{FUTURES, Group, Outcome, Question, Safety};
 
 /// A question, and the futures that have been run for it so far.
 #[derive(Clone, Debug, PartialEq)]

@@ -67,7 +67,7 @@ pub use mistake::Mistake;
 pub use node::{DisplayState, MessageFlag};
 pub use notice::{CommandError, Notice};
 pub use page::{ExportFormat, PageDialog, PageView, Tab};
-pub use path::{Item, Topic, parsed};
+pub use path::{Item, Topic, built_in_source, parsed};
 pub use picture::{PictureChoice, next_picture, pictures_of};
 pub use plan::{Plan, Punctuality, Talk};
 pub use progress::{Advance, Day, Place, Progress};
@@ -80,7 +80,7 @@ pub use saved_session::{
 };
 pub use screen::{Destination, Screen};
 pub use search::{MAX_SEARCH_CHARS, SearchRequest, Unavailable};
-pub use settings::{Speed, Theme, Voice};
+pub use settings::{Speed, Theme};
 pub use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableTopic};
 pub use task::{TaskOwner, TaskToOpen};
 pub use undoable::Undoable;

@@ -1,5 +1,6 @@
 //! The path: the built-in lessons and tasks by topic, in the order in which a student meets them.
 
+use glassraft_lessons::lecture::built_in_lectures;
 use glassraft_lessons::scene::{BuiltInScene, Scene, SceneSource, built_in_scenes};
 use glassraft_lessons::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
 
@@ -275,6 +276,21 @@ pub(super) fn lesson_named(name: &str) -> Option<&'static BuiltInScene> {
 /// Reads a lesson that comes with the page.
 pub fn parsed(lesson: &BuiltInScene) -> Scene {
     Scene::parse(lesson.source).expect("what comes with the page is valid")
+}
+
+/// The English lesson, task or lecture whose translations have this path.
+pub fn built_in_source(path: &str) -> Option<String> {
+    if let Some(name) = path.strip_prefix("lectures/") {
+        let lecture = built_in_lectures().find(|lecture| lecture.name == name)?;
+        return Some(lecture.source.to_owned());
+    }
+    let topics = Topic::PATH.into_iter().chain(Topic::ASIDE);
+    let mut items = topics.flat_map(Topic::items);
+    let text = match items.find(|item| item.path_in_docs() == path)? {
+        Item::Lesson(lesson) => lesson.source,
+        Item::Task(task) => task.source,
+    };
+    Some(text.to_owned())
 }
 
 #[cfg(test)]

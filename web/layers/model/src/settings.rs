@@ -1,4 +1,4 @@
-//! Settings of the user: speed, theme, voice.
+//! Settings of the user: speed and theme.
 
 /// How long a message flies while the run plays. Time passes faster while nothing happens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -88,29 +88,6 @@ impl Theme {
             Self::Auto => "auto",
             Self::Light => "light",
             Self::Dark => "dark",
-        }
-    }
-}
-
-/// The voice of the narration.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Voice {
-    /// The terms of Raft and etcd.
-    #[default]
-    Technical,
-    /// The story of a library with a head librarian, assistants, cards and a catalog.
-    Library,
-}
-
-impl Voice {
-    /// In the order of the page.
-    pub const ALL: [Self; 2] = [Self::Technical, Self::Library];
-
-    /// The name in local storage.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Technical => "technical",
-            Self::Library => "library",
         }
     }
 }

@@ -7,7 +7,7 @@ use std::rc::Rc;
 use fluent_bundle::FluentArgs;
 use glassraft_languages::{ENGLISH, Language};
 
-use crate::model::Voice;
+use crate::voice::Voice;
 
 use super::argument::Argument;
 use super::bundle::Bundle;

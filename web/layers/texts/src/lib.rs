@@ -26,11 +26,8 @@ pub mod numbers;
 mod phrase;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
+mod voice;
 mod wording;
-
-use glassraft_model as model;
-
-use crate::model::Voice;
 
 pub use argument::Argument;
 pub use duration::duration;
@@ -38,6 +35,7 @@ pub use language::{add_language, language, loaded_language, set_language};
 pub use lines::{unbreakable, width};
 pub use list::{list, series};
 pub use phrase::{Phrase, Piece};
+pub use voice::Voice;
 pub use wording::told;
 
 use language::{File, filled, fixed, voiced};

@@ -12,9 +12,10 @@ use glassraft_languages::{ENGLISH, Language, po_section};
 use glassraft_lessons::lecture::{Lecture, Part, built_in_lectures};
 use glassraft_lessons::scene::{Scene, Text, Translation};
 use glassraft_lessons::task::Task;
+use glassraft_model::{Item, Topic, built_in_source};
 use regex::Regex;
 
-use crate::model::{Item, Topic, Voice};
+use crate::Voice;
 
 use super::bundle::Bundle;
 use super::{
@@ -72,7 +73,7 @@ fn translated_files() -> Vec<(String, Vec<Text>, Translation)> {
         (
             item.path_in_docs(),
             texts.clone(),
-            lessons::translation(Some(*item)),
+            lessons::translation_at(Some(&item.path_in_docs())),
         )
     };
     ITEMS.with(|items| items.iter().map(file).chain(lectures).collect())
@@ -207,7 +208,7 @@ fn the_page_restores_the_english_texts_that_a_download_leaves_out() {
         let mut keys = short.po_files["scenes/an-election"].keys();
         assert!(keys.all(|key| key.starts_with('@')), "{}", whole.tag);
         assert!(
-            short.without_places(lessons::source) == whole,
+            short.without_places(built_in_source) == whole,
             "{}",
             whole.tag
         );

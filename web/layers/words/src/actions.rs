@@ -9,9 +9,8 @@ use glassraft_world::{
     Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, Reseed, TimeoutRange,
 };
 
-use crate::model::Voice;
 use crate::texts::{
-    Argument, Phrase, actions, common, duration, futures, list, phrase, stops, timing,
+    Argument, Phrase, Voice, actions, common, duration, futures, list, phrase, stops, timing,
 };
 
 pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {

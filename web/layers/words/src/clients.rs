@@ -5,9 +5,8 @@ use glassraft_base::etcd_api::{Error, lock_name};
 use glassraft_explanation::narration::{Sentence, Subject};
 
 use crate::kubernetes;
-use crate::model::Voice;
 use crate::shared::{deleted, entry, key, lease_id, typed, value};
-use crate::texts::{Phrase, Piece, clients, phrase};
+use crate::texts::{Phrase, Piece, Voice, clients, phrase};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     match sentence {

@@ -5,8 +5,7 @@ use std::cmp::Ordering;
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Refusal, Sentence, Tally};
 
-use crate::model::Voice;
-use crate::texts::{Phrase, elections, phrase};
+use crate::texts::{Phrase, Voice, elections, phrase};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     match *sentence {

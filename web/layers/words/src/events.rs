@@ -5,10 +5,9 @@ use glassraft_explanation::narration::Subject;
 use glassraft_run::systems::message_name;
 use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, StreamEvent};
 
-use crate::model::Voice;
 use crate::shared::{card, typed};
 use crate::texts::numbers::seconds;
-use crate::texts::{Phrase, events, list, messages, phrase};
+use crate::texts::{Phrase, Voice, events, list, messages, phrase};
 
 /// A message that was sent, to one node or to several.
 pub(super) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {

@@ -1,6 +1,6 @@
 //! The questions about the futures of a moment, and their answers.
 
-use glassraft_experiments::futures::{Future, Outcome, Question, Safety};
+use glassraft_futures::{Future, Outcome, Question, Safety};
 
 use crate::model::{Forecast, FuturesCommand};
 use crate::shared::named;

@@ -37,7 +37,7 @@ pub fn terms(topic: Topic) -> Option<&'static str> {
 /// The title of a scene; empty if it is invalid.
 pub fn scene_title(source: &SceneSource) -> String {
     let own = || Some(Scene::parse(source.text()).ok()?.title().to_owned());
-    let built_in = Item::of_scene(source).map(texts::lessons::title);
+    let built_in = Item::of_scene(source).map(crate::lessons::title);
     built_in.or_else(own).unwrap_or_default()
 }
 
@@ -102,7 +102,7 @@ pub fn worth(most: Points) -> String {
 pub fn part_title(part: &Part) -> String {
     let task = part.task().and_then(|(source, _)| Item::of_task(source));
     let question = part.kind().map(|kind| texts::told(&kind.name()));
-    task.map(texts::lessons::title)
+    task.map(crate::lessons::title)
         .or(question)
         .unwrap_or_else(|| part.title())
 }

@@ -20,6 +20,7 @@ pub mod learn;
 pub mod lecture;
 #[cfg(test)]
 mod lesson_list;
+pub mod lessons;
 mod log;
 pub mod menu;
 mod narrated;

@@ -4,9 +4,8 @@ use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Sentence, Subject};
 
 use crate::kubernetes;
-use crate::model::Voice;
 use crate::shared::entry;
-use crate::texts::{Phrase, list, log, phrase};
+use crate::texts::{Phrase, Voice, list, log, phrase};
 
 pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     match *sentence {

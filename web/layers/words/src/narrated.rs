@@ -3,8 +3,7 @@
 use glassraft_explanation::narration::Sentence;
 use glassraft_world::SystemKind;
 
-use crate::model::Voice;
-use crate::texts::Phrase;
+use crate::texts::{Phrase, Voice};
 use crate::{paper, program, sentences, systems};
 
 pub fn sentence(voice: Voice, system: SystemKind, sentence: &Sentence) -> Phrase {

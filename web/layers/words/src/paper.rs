@@ -5,9 +5,10 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_raft::{Order, Request, Setting, Settings};
 use glassraft_world::{Action, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
-use crate::model::{Call, Voice, as_shown};
+use crate::model::{Call, as_shown};
 use crate::texts::{
-    Phrase, Piece, actions, changes, events, list, messages, paper, phrase, raft_rules, whole_paper,
+    Phrase, Piece, Voice, actions, changes, events, list, messages, paper, phrase, raft_rules,
+    whole_paper,
 };
 
 use super::systems;

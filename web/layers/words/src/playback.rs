@@ -8,10 +8,10 @@ use glassraft_run::StepKind;
 use glassraft_run::check::ClientOperation;
 use glassraft_world::{Action, Outcome, Output};
 
-use crate::model::{Speed, Voice};
+use crate::model::Speed;
 use crate::text::readable;
 use crate::texts::numbers::seconds;
-use crate::texts::{self, phrase};
+use crate::texts::{self, Voice, phrase};
 use crate::{actions, explanation};
 
 /// The maximum length of a key or value.

@@ -5,9 +5,8 @@ use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::{EventKind, NodeEvent};
 
-use crate::model::Voice;
 use crate::shared::{code, named};
-use crate::texts::{Argument, Phrase, events, list, phrase, program};
+use crate::texts::{Argument, Phrase, Voice, events, list, phrase, program};
 use crate::workloads;
 
 /// That a message is sent or received, with the type that the program has given it.

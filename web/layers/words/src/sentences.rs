@@ -3,8 +3,7 @@
 use glassraft_base::{Configuration, HaltReason, NodeId};
 use glassraft_explanation::narration::Sentence;
 
-use crate::model::Voice;
-use crate::texts::{Argument, Phrase, list, phrase, sentences};
+use crate::texts::{Argument, Phrase, Voice, list, phrase, sentences};
 use crate::views::message;
 use crate::{actions, clients, elections, events, log, situation, systems, workloads};
 

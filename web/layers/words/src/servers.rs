@@ -4,9 +4,8 @@ use glassraft_base::NodeId;
 use glassraft_explanation::narration::Situation;
 use glassraft_world::SystemKind;
 
-use crate::model::Voice;
 use crate::shared::value;
-use crate::texts::{Phrase, phrase, servers, situations};
+use crate::texts::{Phrase, Voice, phrase, servers, situations};
 
 /// The sentence of a moment at which nothing happens.
 pub(super) fn quiet(system: SystemKind, situation: &Situation) -> Phrase {

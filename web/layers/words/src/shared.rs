@@ -6,9 +6,8 @@ use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
 use glassraft_explanation::narration::Subject;
 
 use crate::kubernetes;
-use crate::model::Voice;
 use crate::text::{beginning, readable};
-use crate::texts::{Phrase, Piece, common, entries, phrase, whole_paper};
+use crate::texts::{Phrase, Piece, Voice, common, entries, phrase, whole_paper};
 
 /// The maximum length of a key and of a value in a sentence.
 const MAX_KEY_CHARS: usize = 24;

@@ -4,10 +4,9 @@ use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Sentence, Situation};
 use glassraft_world::{Action, SystemKind};
 
-use crate::model::Voice;
 use crate::servers;
 use crate::shared::value;
-use crate::texts::{Phrase, elections, phrase, situations};
+use crate::texts::{Phrase, Voice, elections, phrase, situations};
 
 /// The sentence of a moment at which nothing happens.
 pub(super) fn quiet(voice: Voice, situation: &Situation) -> Phrase {

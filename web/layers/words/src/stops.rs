@@ -7,9 +7,8 @@ use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{Count, Highlight, MemberFate, ReadStep, Reading, Stop, Verdict};
 use glassraft_world::Setup;
 
-use crate::model::Voice;
 use crate::narrated::sentence;
-use crate::texts::{Phrase, clients, list, phrase, stops, whole_paper};
+use crate::texts::{Phrase, Voice, clients, list, phrase, stops, whole_paper};
 use crate::{actions, keyed, raft, shared};
 
 /// All that has happened at a stop.

@@ -6,9 +6,9 @@ use glassraft_run::{ChainEnd, StreamUse, systems};
 use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::fields::Fields;
-use crate::model::{DisplayState, MessageFlag, Voice};
+use crate::model::{DisplayState, MessageFlag};
 use crate::text::{beginning, ending, readable};
-use crate::texts::{self, Phrase, flights, list, messages, nodes, phrase, views};
+use crate::texts::{self, Phrase, Voice, flights, list, messages, nodes, phrase, views};
 use crate::{ClientStatus, EntryCopies, NodeFacts};
 
 /// The longest name of a lock or key at a client.

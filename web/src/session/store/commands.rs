@@ -8,12 +8,13 @@ use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::StepKind;
 
 use crate::browser;
-use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme, Voice};
+use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
 use crate::session::command::SessionCommand;
 use crate::session::lecture::LectureCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
 use crate::session::work::SceneOpening;
+use crate::texts::Voice;
 
 use super::Store;
 use super::initial::{DRAWER_KEY, THEME_KEY, VOICE_KEY};

@@ -10,11 +10,11 @@ use glassraft_world::{Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
-    CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen,
-    Theme, Voice,
+    CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen, Theme,
 };
 use crate::session::state::Session;
 use crate::session::work::SceneOpening;
+use crate::texts::Voice;
 
 use super::shelf::OWN_TASK;
 

@@ -18,7 +18,7 @@ pub(crate) async fn load_language(tag: &str) -> Option<&'static str> {
             let file = browser::language_file(tag).await?;
             let short: Language = serde_json::from_str(&file).ok()?;
             Some(texts::add_language(
-                short.without_places(texts::lessons::source),
+                short.without_places(crate::model::built_in_source),
             ))
         }
     }

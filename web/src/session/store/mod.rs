@@ -40,9 +40,9 @@ use gloo::render::AnimationFrame;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
-use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme, Voice};
+use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
-use crate::texts;
+use crate::texts::{self, Voice};
 
 use super::class::ClassState;
 use super::command::SessionCommand;

@@ -11,10 +11,11 @@ use glassraft_run::{Branches, Run};
 use glassraft_share::RunStart;
 use glassraft_world::{EventId, SystemKind};
 
-use crate::model::{CommandError, Voice};
+use crate::model::CommandError;
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
 use crate::session::work::SceneOpening;
+use crate::texts::Voice;
 use crate::words::systems::{first_key, write_line};
 
 use super::{Store, update};

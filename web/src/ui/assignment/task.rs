@@ -6,12 +6,12 @@ use glassraft_assignments::Part;
 use glassraft_lessons::task::PreparedTask;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{AssignmentCommand, use_store};
-use crate::texts::{self, assignment, phrase};
+use crate::texts::{assignment, phrase};
 use crate::ui::hooks::use_memo;
 use crate::ui::scenes::paragraphs;
+use crate::{browser, words};
 
 use super::part::PartProps;
 
@@ -58,7 +58,7 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
 fn prepare(part: &Part, variant: u64) -> Option<(TaskToOpen, PreparedTask)> {
     let (source, task) = part.task()?;
     let (_, mut prepared) = task.variant(variant).prepare().ok()?;
-    prepared.translate(&texts::lessons::translation(Item::of_task(source)));
+    prepared.translate(&words::lessons::translation(Item::of_task(source)));
     let own = TaskToOpen {
         source: source.clone(),
         variant: Some(variant),

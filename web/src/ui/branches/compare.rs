@@ -6,9 +6,8 @@ use glassraft_run::{Branch, BranchId, NodeComparison};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::Voice;
 use crate::session::{BranchComparison, SessionCommand, use_branches, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, Voice};
 use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Select, phrase_html};
 use crate::words;

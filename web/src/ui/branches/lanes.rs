@@ -5,9 +5,10 @@ use glassraft_run::{NodeState, TimelineSpan};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::{BranchTimelines, DifferentLane};
-use crate::texts::{self, numbers::seconds};
+use crate::texts::numbers::seconds;
+use crate::texts::{self, Voice};
 use crate::ui::widgets::px;
 use crate::words;
 

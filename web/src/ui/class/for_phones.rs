@@ -103,7 +103,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let scene = view.throttled.scene.as_ref()?;
     let item = scene.lesson.map(Item::Lesson);
     let mut played = (*scene.played).clone();
-    played.translate(&texts::lessons::translation(item));
+    played.translate(&words::lessons::translation(item));
     let title = played.title.to_string();
     let pause = scene.pauses[scene.current];
     let step = &played.steps[pause.step];

@@ -149,7 +149,7 @@ fn screen(
 ) -> PhoneScreen {
     let (item, title) = (Item::of_scene(source), words::learn::scene_title(source));
     if let Some(text) = &mut topic {
-        texts::lessons::translation(item).apply(text);
+        words::lessons::translation(item).apply(text);
     }
     let names = systems
         .iter()

@@ -4,9 +4,9 @@ use glassraft_run::{ChainEnd, EventField};
 use glassraft_world::{EventId, SystemKind};
 use yew::prelude::*;
 
-use crate::model::Voice;
 use crate::session::{EventDetail, EventRow, SessionCommand, Store, View};
-use crate::texts::{self, numbers::seconds, phrase};
+use crate::texts::numbers::seconds;
+use crate::texts::{self, Voice, phrase};
 use crate::ui::widgets::phrase_html;
 use crate::words;
 

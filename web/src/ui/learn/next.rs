@@ -8,6 +8,7 @@ use crate::model::{Destination, Item, ManualPage, Progress, QuizKind, parsed};
 use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, labelled_manual_link, use_lost_focus};
+use crate::words;
 
 /// The way from the cluster into the course.
 #[component]
@@ -58,7 +59,7 @@ fn next_item(store: &Store, progress: &Progress, item: Item) -> Html {
     };
     html! {
         <>
-            <h3><small>{ lead }</small>{ " " }{ texts::lessons::title(item) }</h3>
+            <h3><small>{ lead }</small>{ " " }{ words::lessons::title(item) }</h3>
             <button type="button" class="primary" data-testid="continue" data-item={item.name()}
                 onclick={store.on_click(LearnCommand::Open(item))}>
                 { label }{ " " }<small>{ detail(progress, item) }</small>

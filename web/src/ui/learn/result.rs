@@ -26,7 +26,7 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
         html! {
             <li key={lesson.name}>
                 <button type="button" data-kind="scene" data-testid={format!("scene-{}", lesson.name)} onclick={store.on_click(open)}>
-                    <span class="title">{ texts::lessons::title(Item::Lesson(lesson)) }</span>
+                    <span class="title">{ words::lessons::title(Item::Lesson(lesson)) }</span>
                 </button>
                 <p>{ answer.remember.as_ref().map(text_html) }</p>
             </li>

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::model::{Item, Progress, Topic};
 use crate::session::{LearnCommand, Store};
-use crate::texts::{self, learn, phrase};
+use crate::texts::{learn, phrase};
 use crate::words;
 
 use super::next::detail;
@@ -37,7 +37,7 @@ fn row(store: &Store, progress: &Progress, item: Item) -> Html {
         <li>
             <button type="button" data-kind={kind} data-state={state} data-testid={format!("{kind}-{}", item.name())}
                 onclick={store.on_click(LearnCommand::Open(item))}>
-                <span class="title">{ texts::lessons::title(item) }</span><small>{ remark }</small>
+                <span class="title">{ words::lessons::title(item) }</span><small>{ remark }</small>
             </button>
         </li>
     }

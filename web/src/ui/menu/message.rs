@@ -4,8 +4,9 @@ use glassraft_run::InFlightMessage;
 use glassraft_world::{EventId, Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
 
-use crate::model::{MessageFlag, Voice};
+use crate::model::MessageFlag;
 use crate::session::{Store, View};
+use crate::texts::Voice;
 use crate::words;
 
 /// `own_type` is the type that a student's program has given the message.

@@ -157,7 +157,7 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
 fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
-    let title = next.filter(|_| !scene.left).map(texts::lessons::title);
+    let title = next.filter(|_| !scene.left).map(words::lessons::title);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),

@@ -52,7 +52,7 @@ pub(super) fn next_turn(view: &View) -> Option<Next> {
     let title = match view.turn_onwards()? {
         Turn::Takeaway => texts::scenes::remember().into(),
         Turn::Part(index) => words::plan::title(&words::plan::part(view.followed_plan()?, index)),
-        Turn::Lesson(lesson) => texts::lessons::title(Item::Lesson(lesson)).into(),
+        Turn::Lesson(lesson) => words::lessons::title(Item::Lesson(lesson)).into(),
         Turn::Plan => texts::plan::back().into(),
         Turn::Nowhere => return None,
     };

@@ -5,9 +5,9 @@ use glassraft_console::ConsoleEntry;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::{LaneNode, LaneStep};
-use crate::texts::{self, Phrase, numbers, phrase};
+use crate::texts::{self, Phrase, Voice, numbers, phrase};
 use crate::ui::scenes::{command_html, text_html};
 use crate::ui::views::{hatch, node_shape, text_em};
 use crate::ui::widgets::px;

@@ -267,7 +267,7 @@ fn Others(props: &OthersProps) -> Html {
             built_in_scenes().filter_map(|scene| Some((scene, Scene::parse(scene.source).ok()?)));
         let several = scenes.filter(|(_, scene)| scene.system_kinds().len() > 1);
         several
-            .map(|(scene, _)| (scene, texts::lessons::title(Item::Lesson(scene))))
+            .map(|(scene, _)| (scene, words::lessons::title(Item::Lesson(scene))))
             .collect::<Vec<_>>()
     });
     let others = scenes

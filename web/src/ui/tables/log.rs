@@ -9,9 +9,9 @@ use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::{View, use_view};
-use crate::texts::{self, Argument, phrase};
+use crate::texts::{self, Argument, Voice, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
 use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Meter, VisibleRows, callback, density_class, use_rows};

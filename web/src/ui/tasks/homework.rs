@@ -11,6 +11,7 @@ use crate::texts;
 use crate::ui::dated;
 use crate::ui::hooks::{UseStateHandle, use_state_eq};
 use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
+use crate::words;
 
 use super::marks::Marks;
 use super::roster::RosterInput;
@@ -53,7 +54,7 @@ pub(crate) fn Homework() -> Html {
 fn task_menu(own: Option<(String, TaskSource)>, task: &UseStateHandle<Option<TaskSource>>) -> Html {
     let built_in = built_in_tasks().map(|it| {
         (
-            texts::lessons::title(Item::Task(it)),
+            words::lessons::title(Item::Task(it)),
             TaskSource::BuiltIn(it),
         )
     });

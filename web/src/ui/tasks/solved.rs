@@ -49,7 +49,7 @@ pub(super) fn SolvedButtons(props: &TaskProps) -> Html {
                 <Button test_id="hand-in" label={texts::tasks::hand_in()} onclick={show.reform(|_| true)} />
                 if let Some(next) = next {
                     <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(LearnCommand::Open(next))}>
-                        { words::learn::next(next) }{ " " }<small>{ texts::lessons::title(next) }</small>
+                        { words::learn::next(next) }{ " " }<small>{ words::lessons::title(next) }</small>
                     </button>
                 } else {
                     <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Go(Destination::Learn))}>{ texts::learn::to_path() }</button>

@@ -11,6 +11,7 @@ use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_v
 use crate::texts::{self, lessons, teach};
 use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Button, Select, Tile};
+use crate::words;
 
 #[component]
 pub(super) fn Voting() -> Html {
@@ -19,7 +20,7 @@ pub(super) fn Voting() -> Html {
     let lectures =
         built_in_lectures().map(|one| (one.name.to_owned(), lessons::lecture_title(one)));
     let on_path = Item::path().filter(|item| !item.is_task());
-    let titled = on_path.map(|item| (item.name().to_owned(), lessons::title(item)));
+    let titled = on_path.map(|item| (item.name().to_owned(), words::lessons::title(item)));
     let options: Vec<_> = lectures.chain(titled).collect();
     let name = options[*chosen].0.clone();
     let command = format!("glassraft class {name}");

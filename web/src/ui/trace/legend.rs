@@ -2,8 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::model::Voice;
-use crate::texts::nodes;
+use crate::texts::{Voice, nodes};
 
 /// The class and the meaning of a mark.
 pub(super) type Meaning = (&'static str, &'static str);

@@ -6,9 +6,8 @@ use glassraft_traces::{Lane, Moment, Overview};
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::model::Voice;
 use crate::session::{Store, TraceCommand};
-use crate::texts::{duration, nodes, sequence, trace};
+use crate::texts::{Voice, duration, nodes, sequence, trace};
 use crate::ui::views::OverviewSheet;
 
 use super::legend::{Meaning, roles, with_legend};

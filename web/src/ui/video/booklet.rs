@@ -102,7 +102,7 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
 fn comparison(lesson: &SceneSource) -> SlideTexts {
     let all = Scene::parse(lesson.text()).map(|scene| scene.texts());
     let question = all.into_iter().flatten().nth(1).map(|mut text| {
-        texts::lessons::translation(Item::of_scene(lesson)).apply(&mut text);
+        words::lessons::translation(Item::of_scene(lesson)).apply(&mut text);
         (None, text)
     });
     SlideTexts {

@@ -4,8 +4,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::View;
+use crate::texts::Voice;
 use crate::words::{self, NodeFacts};
 
 /// A node without its timer, its log and its catalog.

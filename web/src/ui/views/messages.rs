@@ -12,9 +12,9 @@ use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, LossReason, MessageKind, Packet};
 use yew::prelude::*;
 
-use crate::model::{MenuTarget, MessageFlag, Voice, as_shown};
+use crate::model::{MenuTarget, MessageFlag, as_shown};
 use crate::session::{View, use_store};
-use crate::texts::{self, phrase};
+use crate::texts::{self, Voice, phrase};
 use crate::ui::entries::{key_lengths, keyed_value};
 use crate::ui::widgets::px;
 use crate::words;

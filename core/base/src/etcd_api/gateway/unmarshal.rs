@@ -1,12 +1,12 @@
 //! Requests from JSON: converts JSON to protobuf bytes, as Go unmarshals it.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::str::FromStr;
 
 use base64::engine::Engine as _;
 use base64::engine::general_purpose::{GeneralPurpose, PAD};
 use base64::{DecodeError, alphabet};
-use glassraft_collections::SortedMap;
 use prost::encoding::encode_varint;
 use serde::Deserialize;
 use serde_json::value::RawValue;
@@ -86,7 +86,7 @@ enum Json<'a> {
     Number(&'a str),
     String(String),
     Array(Vec<&'a RawValue>),
-    Object(SortedMap<String, &'a RawValue>),
+    Object(BTreeMap<String, &'a RawValue>),
 }
 
 impl<'a> Json<'a> {

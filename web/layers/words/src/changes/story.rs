@@ -12,10 +12,12 @@ use glassraft_world::{
     Action, EventId, EventKind, MessageFault, MessageKind, NodeEvent, ProgramEvent, SystemKind,
 };
 
-use crate::model::{Figure, Voice};
+use crate::model::Figure;
 use crate::promises;
 use crate::raft::{Rule, entries, explain};
-use crate::texts::{Phrase, Piece, changes, duration, events, list, phrase, raft_rules, what_if};
+use crate::texts::{
+    Phrase, Piece, Voice, changes, duration, events, list, phrase, raft_rules, what_if,
+};
 use crate::what_if::StoryPanel;
 
 use super::verdict::{client_rule, damage, description, rule_of};

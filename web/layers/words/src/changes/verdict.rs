@@ -16,7 +16,7 @@ pub fn label(mistake: Mistake) -> String {
         Mistake::Paper(change) => told(&change.label()),
         Mistake::EtcdOnly(_) => mistake
             .etcd_lesson()
-            .map(texts::lessons::title)
+            .map(crate::lessons::title)
             .unwrap_or_default(),
     }
 }

@@ -4,8 +4,8 @@ use glassraft_base::NodeId;
 use glassraft_collections::SortedMap;
 use glassraft_logs::{Cell, Row, Table};
 
-use crate::model::{Answered, Voice};
-use crate::texts::{Phrase, copies, given, list, phrase, whole_paper};
+use crate::model::Answered;
+use crate::texts::{Phrase, Voice, copies, given, list, phrase, whole_paper};
 
 /// `None` if the table has nothing but logs.
 pub(super) fn given_facts(answered: &Answered) -> Option<Phrase> {

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::model::Voice;
+use crate::texts::Voice;
 use crate::ui::views::client::{AtNode, bubble, class, corner, result};
 use crate::ui::views::geometry::{Area, Point};
 use crate::ui::views::text_width::bold_em;

@@ -6,9 +6,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::{use_store, use_view};
-use crate::texts;
+use crate::texts::{self, Voice};
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::appearance::{NodeAppearance, role};
 use crate::ui::views::named::use_named;

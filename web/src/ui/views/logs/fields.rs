@@ -6,8 +6,9 @@ use glassraft_base::{Configuration, Role};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::SystemKind;
 
-use crate::model::{DisplayState, Voice, members_label};
-use crate::{texts, words};
+use crate::model::{DisplayState, members_label};
+use crate::texts::{self, Voice};
+use crate::words;
 
 use super::super::appearance::{NodeAppearance, role};
 use super::super::data::KeyValues;

@@ -27,9 +27,8 @@ use glassraft_world::{EventId, PeerProgress};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::Voice;
 use crate::session::{SceneView, View, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, Voice};
 use crate::ui::entries::EntryId;
 use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::menu::OpenMenu;

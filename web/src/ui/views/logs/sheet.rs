@@ -11,8 +11,9 @@ use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{RaftMessage, SystemKind};
 
 use crate::browser::Size;
-use crate::model::{PageView, Voice};
+use crate::model::PageView;
 use crate::session::View;
+use crate::texts::Voice;
 use crate::ui::entries::{SHORT_KEY_CHARS, key_lengths};
 use crate::words::changes::about;
 use crate::words::systems::first_key;

@@ -3,9 +3,8 @@
 use glassraft_world::EventId;
 use yew::prelude::*;
 
-use crate::model::Voice;
 use crate::session::{Store, use_store};
-use crate::texts;
+use crate::texts::{self, Voice};
 use crate::ui::hooks::use_memo;
 use crate::ui::views::geometry::Point;
 use crate::ui::widgets::px;

@@ -9,8 +9,7 @@ use glassraft_explanation::sequence::{
 };
 use glassraft_world::SystemKind;
 
-use crate::model::Voice;
-use crate::texts::duration;
+use crate::texts::{Voice, duration};
 use crate::ui::views::geometry::Point;
 use crate::ui::views::text_width::text_em;
 

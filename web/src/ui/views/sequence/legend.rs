@@ -5,9 +5,9 @@ use glassraft_run::NodeState;
 use glassraft_world::{MessageKind, SystemKind};
 use yew::prelude::*;
 
-use crate::model::{DisplayState, Voice};
+use crate::model::DisplayState;
 use crate::session::{View, use_view};
-use crate::texts::{self, sequence};
+use crate::texts::{self, Voice, sequence};
 use crate::ui::views::geometry::Point;
 use crate::ui::views::text_width::text_em;
 use crate::ui::widgets::px;

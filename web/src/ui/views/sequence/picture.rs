@@ -8,9 +8,8 @@ use glassraft_run::BranchId;
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::model::Voice;
 use crate::session::{SceneView, View, use_store, use_view};
-use crate::texts;
+use crate::texts::{self, Voice};
 use crate::ui::entries::key_lengths;
 use crate::ui::hooks::use_memo;
 use crate::ui::views::display::DisplayKind;

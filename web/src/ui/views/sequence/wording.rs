@@ -5,8 +5,8 @@ use glassraft_explanation::narration::Subject;
 use glassraft_explanation::sequence::{Answer, Arrow, Content, Fault, Party, Payload, Remark};
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
-use crate::model::{DisplayState, Voice, members_label};
-use crate::texts::{self, list, phrase, sequence};
+use crate::model::{DisplayState, members_label};
+use crate::texts::{self, Voice, list, phrase, sequence};
 use crate::words::{self, beginning};
 
 /// The longest value in a label, and the longest command.

@@ -1,12 +1,31 @@
-//! Brings a run to the first stop of a write.
+//! Brings a run to a stop of the app, along with the commands in its console.
 
 use glassraft_base::{NodeId, Role};
 use glassraft_console::Console;
-use glassraft_run::{Frame, NodeState, Run, SEARCH_LIMIT_US};
+use glassraft_explanation::stop::{Finder, MAX_WAIT_US, has_own_stops, reaches};
+use glassraft_run::{Frame, NodeState, Run, SEARCH_LIMIT_US, StepBy};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, EventKind, NodeEvent};
 
-use crate::stop::reaches;
+/// Lets a run continue to its next stop, along with the commands that wait in its console. `None` if they end without one.
+pub fn run_to_stop(console: &mut Console, run: &mut Run, by: StepBy) -> Option<EventId> {
+    if !has_own_stops(run, by) {
+        return None;
+    }
+    let (mut finder, limit) = (
+        Finder::new(by, run.frame().clone()),
+        run.now() + MAX_WAIT_US,
+    );
+    while (console.waiting_entry().is_some() || console.advances_time()) && run.now() < limit {
+        let until = run.now() + run.setup().options.tick_us;
+        let found =
+            console.advance_until_found(run, until, |later| finder.next(later.trace(), u64::MAX));
+        if found.is_some() {
+            return found;
+        }
+    }
+    None
+}
 
 /// Types a write at the leader, and lets the run continue until it is appended. It waits for an election and its no-op
 /// entry first, and types the line at `node` if no leader is elected.

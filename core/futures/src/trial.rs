@@ -1,13 +1,13 @@
 //! Runs one future on a copy of the world, so that its cost does not depend on how long the run has been going.
 
 use glassraft_base::{Micros, Role};
+use glassraft_experiments::Trials;
 use glassraft_run::{Frame, Run};
 use glassraft_world::{Action, EventKind, NodeEvent, Reseed, Setup, Simulation};
 
 use super::fate::Fate;
 use super::question::Question;
 use super::tally::{Future, Outcome};
-use crate::sample::Trials;
 
 /// The size of a sample of futures.
 pub const FUTURES: u32 = 200;

@@ -16,8 +16,8 @@
 use super::sources::{Mention, Module, ModulePath, Sources};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The layers of `web/` that are modules, lowest first.
-pub(crate) const WEB: &[&str] = &["browser", "storage", "session", "ui", "claims"];
+/// The modules of `web/session/`, lowest first.
+pub(crate) const WEB: &[&str] = &["browser", "storage", "session"];
 
 /// The maximum number of re-exports between an import and its item.
 const MAX_HOPS: usize = 16;

@@ -58,7 +58,10 @@ fn the_command_line_has_no_circle() {
 
 #[test]
 fn a_layer_of_the_page_uses_only_lower_ones() {
-    expect_none(&layers::upward_uses(&Sources::of("web"), layers::WEB));
+    expect_none(&layers::upward_uses(
+        &Sources::of("web/session"),
+        layers::WEB,
+    ));
 }
 
 #[test]
@@ -87,6 +90,7 @@ fn the_page_has_no_circle() {
         "common/search",
         "common/corpus",
         "common/sources",
+        "web/session",
         "web/traces",
     ] {
         expect_none(&layers::circles(&Sources::of(folder)));

@@ -1,4 +1,4 @@
-//! The interface that the app calls (`web/src/browser/documents.rs`).
+//! The interface that the app calls (`web/session/src/browser/documents.rs`).
 
 #![cfg(target_family = "wasm")]
 

@@ -1,4 +1,4 @@
-//! The interface for the trace of a lab (`web/src/browser/trace.rs`). An error is an encoded [`Refusal`].
+//! The interface for the trace of a lab (`web/session/src/browser/trace.rs`). An error is an encoded [`Refusal`].
 
 use std::io::Write as _;
 use std::mem::take;

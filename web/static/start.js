@@ -104,7 +104,7 @@ const loadTexts = async (language) => {
   return response.text();
 };
 
-// For web/src/browser/language.rs.
+// For web/session/src/browser/language.rs.
 globalThis.glassraftLanguages = {
   wanted: () => wantedLanguage().lang,
   load: (language) => {
@@ -125,7 +125,7 @@ globalThis.glassraftLanguages = {
   },
 };
 
-// For web/src/browser/documents.rs and trace.rs.
+// For web/session/src/browser/documents.rs and trace.rs.
 let documents = null;
 globalThis.glassraftLoadDocuments = async () => {
   if (documents !== null) return documents;
@@ -140,7 +140,7 @@ globalThis.glassraftLoadDocuments = async () => {
   return loaded;
 };
 
-// For web/src/browser/search.rs.
+// For web/session/src/browser/search.rs.
 globalThis.glassraftLoadIndex = async (language) => {
   const file = address(document.querySelector(`meta[name="glassraft-search"][lang="${language}"]`).dataset.index);
   const response = await get(file, "application/json");

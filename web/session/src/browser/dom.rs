@@ -1,0 +1,148 @@
+//! Elements of the page. "Named" elements are found by their name for tests.
+
+use gloo::events::EventListener;
+use gloo::timers::callback::Timeout;
+use gloo::utils::{body, document, document_element, window};
+use js_sys::{Function, JSON, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
+use web_sys::{
+    Element, Event, FocusOptions, HtmlElement, HtmlInputElement, KeyboardEvent, KeyboardEventInit,
+    MouseEvent, SvgElement,
+};
+use yew::{NodeRef, TargetCast};
+
+/// The time that a section gets to draw its content after it has opened, in ms.
+const OPENING_MS: u32 = 20;
+
+fn named(test_id: &str) -> Option<Element> {
+    let selector = format!("[data-testid=\"{test_id}\"]");
+    document().query_selector(&selector).ok()?
+}
+
+/// The value of the input with this name.
+pub fn value_of_named(test_id: &str) -> String {
+    let input = named(test_id).and_then(|element| element.dyn_into().ok());
+    input.map_or_else(String::new, |input: HtmlInputElement| input.value())
+}
+
+/// Focuses the element with this name.
+pub fn focus_named(test_id: &str) {
+    let Some(element) = named(test_id) else {
+        return;
+    };
+    if let Some(element) = element.dyn_ref::<HtmlElement>() {
+        let _never_fails = element.focus();
+    } else if let Some(element) = element.dyn_ref::<SvgElement>() {
+        let _never_fails = element.focus();
+    }
+}
+
+/// Focuses an element without scrolling to it.
+pub fn focus_in_place(element: &HtmlElement) {
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    let _never_fails = element.focus_with_options(&options);
+}
+
+/// The same for the element with this name.
+pub fn focus_named_in_place(test_id: &str) {
+    if let Some(element) = named(test_id).and_then(|found| found.dyn_into().ok()) {
+        focus_in_place(&element);
+    }
+}
+
+/// Scrolls to the element with this name, after the components have drawn what the current event has changed.
+pub fn scroll_to_named_once_drawn(test_id: &'static str) {
+    let scroll = move || drop(named(test_id).as_ref().and_then(bring_into_view));
+    Timeout::new(0, scroll).forget();
+}
+
+/// Scrolls no further than necessary.
+fn bring_into_view(element: &Element) -> Option<JsValue> {
+    let scroll = Function::from(Reflect::get(element, &"scrollIntoView".into()).ok()?);
+    let options = JSON::parse(r#"{"block": "nearest"}"#).ok()?;
+    scroll.call1(element, &options).ok()
+}
+
+/// Scrolls a section or a menu into view when a click has opened it, until the listener is dropped.
+pub fn show_what_opens() -> EventListener {
+    fn show(clicked: &Element) -> Option<JsValue> {
+        let opener = clicked
+            .closest("[open] > summary, .dropdown > button")
+            .ok()??;
+        let opened = match opener.tag_name().as_str() {
+            "SUMMARY" => opener.parent_element(),
+            _ => opener.next_element_sibling(),
+        }?;
+        bring_into_view(&opened)
+    }
+    EventListener::new(&window(), "click", |event| {
+        if let Some(clicked) = event.target_dyn_into::<Element>() {
+            Timeout::new(OPENING_MS, move || drop(show(&clicked))).forget();
+        }
+    })
+}
+
+pub fn scroll_to_top() {
+    gloo::utils::window().scroll_to_with_x_and_y(0.0, 0.0);
+}
+
+/// Removes the focus from the focused element.
+pub fn blur() {
+    let Some(focused) = document().active_element() else {
+        return;
+    };
+    if let Some(element) = focused.dyn_ref::<HtmlElement>() {
+        let _never_fails = element.blur();
+    } else if let Some(element) = focused.dyn_ref::<SvgElement>() {
+        let _never_fails = element.blur();
+    }
+}
+
+/// After a click with the pointer nothing keeps the focus, so that the space bar keeps its meaning.
+pub fn release_focus(click: &MouseEvent) {
+    if click.detail() > 0 {
+        blur();
+    }
+}
+
+/// Presses a key as if nothing had the focus.
+pub fn press(key: &str, repeats: bool) {
+    let options = KeyboardEventInit::new();
+    options.set_key(key);
+    options.set_repeat(repeats);
+    options.set_bubbles(true);
+    options.set_cancelable(true);
+    if let Ok(event) = KeyboardEvent::new_with_keyboard_event_init_dict("keydown", &options) {
+        let _never_fails = body().dispatch_event(&event);
+    }
+}
+
+/// The key that a clicked button stands for. After a click with the pointer, the button gives up the focus, so that
+/// the space bar keeps its meaning.
+pub fn clicked_key(click: &Event) -> Option<String> {
+    let target: Element = click.target()?.unchecked_into();
+    let button = target.closest("button[data-key-of]").ok()??;
+    if click.unchecked_ref::<MouseEvent>().detail() > 0 {
+        let _never_fails = button.unchecked_ref::<HtmlElement>().blur();
+    }
+    button.get_attribute("data-key-of")
+}
+
+/// Whether no text is selected.
+pub fn is_selection_empty() -> bool {
+    let selection = window().get_selection().ok().flatten();
+    selection.is_none_or(|selection| selection.is_collapsed())
+}
+
+/// Sets an attribute of the document's root element.
+pub(crate) fn set_root_attribute(name: &str, value: &str) {
+    let _never_fails = document_element().set_attribute(name, value);
+}
+
+/// Sets a style of an element. Unlike an attribute, the page's security policy allows that.
+pub fn set_style(node: &NodeRef, property: &str, value: &str) {
+    if let Some(element) = node.cast::<HtmlElement>() {
+        let _never_fails = element.style().set_property(property, value);
+    }
+}

@@ -1,0 +1,321 @@
+//! Commands of the user to the session.
+
+use std::rc::Rc;
+
+use glassraft_assignments::Work;
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::EntryId;
+use glassraft_experiments::Experiment;
+use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_run::{BranchId, Recording, StepKind};
+use glassraft_share::backup::Backup;
+use glassraft_share::{Position, RunStart};
+use glassraft_world::{Action, Setup, SystemKind};
+
+use crate::model::{
+    Destination, FuturesCommand, Inspection, Item, Notice, PageView, Prompt, QuizKind,
+    SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
+};
+use crate::texts::Voice;
+
+use super::class::ClassCommand;
+use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};
+use super::lecture::{LectureCommand, PlanCommand};
+use super::open_trace::TraceSource;
+
+/// A command of the user.
+#[derive(Clone, Debug, PartialEq)]
+pub enum SessionCommand {
+    // Time.
+    TogglePlay,
+    SetSpeed(Speed),
+    /// Pause, and show the next event of the chosen kind.
+    Step,
+    /// Pause, and show the previous event of the chosen kind.
+    StepBack,
+    SetStepKind(StepKind),
+    /// Shows the same moment in another view.
+    ShowPicture(Picture),
+    /// Pause, and show the moment at this time.
+    Seek(Micros),
+    /// Pause, and show the moment after this many events.
+    GoTo(u64),
+    /// Pause, and show this moment.
+    ShowMoment(Position),
+    /// Show the event or time that this text names, and run to it if it is in the future.
+    GoToMoment(String),
+    /// Show the newest moment.
+    ToLive,
+    /// Run until this condition holds.
+    RunUntil(String),
+    /// Remove the result of the last `RunUntil`.
+    DismissResult,
+    /// Let time pass until all commands of the console have ended.
+    FinishCommands,
+    /// Cancel background work, and stop waiting for a condition or for commands.
+    Cancel,
+
+    // Runs and sessions.
+    /// Start the same run again, without its actions.
+    RestartRun,
+    /// Start a run with the default settings.
+    StartRun(RunStart),
+    StartRunWith(Rc<Setup>),
+    /// Start a run with the default settings and a new seed. The present one is kept.
+    StartFresh,
+    /// The same with this system.
+    StartFreshOn(SystemKind),
+    /// Open the run of the page's address.
+    OpenAddress,
+    /// Open the lesson, task or screen with this fragment, which the search has found.
+    OpenFound(String),
+    /// Open the text of a file: a link, a scenario or a session.
+    OpenFile(Rc<String>),
+    /// Show a backup, and start a cluster with it.
+    OpenBackup(Rc<Backup>),
+    OpenSession(Rc<SessionToOpen>),
+
+    // Scenes.
+    /// Open a scene and play it to its first pause.
+    OpenScene(Rc<SceneSource>),
+    /// Continue the scene, or return to it.
+    NextPause,
+    /// Show the pause before, or return to the scene.
+    PreviousPause,
+    /// Show the present pause of the scene again.
+    ReturnToScene,
+    /// Choose an answer to the question of the scene.
+    Guess(usize),
+    LeaveScene,
+    /// Show a moment of a recorded run, and go on from there.
+    GoOnFrom(Rc<Recording>, Position),
+
+    /// A command about the path, a quiz or a task.
+    Learn(LearnCommand),
+
+    Assignment(AssignmentCommand),
+
+    /// A command about a table of logs, a changed rule, the exhaustive search or a generated question.
+    Exam(ExamCommand),
+
+    /// A command about the trace of a lab.
+    Trace(TraceCommand),
+    Experiment(ExperimentCommand),
+
+    /// A command about the class that votes.
+    Class(ClassCommand),
+
+    /// A command of the one who stands in front.
+    Lecture(LectureCommand),
+    /// Shows something of a test of programs in place of the view, or the view again.
+    Inspect(Inspection),
+
+    // Branches.
+    SwitchBranch(BranchId),
+    /// Show a branch after this many events.
+    ShowBranchAt(BranchId, u64),
+    RenameBranch(BranchId, String),
+    DeleteBranch(BranchId),
+    /// Restore the branch that was deleted last.
+    UndeleteBranch,
+    /// Compute the trace hash of every branch.
+    HashBranches,
+    /// Find the first event that differs in two branches.
+    CompareBranches([BranchId; 2]),
+
+    // The cluster.
+    /// Crash a running node, restart a crashed one.
+    ToggleNode(NodeId),
+    Act(Vec<Action>),
+    /// Ask a question of the class, which pauses the run, or change the members.
+    Arrange(Arrangement),
+    Futures(FuturesCommand),
+    /// Pause, and return to the moment before the last action.
+    Undo,
+    Redo,
+
+    // The console.
+    /// Run a line at the prompt of a node.
+    SubmitLine(NodeId, String),
+    /// The same, and close the form that has made the line.
+    RunLine(NodeId, String),
+    /// The same, but pause, and show the step that it causes with its rules.
+    ExplainLine(NodeId, String),
+    /// Pause, send this write, and show its first step.
+    StepThrough(NodeId, String),
+    /// Send a line to a command that reads input; `None` is the end of input.
+    TypeInput(EntryId, Option<String>),
+    /// Interrupt a command, as Ctrl-C does.
+    StopCommand(EntryId),
+    /// Add a file that commands can read.
+    AddFile(String, Rc<Vec<u8>>),
+
+    // The page.
+    ShowNotice(Notice),
+    DismissNotice,
+    /// Open the search, or close it.
+    Search(Option<SearchRequest>),
+    ShowPage(PageView),
+    Go(Destination),
+    /// Leave the screen that covers the run, for the one from which the user came.
+    Close,
+    /// Open the drawer with this tool.
+    ShowTab(Tab),
+    ToggleDrawer,
+    ToggleRoutineMessages,
+    SetVoice(Voice),
+    SetTheme(Theme),
+}
+
+/// A command of a student.
+#[derive(Clone, Debug, PartialEq)]
+pub enum LearnCommand {
+    /// Open a task, or a lesson where the student has left it.
+    Open(Item),
+    /// The verdicts of the systems side by side are shown, which finishes their lesson.
+    FinishSideBySide,
+    StartQuiz(QuizKind),
+    /// Remove the result of the last quiz.
+    DismissQuiz,
+    OpenTask(TaskToOpen),
+    /// Play the solution of the task.
+    WatchSolution,
+    /// Begin another attempt at the task.
+    RestartTask,
+    /// Show the next hint of the task.
+    ShowHint,
+    /// Leave the task, or return to its assignment.
+    LeaveTask,
+    /// Judge the run by the task that was left.
+    ReturnToTask(TaskToOpen),
+}
+
+/// A command on the page of an assignment, or one that leads there.
+#[derive(Clone, Debug, PartialEq)]
+pub enum AssignmentCommand {
+    /// Make this work the user's own, and show it.
+    Resume(Rc<Work>),
+    /// Store a changed answer or explanation.
+    Save(Rc<Work>),
+    /// Ask for the student's name again.
+    ChangeStudent,
+    OpenTask(TaskToOpen),
+}
+
+/// A command about the trace of a lab.
+#[derive(Clone, Debug, PartialEq)]
+pub enum TraceCommand {
+    /// Read it, and show its first finding.
+    Open(Rc<TraceSource>),
+    /// Show this line.
+    GoTo(u32),
+    /// Take so many steps, or go back if the number is negative.
+    Step(i32),
+}
+
+/// A command about an experiment.
+#[derive(Clone, Debug, PartialEq)]
+pub enum ExperimentCommand {
+    /// Show its page.
+    Show(Rc<Experiment>),
+    /// Open the run of one trial.
+    Watch(Rc<Experiment>, TrialId),
+    /// Return from that run to the page, lesson or lecture with the chart.
+    Return,
+}
+
+/// Lets handlers take the commands of these groups directly.
+macro_rules! groups {
+    ($($group:ident => $wrap:expr,)+) => {$(
+        impl From<$group> for SessionCommand {
+            fn from(command: $group) -> Self {
+                $wrap(command).into()
+            }
+        }
+    )+};
+}
+groups! {
+    LearnCommand => SessionCommand::Learn,
+    AssignmentCommand => SessionCommand::Assignment,
+    FuturesCommand => SessionCommand::Futures,
+    ExperimentCommand => SessionCommand::Experiment,
+    TraceCommand => SessionCommand::Trace,
+    ClassCommand => SessionCommand::Class,
+    LectureCommand => SessionCommand::Lecture,
+    ExamCommand => SessionCommand::Exam,
+    PlanCommand => LectureCommand::Plan,
+    PracticeCommand => ExamCommand::Practice,
+    TableCommand => ExamCommand::Table,
+    ChangeCommand => ExamCommand::Change,
+    ExploreCommand => ExamCommand::Explore,
+}
+
+impl SessionCommand {
+    /// Whether it opens what the address already names, and so adds no entry to the browser's history.
+    pub(super) fn follows_address(&self) -> bool {
+        match self {
+            Self::Trace(TraceCommand::Open(source)) => source.served_as.is_some(),
+            other => *other == Self::OpenAddress,
+        }
+    }
+
+    /// Whether it is about the run that the user sees, and not about the page or another run.
+    pub(super) fn needs_run(&self) -> bool {
+        matches!(
+            self,
+            Self::Step
+                | Self::StepBack
+                | Self::NextPause
+                | Self::Learn(LearnCommand::RestartTask)
+                | Self::PreviousPause
+                | Self::ToggleNode(_)
+                | Self::Act(_)
+                | Self::Arrange(_)
+                | Self::Futures(_)
+                | Self::Undo
+                | Self::Redo
+                | Self::SubmitLine(..)
+                | Self::RunLine(..)
+                | Self::ExplainLine(..)
+                | Self::StepThrough(..)
+                | Self::TypeInput(..)
+        )
+    }
+
+    /// Whether a notice is about something that this command takes back or moves on from.
+    pub(super) fn outdates(&self, notice: &Notice) -> bool {
+        match notice {
+            Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run(),
+            Notice::Unavailable(_) => self.needs_run() || matches!(self, Self::Search(_)),
+            Notice::BranchStarted { .. }
+            | Notice::PromiseBroken { .. }
+            | Notice::CommandFailed(_) => {
+                matches!(self, Self::Undo | Self::Redo | Self::Arrange(_))
+            }
+            _ => false,
+        }
+    }
+
+    /// Whether it pauses the run, also if it fails then.
+    pub(super) fn pauses(&self) -> bool {
+        matches!(
+            self,
+            Self::Step
+                | Self::StepBack
+                | Self::Seek(_)
+                | Self::GoTo(_)
+                | Self::PreviousPause
+                | Self::ReturnToScene
+                | Self::ShowMoment(_)
+                | Self::ShowBranchAt(..)
+                | Self::ExplainLine(..)
+                | Self::StepThrough(..)
+                | Self::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
+                | Self::Undo
+                | Self::Redo
+                | Self::HashBranches
+                | Self::CompareBranches(_)
+        )
+    }
+}

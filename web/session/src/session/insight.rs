@@ -1,0 +1,80 @@
+//! What explains the shown moment: its stop and its story.
+
+use std::rc::Rc;
+
+use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::stop::{Acknowledgement, Stop};
+use glassraft_explanation::story::{Stories, Story};
+use glassraft_explanation::survival::NoReturn;
+use glassraft_run::Run;
+use glassraft_world::EventId;
+
+use super::playback::Playback;
+
+#[derive(Debug)]
+pub struct Insight {
+    pub story: Option<Story>,
+    /// The recent stories that it has interrupted or followed.
+    pub others: Vec<Story>,
+    /// What the caption, the meter, the message and the rule are about: the stop at the shown moment, or else the one with
+    /// the event of the narrator's caption.
+    pub subject: Option<Rc<Stop>>,
+    /// The subject, if the shown moment is exactly its end.
+    pub stop: Option<Rc<Stop>>,
+    /// Whether the nodes were started from a table, and none has taken a step since.
+    pub shows_table: bool,
+    /// Whether the user has taken a step in this run.
+    pub has_stepped: bool,
+    /// The points of no return around the shown moment, the nearest first. A lesson has its own marks instead.
+    pub no_return: Vec<NoReturn>,
+    pub(super) acknowledgements: Vec<Acknowledgement>,
+}
+
+impl Insight {
+    /// A lesson chooses its own moments and asks about them, so it has no stops. `previous` is the last insight in this branch.
+    pub(super) fn new(
+        run: &Run,
+        playback: &Playback,
+        stories: &mut Stories,
+        previous: Option<&Self>,
+        is_lesson: bool,
+    ) -> Self {
+        let events = playback.frame().events;
+        stories.read(run, events);
+        let around = |id: EventId| {
+            let known = previous.and_then(|last| last.subject.clone());
+            known
+                .filter(|stop| stop.events.contains(&id.0))
+                .or_else(|| Stop::around(run, id).map(Rc::new))
+        };
+        let present = playback
+            .present_event()
+            .filter(|_| !is_lesson && run.setup().system_kind().has_raft_log());
+        let stop = present
+            .and_then(around)
+            .filter(|stop| stop.is_step && stop.events.end == events);
+        let narrated = || {
+            let caption = playback
+                .picture()
+                .captions
+                .shown()
+                .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
+            around(EventId(caption.events.checked_sub(1)?))
+        };
+        let (story, others) = stories.around(events);
+        Self {
+            story,
+            others,
+            subject: stop.clone().or_else(narrated),
+            stop,
+            shows_table: playback.picture().shows_table(),
+            has_stepped: playback.has_stepped(),
+            no_return: if is_lesson {
+                Vec::new()
+            } else {
+                stories.survival().near(events)
+            },
+            acknowledgements: stories.recent(events),
+        }
+    }
+}

@@ -1,0 +1,104 @@
+//! Connects the class to the process that counts its votes, and to the run.
+
+use std::rc::{Rc, Weak};
+
+use glassraft_share::{Position, link};
+
+use crate::browser;
+use crate::model::{ClassOrder, ClassReport, CommandError, Notice, PageView};
+use crate::session::class::{ClassCommand, ClassEffect};
+use crate::session::command::SessionCommand;
+use crate::session::view::View;
+
+use super::Store;
+use super::saving::cover_fragment;
+
+impl Store {
+    /// Connects to the process that serves the page, if it lets phones vote.
+    pub(super) fn connect_class(&self) {
+        // A figure in the manual must not become a second projector.
+        if !browser::is_served_for_class() || self.view().page == PageView::Embedded {
+            return;
+        }
+        let on_text = {
+            let store = Rc::downgrade(&self.0);
+            move |text: String| {
+                let store = Weak::upgrade(&store).map(Self);
+                if let (Some(store), Some(report)) = (store, browser::from_json(&text)) {
+                    store.receive_report(report);
+                }
+            }
+        };
+        let on_close = self.weakly(|store| {
+            let mut view = (*store.view()).clone();
+            let had_class = view.class.disconnect();
+            store.publish(view, false);
+            if had_class {
+                store.send(SessionCommand::ShowNotice(Notice::ClassDisconnected));
+            }
+        });
+        *self.0.class.borrow_mut() = browser::connect("class", on_text, on_close);
+    }
+
+    /// Tells the process something about the class.
+    pub fn order(&self, order: &ClassOrder) {
+        if let Some(connection) = &*self.0.class.borrow() {
+            connection.send(order);
+        }
+    }
+
+    fn receive_report(&self, report: ClassReport) {
+        let mut view = (*self.view()).clone();
+        let news = view.class.receive(report, view.throttled.scene.as_ref());
+        if news.is_waiting {
+            // The scene begins when the phones are there.
+            view.page = PageView::Presenting;
+            view.playing = false;
+        }
+        if let Some(reason) = news.refusal {
+            view.page = PageView::Full;
+            view.notice = Some(Rc::new(Notice::Refused(reason)));
+        }
+        self.publish(view, news.is_waiting);
+        if news.is_decided {
+            self.send(SessionCommand::NextPause);
+        }
+    }
+
+    pub(super) fn class(&self, command: ClassCommand, view: &mut View) -> Result<(), CommandError> {
+        for effect in view.class.execute(command, view.throttled.scene.as_ref()) {
+            match effect {
+                ClassEffect::Order(order) => self.order(&order),
+                ClassEffect::ShowPage(page) => view.page = page,
+                ClassEffect::Play => view.playing = !self.0.session.borrow().scene_waits(),
+                ClassEffect::PreviousPause => {
+                    view.playing = false;
+                    self.0.session.borrow_mut().previous_pause()?;
+                }
+            }
+        }
+        Ok(())
+    }
+
+    /// The fragment of an address with the run up to the present pause of the scene, without the rest of it.
+    pub fn run_so_far(&self) -> Option<String> {
+        if let Some(cover) = cover_fragment(&self.view()) {
+            return Some(cover);
+        }
+        let session = self.0.session.borrow();
+        let scene = session.scripted()?;
+        let (step, pause) = (&scene.played.steps[scene.pause().step], scene.pause());
+        let part = match &step.question {
+            Some(question) if pause.answered => &question.reveal,
+            _ => &step.part,
+        };
+        let mut recording = session.recording().clone();
+        recording.actions.truncate(part.actions);
+        let run = link::encode(&recording).ok()?;
+        let shown = Position {
+            events: part.end.events,
+            at: part.end.at,
+        };
+        Some(link::with_moment(&run, shown))
+    }
+}

@@ -1,0 +1,288 @@
+//! Executing commands.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_run::StepKind;
+
+use crate::browser;
+use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
+use crate::session::command::SessionCommand;
+use crate::session::lecture::LectureCommand;
+use crate::session::state::Session;
+use crate::session::view::{QuestionState, View};
+use crate::session::work::SceneOpening;
+use crate::texts::Voice;
+
+use super::Store;
+use super::initial::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
+
+impl Store {
+    /// Executes a command. If it fails, a notice says why.
+    pub fn send(&self, command: SessionCommand) {
+        let mut view = (*self.view()).clone();
+        let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
+        let follows_address = command.follows_address();
+        view.notice.take_if(|shown| command.outdates(shown));
+        let result = self.execute(command, &mut view);
+        let has_moved = (self.visit(&view), view.page) != before;
+        if has_moved {
+            view.notice
+                .take_if(|shown| notice.is_some_and(|old| Rc::ptr_eq(shown, &old)));
+            view.lecture.end_blank();
+            browser::scroll_to_top();
+        }
+        // A frame shares its history with the page around it, so it adds no entries.
+        if follows_address {
+            self.0.address_bar.accept();
+        } else if has_moved && view.page != PageView::Embedded {
+            self.0.address_bar.keep_in_history();
+        }
+        if let Err(error) = result {
+            view.notice = Some(Rc::new(Notice::CommandFailed(error)));
+        }
+        self.publish(view, true);
+        self.schedule_frame();
+    }
+
+    fn start_scene(&self, source: &SceneSource, view: &mut View) -> Result<(), CommandError> {
+        self.open_scene(source.clone(), SceneOpening::Start, view)
+    }
+
+    /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
+    fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
+        let is_voting = view.class.is_voting(view.throttled.scene.as_ref());
+        if is_voting && view.page == PageView::Presenting {
+            self.order(&ClassOrder::CloseVote);
+        } else if quiz_waits(view) {
+            self.continue_quiz(view)?;
+        } else if let Some(turn) = view.turn_onwards() {
+            self.lecture(LectureCommand::TurnOnwards(turn), view)?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
+    /// The same for *Back*.
+    fn lead_backwards(&self, view: &mut View) -> Result<bool, CommandError> {
+        if view.question().is_some() {
+            self.0.session.borrow_mut().return_to_question()?;
+        } else if let Some(turn) = view.turn_backwards() {
+            self.lecture(LectureCommand::TurnBackwards(turn), view)?;
+        } else {
+            return Ok(false);
+        }
+        Ok(true)
+    }
+
+    fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
+        let session = || self.0.session.borrow_mut();
+        session().finish_glide()?;
+        if command.needs_run() {
+            session().finish_opening()?;
+        }
+        if command.pauses() {
+            view.playing = false;
+        }
+        match command {
+            SessionCommand::TogglePlay | SessionCommand::NextPause
+                if self.lead_onwards(view)? => {}
+            SessionCommand::PreviousPause if self.lead_backwards(view)? => {}
+            SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
+            SessionCommand::SetSpeed(speed) => view.speed = speed,
+            SessionCommand::Step => session().step(view.step_by())?,
+            SessionCommand::StepBack => session().step_back(view.step_by())?,
+            SessionCommand::SetStepKind(kind) => view.step_kind = kind,
+            SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
+            SessionCommand::Seek(at) => session().seek(at)?,
+            SessionCommand::GoTo(events) => session().go_to(events)?,
+            SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,
+            SessionCommand::GoToMoment(text) => view.playing = session().go_to_moment(&text)?,
+            SessionCommand::ToLive => session().show_latest()?,
+            SessionCommand::RunUntil(condition) => {
+                session().run_until(&condition, false)?;
+                view.playing = true;
+            }
+            SessionCommand::DismissResult => session().playback.wait_mut().dismiss(),
+            SessionCommand::FinishCommands => session().playback.wait_mut().start_for_commands(),
+            SessionCommand::Cancel => session().cancel(),
+
+            SessionCommand::RestartRun => self.start_run(&Rc::clone(&view.setup), view)?,
+            SessionCommand::StartRun(start) => self.start_default_run(start, view)?,
+            SessionCommand::StartRunWith(setup) => self.start_run(&setup, view)?,
+            SessionCommand::StartFresh => self.start_fresh(view)?,
+            SessionCommand::StartFreshOn(system) => self.start_fresh_on(system, view)?,
+            SessionCommand::OpenAddress => self.open_address(view),
+            SessionCommand::OpenFound(fragment) => self.open_found(&fragment, view)?,
+            SessionCommand::OpenFile(text) => self.open_text(&text, view)?,
+            SessionCommand::OpenBackup(backup) => self.open_backup(backup, view)?,
+            SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
+
+            SessionCommand::OpenScene(source) => self.start_scene(&source, view)?,
+            SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
+            SessionCommand::NextPause => view.playing = session().next_pause()?,
+            SessionCommand::PreviousPause => session().previous_pause()?,
+            SessionCommand::ReturnToScene => session().show_pause()?,
+            SessionCommand::Guess(answer) => session().lesson.guess(answer),
+            SessionCommand::LeaveScene => self.leave_scene(view)?,
+            SessionCommand::Learn(learn) => self.learn(learn, view)?,
+            SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
+            SessionCommand::Exam(exam) => self.exam(exam, view)?,
+            SessionCommand::Experiment(asked) => self.experiment(asked, view)?,
+            SessionCommand::Trace(trace) => self.trace(trace, view),
+            SessionCommand::Inspect(chosen) => view.inspection = Some(chosen),
+            SessionCommand::Lecture(lecture) => self.lecture(lecture, view)?,
+            SessionCommand::Class(class) => self.class(class, view)?,
+
+            SessionCommand::SwitchBranch(branch) => {
+                view.notice = None;
+                session().switch_branch(branch)?;
+            }
+            SessionCommand::ShowBranchAt(branch, at) => session().show_branch_at(branch, at)?,
+            SessionCommand::RenameBranch(id, name) => session().branches.rename(id, &name)?,
+            SessionCommand::DeleteBranch(branch) => session().delete_branch(branch)?,
+            SessionCommand::UndeleteBranch => session().undelete_branch()?,
+            SessionCommand::HashBranches => session().hash_branches()?,
+            SessionCommand::CompareBranches(pair) => session().compare_branches(pair)?,
+
+            SessionCommand::ToggleNode(node) => session().toggle_node(node)?,
+            SessionCommand::Act(actions) => session().act(actions)?,
+            SessionCommand::Arrange(wanted) => arrange(&mut session(), wanted, view)?,
+            SessionCommand::Futures(wanted) => futures(&mut session(), wanted, view)?,
+            SessionCommand::Undo => session().undo()?,
+            SessionCommand::Redo => session().redo()?,
+
+            SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
+            SessionCommand::RunLine(node, line) => {
+                view.lecture.close_prompt();
+                session().submit(node, line)?;
+            }
+            SessionCommand::StepThrough(node, line) => write(&mut session(), node, &line, view)?,
+            SessionCommand::ExplainLine(node, line) => explain(&mut session(), node, line, view)?,
+            SessionCommand::TypeInput(id, line) => session().type_input(id, line.as_deref()),
+            SessionCommand::StopCommand(id) => session().stop_command(id),
+            SessionCommand::AddFile(name, bytes) => session().add_file(&name, bytes.to_vec())?,
+
+            SessionCommand::ShowNotice(notice) => view.notice = Some(Rc::new(notice)),
+            SessionCommand::DismissNotice => view.notice = None,
+            SessionCommand::Search(request) => view.search = request,
+            SessionCommand::ShowPage(page) => self.show_page(page, view),
+            SessionCommand::Go(destination) => self.go(destination, view),
+            SessionCommand::Close => self.close_screen(view),
+            SessionCommand::ShowTab(tab) => set_drawer(Some(tab), view),
+            SessionCommand::ToggleDrawer => set_drawer(view.drawer.xor(Some(Tab::Console)), view),
+            SessionCommand::ToggleRoutineMessages => view.shows_all = !view.shows_all,
+            SessionCommand::SetVoice(voice) => set_voice(voice, view),
+            SessionCommand::SetTheme(theme) => set_theme(theme, view),
+        }
+        Ok(())
+    }
+}
+
+fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
+    view.steps_through = false;
+    if view.playing {
+        view.playing = false;
+    } else if session.scene_waits() {
+        view.playing = session.next_pause()?;
+    } else if !session.scene_has_ended() {
+        view.playing = true;
+        session.aim_at_next_pause();
+    }
+    Ok(())
+}
+
+/// Leaves the run to the arrow keys, with the panel in sight.
+fn begin_stepping(view: &mut View) {
+    uncover_panel(view);
+    (view.playing, view.step_kind, view.steps_through) = (false, StepKind::Change, true);
+}
+
+fn write(
+    session: &mut Session,
+    node: NodeId,
+    line: &str,
+    view: &mut View,
+) -> Result<(), CommandError> {
+    begin_stepping(view);
+    session.begin_deed(None)?;
+    session.step_through(node, line)
+}
+
+fn arrange(
+    session: &mut Session,
+    wanted: Arrangement,
+    view: &mut View,
+) -> Result<(), CommandError> {
+    view.lecture.close_prompt();
+    // A live cluster does not wait for the class.
+    if matches!(wanted, Arrangement::Question(_)) && session.remote_to_act_on().is_none() {
+        begin_stepping(view);
+        browser::scroll_to_top();
+    }
+    session.arrange(wanted)
+}
+
+fn futures(
+    session: &mut Session,
+    wanted: FuturesCommand,
+    view: &mut View,
+) -> Result<(), CommandError> {
+    begin_stepping(view);
+    if matches!(wanted, FuturesCommand::Open(_) | FuturesCommand::Close) {
+        browser::scroll_to_top();
+    } else if browser::is_single_column() {
+        browser::scroll_to_named_once_drawn("futures");
+    }
+    session.futures(wanted)
+}
+
+/// Runs a line, and shows the logs and the rules, which explain the step that it causes.
+fn explain(
+    session: &mut Session,
+    node: NodeId,
+    line: String,
+    view: &mut View,
+) -> Result<(), CommandError> {
+    uncover_panel(view);
+    view.picture_choice.choose(Some(Picture::Logs));
+    session.submit(node, line)
+}
+
+/// Whether a quiz waits for the student.
+fn quiz_waits(view: &View) -> bool {
+    let state = view.question_state();
+    state.is_some_and(|state| state != QuestionState::Playing)
+}
+
+fn set_drawer(drawer: Option<Tab>, view: &mut View) {
+    if drawer != view.drawer && browser::is_single_column() {
+        match drawer {
+            Some(Tab::Console) => browser::scroll_to_named_once_drawn("drawer"),
+            Some(_) => browser::scroll_to_named_once_drawn("panel"),
+            None => browser::scroll_to_top(),
+        }
+    }
+    view.drawer = drawer;
+    browser::store(DRAWER_KEY, drawer.map_or("", Tab::test_id));
+}
+
+/// Puts away the form and the tool that would hide the explanation of a step.
+fn uncover_panel(view: &mut View) {
+    view.lecture.close_prompt();
+    view.drawer = view.drawer.and(Some(Tab::Console));
+}
+
+fn set_voice(voice: Voice, view: &mut View) {
+    view.voice = voice;
+    browser::store(VOICE_KEY, voice.name());
+}
+
+fn set_theme(theme: Theme, view: &mut View) {
+    view.theme = theme;
+    browser::store(THEME_KEY, theme.name());
+    browser::set_root_attribute("data-theme", theme.name());
+}

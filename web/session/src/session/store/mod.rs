@@ -1,0 +1,419 @@
+//! The store: the session behind commands and views, and the loop that drives it.
+
+mod address_bar;
+mod assignment;
+mod class;
+mod commands;
+mod exam;
+mod experiment;
+mod frames;
+mod handlers;
+mod hooks;
+mod initial;
+mod language;
+mod learning;
+mod lecture;
+mod live;
+mod navigation;
+mod opening;
+mod plan;
+mod progress;
+mod saving;
+mod setting_aside;
+mod shelf;
+// Natively, this crate is only compiled for its own tests and for those of the components.
+#[cfg(not(target_family = "wasm"))]
+mod still;
+mod studio;
+mod trace;
+
+pub use hooks::{use_branches, use_store, use_view};
+pub use language::{load_language, take_wanted_language};
+pub use studio::Studio;
+
+use std::cell::{Cell, RefCell};
+use std::rc::{Rc, Weak};
+use wasm_bindgen_futures::spawn_local;
+
+use glassraft_lessons::scene::Picture;
+use glassraft_run::{BranchId, StepKind};
+use gloo::events::EventListener;
+use gloo::render::AnimationFrame;
+use gloo::utils::{document, window};
+
+use crate::browser::{self, Connection};
+use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
+use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
+use crate::texts::{self, Voice};
+
+use super::class::ClassState;
+use super::command::SessionCommand;
+use super::exam::ExamState;
+use super::lecture::LectureState;
+use super::state::Session;
+use super::view::{ThrottledView, View};
+use address_bar::AddressBar;
+use initial::{Opened, initial_session};
+use shelf::{Shelf, key_in_history};
+
+/// How often the [`ThrottledView`] is renewed at most, in ms.
+const THROTTLE_MS: f64 = 100.0;
+
+type Listener = Rc<dyn Fn(&View)>;
+
+/// The store of the page. A clone is the same store.
+#[derive(Clone)]
+pub struct Store(Rc<Inner>);
+
+impl PartialEq for Store {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.0, &other.0)
+    }
+}
+
+struct Inner {
+    session: RefCell<Session>,
+    view: RefCell<Rc<View>>,
+    listeners: RefCell<Vec<(u64, Listener)>>,
+    next_listener: Cell<u64>,
+    /// The requested animation frame. Dropping it cancels the request.
+    next_frame: RefCell<Option<AnimationFrame>>,
+    /// The time of the last frame; `None` after a pause.
+    last_frame_ms: Cell<Option<f64>>,
+    /// When the throttled view was renewed.
+    throttled_at_ms: Cell<f64>,
+    address_bar: AddressBar,
+    /// The last link that was made.
+    linked: RefCell<Option<RunLink>>,
+    /// Whether the run has too many actions for a link, so that the fragment is older.
+    exceeds_link: Cell<bool>,
+    autosave: Autosave,
+    page_listeners: RefCell<Vec<EventListener>>,
+    /// The connection to the process that lets phones vote.
+    class: RefCell<Option<Connection>>,
+    /// The number of the run in which a lesson was last left, and how many actions it had then.
+    left_lesson: Cell<Option<(u64, usize)>>,
+    shelf: RefCell<Shelf>,
+    /// The name under which `glassraft open` serves the backup that was opened last.
+    served_file: RefCell<Option<String>>,
+}
+
+/// The link to a run.
+struct RunLink {
+    branch: BranchId,
+    actions: usize,
+    rewrites: u64,
+    /// `None` if there are too many actions for a link.
+    fragment: Option<String>,
+}
+
+impl Store {
+    /// Restores the session of the startup state, or else opens the run of the address.
+    pub fn open(startup: StartupState) -> Self {
+        let initial = initial_session(startup.session, startup.notice);
+        let store = Self::with_session(initial, startup.storage);
+        store.resume_plan();
+        if store.is_guided(&store.view()) && store.view().page != PageView::Embedded {
+            let recovering = store.clone();
+            spawn_local(async move {
+                recovering.recover_own_run().await;
+            });
+        }
+        store
+    }
+
+    fn with_session(initial: Opened, storage: SessionStorage) -> Self {
+        let mut session = initial.session;
+        session.judge_task();
+        let autosave = Autosave::new(storage);
+        let key = initial.id.as_ref().and(key_in_history());
+        autosave.start_session(initial.id);
+        let mut view = View {
+            page: PageView::split(&browser::fragment()).1,
+            drawer: initial::first_drawer(&session),
+            playing: initial.playing,
+            speed: initial.speed.unwrap_or_default(),
+            notice: initial.notice.map(Rc::new),
+            voice: initial::stored_voice(session.origin.start().system),
+            theme: initial::stored_theme(),
+            reduced_motion: browser::prefers_reduced_motion(),
+            progress: Rc::new(stored_progress().unwrap_or_default()),
+            today: browser::today(),
+            ..first_view(&session)
+        };
+        view.picture_choice.choose(browser::picture_in_address());
+        update_picture(&mut view, &session);
+        browser::set_root_attribute("data-theme", view.theme.name());
+        let store = Self::new(
+            session,
+            view,
+            AddressBar::new(browser::fragment()),
+            autosave,
+        );
+        store.shelf().current = key.unwrap_or_else(browser::random);
+        let mut opened = (*store.view()).clone();
+        store.open_cover(PageView::split(&browser::fragment()).0, &mut opened);
+        store.0.view.replace(Rc::new(opened));
+        store.note_run_in_history(&store.0.session.borrow());
+        store.listen_to_page();
+        store.connect_class();
+        store.schedule_frame();
+        store
+    }
+
+    fn new(session: Session, view: View, address_bar: AddressBar, autosave: Autosave) -> Self {
+        Self(Rc::new(Inner {
+            session: RefCell::new(session),
+            view: RefCell::new(Rc::new(view)),
+            listeners: RefCell::default(),
+            next_listener: Cell::default(),
+            next_frame: RefCell::default(),
+            last_frame_ms: Cell::default(),
+            throttled_at_ms: Cell::default(),
+            address_bar,
+            linked: RefCell::default(),
+            exceeds_link: Cell::default(),
+            autosave,
+            page_listeners: RefCell::default(),
+            class: RefCell::default(),
+            left_lesson: Cell::default(),
+            shelf: RefCell::default(),
+            served_file: RefCell::default(),
+        }))
+    }
+
+    /// A store that neither plays nor saves its session, and leaves the address alone.
+    fn detached(session: Session) -> Self {
+        let view = first_view(&session);
+        let autosave = Autosave::new(SessionStorage::default());
+        Self::new(session, view, AddressBar::new(String::new()), autosave)
+    }
+
+    /// The current view.
+    pub fn view(&self) -> Rc<View> {
+        Rc::clone(&self.0.view.borrow())
+    }
+
+    /// Reads what the view does not contain. The session is borrowed meanwhile, so `query` must not send a command.
+    pub fn query<T>(&self, query: impl FnOnce(&Session) -> T) -> T {
+        query(&self.0.session.borrow())
+    }
+
+    /// Whether the run has too many actions for a link.
+    pub fn exceeds_link(&self) -> bool {
+        self.0.exceeds_link.get()
+    }
+
+    /// The saved sessions.
+    pub fn storage(&self) -> SessionStorage {
+        self.0.autosave.storage().clone()
+    }
+
+    /// Updates the view from the session, and passes it to all components.
+    fn publish(&self, mut view: View, mut renew_throttled: bool) {
+        {
+            let mut session = self.0.session.borrow_mut();
+            session.start_newcomer();
+            session.drop_stale_futures();
+            session.judge_task();
+            let mut advances = session.lesson.take_advances();
+            advances.extend(session.take_changed_work(&view.progress));
+            renew_throttled |= !advances.is_empty();
+            progress::record_advances(advances, &session.lesson, &mut view);
+            if session.playback.wait_mut().take_pause_request() {
+                view.playing = false;
+                renew_throttled = true;
+            }
+            if !view.playing && !session.needs_time() {
+                session.playback.pause();
+            }
+            update(&mut view, &mut session, renew_throttled);
+            let former = self.shelf().former;
+            view.has_former = self.shelf().get(former).is_some();
+            if renew_throttled {
+                view.follow_talk();
+                self.remember_plan(&view);
+                self.update_address(&session, &view);
+                view.reduced_motion = browser::prefers_reduced_motion();
+                self.0.throttled_at_ms.set(browser::now_ms());
+            }
+        }
+        self.send_remote_requests();
+        let view = Rc::new(view);
+        *self.0.view.borrow_mut() = Rc::clone(&view);
+        // A listener may add or remove others.
+        let listeners = self.0.listeners.borrow().clone();
+        for (_, listener) in listeners {
+            listener(&view);
+        }
+        if renew_throttled {
+            self.save_soon();
+        }
+    }
+
+    /// Shows what another tab has stored, and the questions of a new day.
+    fn reload_progress(&self) {
+        let mut view = (*self.view()).clone();
+        view.progress = Rc::new(latest_progress(&view.progress));
+        view.today = browser::today();
+        self.publish(view, false);
+    }
+
+    fn listen_to_page(&self) {
+        let on_visibility = self.weakly(|store| {
+            store.schedule_frame();
+            if browser::is_hidden() {
+                store.0.address_bar.write_waiting();
+                store.save_now();
+            } else {
+                store.reload_progress();
+            }
+        });
+        let on_sight = self.weakly(Self::schedule_frame);
+        let on_storage = self.weakly(Self::reload_progress);
+        let on_leave = self.weakly(|store| {
+            store.0.address_bar.write_waiting();
+            store.save_now();
+        });
+        let on_address = self.weakly(|store| {
+            // Some browsers send this event also when the page itself changes the address.
+            if store.0.address_bar.take_change() {
+                store.send(SessionCommand::OpenAddress);
+            } else if let Some(picture) = browser::picture_in_address() {
+                store.send(SessionCommand::ShowPicture(picture));
+            }
+            spawn_local(store.clone().show_wanted_language());
+        });
+        *self.0.page_listeners.borrow_mut() = vec![
+            EventListener::new(&document(), "visibilitychange", move |_| on_visibility()),
+            EventListener::new(&window(), "glassraft-sight", move |_| on_sight()),
+            EventListener::new(&window(), "hashchange", move |_| on_address()),
+            EventListener::new(&window(), "pagehide", move |_| on_leave()),
+            EventListener::new(&window(), "storage", move |_| on_storage()),
+        ];
+    }
+
+    /// A callback that does not keep the store alive.
+    fn weakly(&self, function: impl Fn(&Self) + 'static) -> impl Fn() + 'static {
+        let store = Rc::downgrade(&self.0);
+        move || {
+            if let Some(inner) = Weak::upgrade(&store) {
+                function(&Self(inner));
+            }
+        }
+    }
+}
+
+/// The view of a session that is not played.
+fn first_view(session: &Session) -> View {
+    let throttled = Rc::new(session.throttled_view());
+    View {
+        page: PageView::default(),
+        picture: Picture::default(),
+        picture_choice: PictureChoice::default(),
+        screen: Screen::Run,
+        came_from: Screen::Run,
+        lecture: LectureState::default(),
+        class: ClassState::default(),
+        exam: ExamState::default(),
+        trace: None,
+        search: None,
+        drawer: None,
+        shows_all: false,
+        steps_through: false,
+        inspection: None,
+        has_former: false,
+        fresh_run: None,
+        start: session.origin.start(),
+        setup: Rc::new(session.setup().clone()),
+        runs: 0,
+        playing: false,
+        speed: Speed::default(),
+        step_kind: StepKind::Change,
+        live: session.playback.is_live(),
+        busy: session.is_busy(),
+        now: throttled.now,
+        end: session.visible_end(),
+        window_start: session.window_start(),
+        frame: throttled.frame.clone(),
+        replies: Rc::default(),
+        entries: Rc::default(),
+        input_reader: None,
+        files: Rc::default(),
+        notice: None,
+        voice: Voice::default(),
+        theme: Theme::default(),
+        language: texts::language(),
+        reduced_motion: false,
+        progress: Rc::default(),
+        today: Day(0),
+        quiz: None,
+        throttled,
+    }
+}
+
+/// Updates what the view shows of the session.
+fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
+    session.note_deed();
+    session.lesson.follow_language();
+    if let Some(notice) = session.notice.take() {
+        view.notice = Some(Rc::new(notice));
+    }
+    // A scene can play the same faults in another setup.
+    if *view.setup != *session.setup() {
+        view.setup = Rc::new(session.setup().clone());
+    }
+    update_picture(view, session);
+    view.live = session.playback.is_live();
+    view.busy = session.is_busy();
+    view.now = session.playback.now();
+    view.end = session.visible_end();
+    view.window_start = session.window_start();
+    view.frame = session.playback.frame().clone();
+    view.replies = Rc::clone(&session.playback.picture().replies);
+    if !is_same(session.entries(), &view.entries) {
+        view.entries = Rc::new(session.entries().cloned().collect());
+    }
+    view.input_reader = session.console.entry_reading_input();
+    if renew_throttled {
+        let files = session
+            .files()
+            .iter()
+            .map(|(name, bytes)| (name.to_owned(), bytes.len()));
+        view.files = Rc::new(files.collect());
+        let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
+        view.throttled = Rc::new(throttled);
+    }
+}
+
+fn update_picture(view: &mut View, session: &Session) {
+    view.picture_choice.follow(session.lesson.picture());
+    // The members of a real cluster report neither logs nor messages.
+    let is_real = session
+        .remote
+        .as_ref()
+        .is_some_and(|remote| remote.report.is_some());
+    view.picture = if is_real {
+        Picture::Cluster
+    } else {
+        view.picture_choice.shown(view.setup.system_kind())
+    };
+}
+
+/// Reuses the old `Rc` of each unchanged part, so that comparing views is cheap.
+fn reuse_unchanged(mut new: ThrottledView, old: &ThrottledView) -> ThrottledView {
+    fn reuse<T: PartialEq>(new: &mut Rc<T>, old: &Rc<T>) {
+        if new == old {
+            *new = Rc::clone(old);
+        }
+    }
+    reuse(&mut new.timeline, &old.timeline);
+    reuse(&mut new.branches, &old.branches);
+    reuse(&mut new.findings, &old.findings);
+    new
+}
+
+/// Whether both have the same `Rc`s.
+fn is_same<'a, T: 'a>(one: impl Iterator<Item = &'a Rc<T>>, other: &[Rc<T>]) -> bool {
+    one.map(Rc::as_ptr).eq(other.iter().map(Rc::as_ptr))
+}

@@ -1,0 +1,154 @@
+//! A store that shows single moments of a run, for tests without a browser.
+
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_explanation::narration::Sentence;
+use glassraft_lessons::questions::{Arrangement, WhatIf};
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_lessons::task::TaskSource;
+use glassraft_run::{Branches, Run};
+use glassraft_share::RunStart;
+use glassraft_world::{EventId, SystemKind};
+
+use crate::model::CommandError;
+use crate::session::narration::narrate;
+use crate::session::state::{FIRST_BRANCH, Session};
+use crate::session::work::SceneOpening;
+use crate::texts::Voice;
+use crate::words::systems::{first_key, write_line};
+
+use super::{Store, update};
+
+impl Store {
+    /// A store of a finished run.
+    pub fn still(run: Run) -> Self {
+        let setup = run.setup().clone();
+        let start = RunStart {
+            nodes: setup.nodes,
+            seed: run.recording().seed,
+            system: setup.system_kind(),
+        };
+        let mut session = Session::new(start, setup).expect("a run has a valid setup");
+        session.set_branches(Branches::new(run, FIRST_BRANCH).expect("the name is valid"));
+        Self::detached(session)
+    }
+
+    /// The first screen after a click on *Step through a write*, which writes emma.
+    pub fn stepping_through(system: SystemKind, nodes: u8, seed: u64) -> Self {
+        let start = RunStart {
+            nodes,
+            seed,
+            system,
+        };
+        let fresh = start.setup().and_then(|setup| Session::fresh(start, setup));
+        let store = Self::detached(fresh.expect("the setup is valid"));
+        let line = write_line(system, first_key(system), "emma", true);
+        store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
+        store
+    }
+
+    /// Types a line at the shown moment.
+    pub fn type_still(&self, node: NodeId, line: &str) {
+        self.show(|session| {
+            session
+                .submit(node, line.to_owned())
+                .and_then(|()| finish(session))
+        });
+    }
+
+    /// Takes a step of the default size.
+    pub fn step_still(&self, is_forward: bool) {
+        let step = if is_forward {
+            Session::step
+        } else {
+            Session::step_back
+        };
+        let by = self.view().step_by();
+        self.show(|session| {
+            step(session, by)?;
+            finish(session)?;
+            session.finish_glide()
+        });
+    }
+
+    /// A store of a lesson that was played to its end, at its first pause.
+    pub fn still_lesson(source: SceneSource) -> Self {
+        let mut session =
+            Session::open_scene(source, SceneOpening::Start).expect("the lesson is valid");
+        finish(&mut session).expect("the lesson holds");
+        let store = Self::detached(session);
+        store.show_still_pause(0);
+        store
+    }
+
+    /// Asks one of `view().throttled.questions`.
+    pub fn ask_still(&self, question: WhatIf) {
+        self.show(|session| session.arrange(Arrangement::Question(question)));
+    }
+
+    /// A store of a task that was just opened.
+    pub fn still_task(source: TaskSource) -> Self {
+        let store = Self::detached(Session::open_task(source.into()).expect("the task is valid"));
+        store.show(|_| Ok(()));
+        store
+    }
+
+    /// Shows a pause of the lesson, in the view that the lesson has chosen for it.
+    pub fn show_still_pause(&self, pause: usize) {
+        self.show(|session| session.show_pause_at(pause).and_then(|()| finish(session)));
+    }
+
+    /// The sentences of the run, each with its event.
+    pub fn sentences(&self) -> Vec<(EventId, Sentence)> {
+        let session = self.0.session.borrow();
+        let mut sentences = Vec::new();
+        narrate(
+            session.run(),
+            0,
+            session.run().trace().len(),
+            |id, sentence| {
+                sentences.push((id, sentence));
+            },
+        );
+        sentences
+    }
+
+    /// Shows the moment after this many events.
+    pub fn show_still(&self, events: u64) {
+        self.show(|session| session.go_to(events));
+    }
+
+    /// Shows the moment at a time, between two events or after the last one.
+    pub fn show_time(&self, at: Micros) {
+        self.show(|session| session.seek(at));
+    }
+
+    /// Shows the same moment in a voice.
+    pub fn show_in(&self, voice: Voice) {
+        Rc::make_mut(&mut self.0.view.borrow_mut()).voice = voice;
+    }
+
+    /// Shows the same moment in a view.
+    pub fn show_as(&self, picture: Picture) {
+        Rc::make_mut(&mut self.0.view.borrow_mut())
+            .picture_choice
+            .choose(Some(picture));
+        self.show(|_| Ok(()));
+    }
+
+    fn show(&self, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {
+        let mut view = (*self.view()).clone();
+        let mut session = self.0.session.borrow_mut();
+        go(&mut session).expect("the moment is still recorded");
+        update(&mut view, &mut session, true);
+        *self.0.view.borrow_mut() = Rc::new(view);
+    }
+}
+
+fn finish(session: &mut Session) -> Result<(), CommandError> {
+    while session.is_busy() {
+        session.continue_work(|| false)?;
+    }
+    Ok(())
+}

@@ -1,0 +1,159 @@
+//! Copies of the run and of its scene, from which videos are drawn. The page's own run is left alone.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use glassraft_lessons::scene::{Picture, SceneSource};
+use glassraft_share::{Position, link};
+
+use crate::browser;
+use crate::model::{CommandError, PageView};
+use crate::session::scene_view::SceneView;
+use crate::session::state::Session;
+use crate::session::video::{self, AHEAD_US, Shot, Video};
+use crate::session::view::View;
+use crate::session::work::SceneOpening;
+use crate::words::plan::Staging;
+
+use super::{Store, update};
+
+/// How long a copy is computed at a time, in ms.
+const BUDGET_MS: f64 = 20.0;
+
+/// The videos about the shown moment, and the stores that show their pictures.
+pub struct Studio {
+    pub videos: Vec<Rc<Video>>,
+    run: Store,
+    lesson: Option<Store>,
+}
+
+impl Studio {
+    /// Repeats the run to some seconds after the shown moment, so that a write or an election that is under way ends.
+    /// `None` if `is_wanted` became false meanwhile.
+    pub async fn open(page: &Store, is_wanted: &Cell<bool>) -> Result<Option<Self>, CommandError> {
+        let (recording, shown, source) = page.query(|session| {
+            let source = session.lesson.scene().map(|scene| scene.source.clone());
+            (
+                session.recording().clone(),
+                session.playback.shown(),
+                source,
+            )
+        });
+        let end = Position {
+            events: u64::MAX,
+            at: shown.at + AHEAD_US,
+        };
+        let mut copy = Session::open(recording, Some(end))?;
+        if !finish(&mut copy, is_wanted).await? {
+            return Ok(None);
+        }
+        let mut videos = video::of_run(copy.run(), shown);
+        let mut lesson = None;
+        if let Some(source) = source {
+            let mut scene = Session::open_scene(source, SceneOpening::Start)?;
+            if !finish(&mut scene, is_wanted).await? {
+                return Ok(None);
+            }
+            videos.extend(video::of_lesson(&mut scene));
+            let original = page.view();
+            let store = projected(scene, page, original.picture_choice.chosen());
+            // While the lesson asks about a table or a generated question, that is drawn in place of the run.
+            store.adjust(|view| {
+                view.exam.adopt_table(original.exam.table().cloned());
+                view.screen = original.screen.clone();
+            });
+            lesson = Some(store);
+        }
+        Ok(Some(Self {
+            videos: videos.into_iter().map(Rc::new).collect(),
+            run: projected(copy, page, Some(page.view().picture)),
+            lesson,
+        }))
+    }
+
+    /// The video of a part of a lecture.
+    pub fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
+        let mut scene = Session::open_scene(staging.lesson, SceneOpening::Start)?;
+        scene.finish_opening()?;
+        let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
+        let store = projected(scene, page, None);
+        store.adjust(|view| {
+            view.exam.adopt_table(staging.table);
+            view.screen = staging.screen;
+        });
+        Ok(Self {
+            videos,
+            run: store.clone(),
+            lesson: Some(store),
+        })
+    }
+
+    /// The scene of the lesson.
+    pub fn scene(&self) -> Option<SceneView> {
+        self.lesson.as_ref()?.query(Session::scene_view)
+    }
+
+    /// A store that shows a picture, until the next one is asked for.
+    pub fn show(&self, shot: &Shot) -> Result<Store, CommandError> {
+        let store = self.store(shot);
+        let mut view = (*store.view()).clone();
+        let session = &mut *store.0.session.borrow_mut();
+        if let Some(pause) = shot.pause {
+            session.show_pause_at(pause)?;
+        }
+        let run = session.branches.run();
+        session.playback.show_with_replies(run, shot.moment());
+        // The lesson does not override a view that was chosen for all its pictures.
+        view.picture_choice.forget_lesson();
+        update(&mut view, session, true);
+        *store.0.view.borrow_mut() = Rc::new(view);
+        Ok(store.clone())
+    }
+
+    /// The fragment of an address that opens the moment of a picture; `None` if it is too long for a link.
+    pub fn fragment(&self, shot: &Shot) -> Option<String> {
+        self.store(shot).query(|session| match shot.pause {
+            Some(pause) => {
+                let scene = session.lesson.scene()?.fragment.as_ref()?;
+                Some(SceneSource::with_pause(scene, pause))
+            }
+            None => {
+                let run = link::encode(session.recording()).ok()?;
+                Some(link::with_moment(&run, shot.moment()))
+            }
+        })
+    }
+
+    fn store(&self, shot: &Shot) -> &Store {
+        let lesson = self.lesson.as_ref().filter(|_| shot.pause.is_some());
+        lesson.unwrap_or(&self.run)
+    }
+}
+
+/// Lets a session finish its work. In between, the page draws and takes clicks. Returns whether it is still wanted.
+async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, CommandError> {
+    while session.is_busy() && is_wanted.get() {
+        browser::next_task().await;
+        let end = browser::now_ms() + BUDGET_MS;
+        session.continue_work(|| browser::now_ms() >= end)?;
+    }
+    Ok(is_wanted.get())
+}
+
+/// A store that shows a session as a projector does, in the voice of the page. Without a `picture`, each pause has
+/// that of its lesson.
+fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
+    let store = Store::detached(session);
+    store.adjust(|view| {
+        (view.page, view.voice) = (PageView::Presenting, page.view().voice);
+        view.picture_choice.choose(picture);
+    });
+    store
+}
+
+impl Store {
+    /// Changes the view of a store that no component shows yet.
+    pub(super) fn adjust(&self, change: impl FnOnce(&mut View)) {
+        change(Rc::make_mut(&mut self.0.view.borrow_mut()));
+    }
+}

@@ -1,0 +1,426 @@
+//! The view of a session that the page draws: immutable, and cheap to clone.
+
+use std::borrow::Cow;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_console::{ConsoleEntry, EntryId};
+use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_lessons::questions::WhatIf;
+use glassraft_lessons::scene::Picture;
+use glassraft_run::check::Explanation;
+use glassraft_run::{
+    Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
+    StepBy, StepKind,
+};
+use glassraft_share::RunStart;
+use glassraft_world::promises::Promise;
+use glassraft_world::{EventId, Setup};
+
+use crate::browser;
+use crate::model::{
+    ClassReport, Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView,
+    PictureChoice, Progress, Prompt, Question, Quiz, Screen, SearchRequest, Speed, Tab, TableDraft,
+    TableTopic, Theme, Undoable, reads_like_question,
+};
+use crate::texts::Voice;
+
+use super::captions::Caption;
+use super::class::ClassState;
+use super::comparison::BranchFindings;
+use super::exam::ExamState;
+use super::insight::Insight;
+use super::lecture::LectureState;
+use super::open_trace::OpenTrace;
+use super::replies::ClientReply;
+use super::scene_view::SceneView;
+use super::task_progress::TaskView;
+use super::timeline::TimelineWindow;
+use super::wait::WaitStatus;
+
+/// Everything that the page shows.
+#[derive(Clone)]
+pub struct View {
+    /// How much of the page is shown.
+    pub page: PageView,
+    /// The view in which the run is drawn.
+    pub picture: Picture,
+    /// Who wants to see which view.
+    pub picture_choice: PictureChoice,
+    pub screen: Screen,
+    /// Where closing that screen leads.
+    pub(super) came_from: Screen,
+    pub lecture: LectureState,
+    pub class: ClassState,
+    pub exam: ExamState,
+    /// The trace of a lab that was opened last.
+    pub trace: Option<OpenTrace>,
+    /// The words with which the search is open, or what an address has asked it to do.
+    pub search: Option<SearchRequest>,
+    /// The chosen tool, while the drawer is open.
+    pub drawer: Option<Tab>,
+    /// Whether routine messages are drawn, too.
+    pub shows_all: bool,
+    /// Whether the user steps through a write, so that the arrow keys do not return to a lesson.
+    pub steps_through: bool,
+    /// What the user has chosen to see of a test of programs.
+    pub inspection: Option<Inspection>,
+    /// Whether the run before the last clean start is kept.
+    pub has_former: bool,
+    /// The number of the run that the last clean start began.
+    pub fresh_run: Option<u64>,
+    /// The number of nodes and the seed of the run.
+    pub start: RunStart,
+    pub setup: Rc<Setup>,
+    /// The number of runs that this page showed before.
+    pub runs: u64,
+    pub playing: bool,
+    pub speed: Speed,
+    /// The kind of event that a step goes to.
+    pub step_kind: StepKind,
+    /// Whether the newest moment is shown.
+    pub live: bool,
+    /// Whether work goes on in the background.
+    pub busy: bool,
+    /// The shown time.
+    pub now: Micros,
+    /// The newest time.
+    pub end: Micros,
+    /// The start of the timeline's window.
+    pub window_start: Micros,
+    /// The state of the cluster at the shown time.
+    pub frame: Frame,
+    /// Recent replies to clients, oldest first.
+    pub replies: Rc<VecDeque<ClientReply>>,
+    /// The entries of the console, oldest first.
+    pub entries: Rc<Vec<Rc<ConsoleEntry>>>,
+    /// The command that waits for a typed line.
+    pub input_reader: Option<EntryId>,
+    /// The files of the console with their sizes in bytes.
+    pub files: Rc<Vec<(String, usize)>>,
+    pub notice: Option<Rc<Notice>>,
+    pub voice: Voice,
+    pub theme: Theme,
+    /// The tag of the language of all texts.
+    pub language: &'static str,
+    /// Whether the user prefers steps to continuous motion.
+    pub reduced_motion: bool,
+    /// What the student has done in this browser.
+    pub progress: Rc<Progress>,
+    pub today: Day,
+    /// The quiz that is under way, or the result of the last one.
+    pub quiz: Option<Rc<Quiz>>,
+    pub throttled: Rc<ThrottledView>,
+}
+
+/// The parts that are updated only a few times a second, and after each command. Users could not
+/// read faster changes, and drawing these parts is expensive.
+#[derive(Clone)]
+pub struct ThrottledView {
+    pub frame: Frame,
+    pub now: Micros,
+    /// What is most worth knowing about the cluster.
+    pub situation: Rc<Situation>,
+    /// The step of the present stop, or else the latest one in which a node of the raft crate changed or decided something.
+    pub step: Option<Rc<RaftStep>>,
+    /// The sentence above the view.
+    pub caption: Option<Rc<Caption>>,
+    /// The sentence for screen readers.
+    pub announcement: Option<Rc<Caption>>,
+    pub timeline: Rc<TimelineWindow>,
+    /// The number of events in the active branch, shown or not.
+    pub recorded: u64,
+    /// The number of the oldest events that are no longer recorded.
+    pub dropped: u64,
+    /// The number of user actions in the active branch.
+    pub actions: usize,
+    /// How many of the first actions are the page's own.
+    pub prepared: usize,
+    /// The questions that fit the shown moment, the most obvious first.
+    pub questions: Vec<WhatIf>,
+    /// The question whose later acts lie ahead.
+    pub running_question: Option<WhatIf>,
+    /// What is offered about the futures of the shown moment, and their count once the user has asked.
+    pub futures: Vec<FuturesCommand>,
+    pub forecast: Option<Rc<Forecast>>,
+    pub undoable: Option<Undoable>,
+    pub redoable: Option<Undoable>,
+    /// The promises, each with its first violation.
+    pub promises: Vec<(Promise, Option<Violation>)>,
+    /// The promises whose checks have reached a limit in this run.
+    pub undecided: Vec<Promise>,
+    /// Why a student's program has broken a promise, before or after the shown moment.
+    pub explanation: Option<Rc<Explanation>>,
+    /// What explains the shown moment.
+    pub insight: Rc<Insight>,
+    /// The client operations that were judged up to the shown moment.
+    pub judged: JudgedOperations,
+    /// Whether some events left the record before they were checked.
+    pub unchecked: bool,
+    pub branches: Rc<Vec<Branch>>,
+    /// The active branch.
+    pub branch: BranchId,
+    pub wait_status: WaitStatus,
+    pub findings: Rc<BranchFindings>,
+    /// The scene that is open.
+    pub scene: Option<SceneView>,
+    /// The task that is open.
+    pub task: Option<Rc<TaskView>>,
+    /// The cluster of the process that the page follows.
+    pub cluster: Option<FollowedCluster>,
+}
+
+/// The cluster of a process, as the page follows it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FollowedCluster {
+    /// Whether the user may act on it.
+    pub may_act: bool,
+    /// The number of events up to which the page is known to have the same run.
+    pub confirmed: u64,
+    /// Whether the page still repeats what happened before it was opened.
+    pub is_behind: bool,
+    /// What the members report, if the cluster is a real one.
+    pub report: Option<Rc<ClusterReport>>,
+}
+
+impl ThrottledView {
+    /// Whether all nodes are paused or down.
+    pub fn stands_still(&self) -> bool {
+        let mut nodes = self.frame.nodes.iter();
+        nodes.all(|node| !matches!(node.state, NodeState::Up(_)))
+    }
+}
+
+impl View {
+    /// The number of nodes at the shown moment.
+    pub fn nodes(&self) -> u8 {
+        u8::try_from(self.frame.nodes.len()).unwrap_or(u8::MAX)
+    }
+
+    /// What a step goes to. In the Logs view, whatever a node decides is a change.
+    pub fn step_by(&self) -> StepBy {
+        match (self.picture, self.step_kind) {
+            (Picture::Logs, StepKind::Change) => StepBy::Raft,
+            (_, kind) => kind.into(),
+        }
+    }
+
+    /// Adds the view of the run and that of the page to a fragment without them.
+    pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
+        page.add_to(
+            &self
+                .picture_choice
+                .add_to(fragment, self.setup.system_kind()),
+        )
+    }
+
+    /// Shows the whole page again, but not in a frame of another page.
+    pub(crate) fn leave_presentation(&mut self) {
+        if self.page == PageView::Presenting {
+            self.page = PageView::Full;
+        }
+    }
+
+    /// The table of logs, while its editor covers the run.
+    pub fn edited_table(&self) -> Option<Rc<TableDraft>> {
+        self.exam
+            .table()
+            .filter(|_| self.screen == Screen::Table)
+            .cloned()
+    }
+
+    /// The table that a lesson asks about at its present step, and the topic if the answer is known by now.
+    pub fn voted_table(&self) -> Option<(Rc<TableDraft>, Option<TableTopic>)> {
+        let draft = self
+            .exam
+            .table()
+            .filter(|_| self.screen == Screen::TableVote)?;
+        // The run must not show through while the lesson is still being prepared.
+        let scene = self.throttled.scene.as_ref();
+        let pause = scene.map(|scene| scene.pauses[scene.current]);
+        let topic = *draft.voted.get(pause.map_or(0, |pause| pause.step))?;
+        Some((
+            Rc::clone(draft),
+            pause.is_some_and(|pause| pause.answered).then_some(topic),
+        ))
+    }
+
+    /// The practice question, unless a lesson has its place.
+    pub fn open_exercise(&self) -> Option<Rc<Exercise>> {
+        self.exercise()
+            .filter(|_| !self.screen.is_lesson())
+            .cloned()
+    }
+
+    /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
+    pub fn posed_question(&self) -> Option<Rc<glassraft_practice::Question>> {
+        let exercise = self.exercise()?;
+        let scene = self.throttled.scene.as_ref();
+        let is_posed =
+            exercise.lesson.is_none() || scene.is_none_or(|it| it.current == 0 && !it.left);
+        is_posed.then(|| Rc::clone(&exercise.question))
+    }
+
+    /// The key and the value that the user is typing.
+    pub fn draft(&self) -> Option<&Draft> {
+        match self.lecture.prompt()?.as_ref() {
+            Prompt::Write(draft) => Some(draft),
+            Prompt::WhatIf | Prompt::Hand(_) => None,
+        }
+    }
+
+    /// Whether all of "What happens if …" is open.
+    pub fn lists_questions(&self) -> bool {
+        self.lecture
+            .prompt()
+            .is_some_and(|open| **open == Prompt::WhatIf)
+    }
+
+    /// The latest line of the console, if it reads like a question.
+    pub fn typed_question(&self) -> Option<&str> {
+        let entry = self.entries.last()?;
+        reads_like_question(entry).then_some(&entry.line)
+    }
+
+    /// Whether nothing was done since a clean start.
+    pub fn is_fresh(&self) -> bool {
+        let run = &self.throttled;
+        self.fresh_run == Some(self.runs) && run.actions == run.prepared && run.branches.len() == 1
+    }
+
+    /// The question that a quiz asks.
+    pub fn question(&self) -> Option<Question> {
+        self.quiz.as_ref()?.question()
+    }
+
+    /// How far that question has come.
+    pub fn question_state(&self) -> Option<QuestionState> {
+        let (question, scene) = (self.question()?, self.throttled.scene.as_ref()?);
+        let pause = scene.pauses[scene.current];
+        Some(if scene.left || pause.step != question.step {
+            QuestionState::Left
+        } else if !scene.arrived {
+            QuestionState::Playing
+        } else if pause.answered {
+            QuestionState::Answered
+        } else if scene.guesses.contains_key(&question.step) {
+            QuestionState::Guessed
+        } else {
+            QuestionState::Open
+        })
+    }
+
+    /// Ends the quiz, and keeps its result if it has one.
+    pub(super) fn end_quiz(&mut self) {
+        self.quiz.take_if(|quiz| quiz.answers.is_empty());
+        if let Some(quiz) = &mut self.quiz {
+            Rc::make_mut(quiz).present = None;
+        }
+    }
+
+    /// Whether phones vote on what the projector shows.
+    pub fn has_class(&self) -> bool {
+        self.presented_class().is_some_and(|class| class.phones > 0)
+    }
+
+    /// The class that is open, while the page is presented.
+    pub fn presented_class(&self) -> Option<Rc<ClassReport>> {
+        let opened = self.class.opened();
+        opened
+            .filter(|_| self.page == PageView::Presenting)
+            .cloned()
+    }
+
+    /// Whether light letters stand on a dark ground.
+    pub fn is_dark(&self) -> bool {
+        match self.theme {
+            Theme::Auto => browser::prefers_dark(),
+            theme => theme == Theme::Dark,
+        }
+    }
+
+    /// What the members of a real cluster report. `None` if the cluster is simulated.
+    pub fn report(&self) -> Option<&Rc<ClusterReport>> {
+        self.throttled.cluster.as_ref()?.report.as_ref()
+    }
+}
+
+/// How far the question of a quiz has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum QuestionState {
+    /// The run plays to the question, or to its answer.
+    Playing,
+    Open,
+    /// An answer is chosen, and the run has not shown the right one.
+    Guessed,
+    Answered,
+    /// The student has acted, or moved to another moment.
+    Left,
+}
+
+/// Client operations that are linearizable, unless the promise is broken.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct JudgedOperations {
+    pub count: u64,
+    /// Reads whose clients have allowed an old value.
+    pub may_be_old: u64,
+    /// Whether the search for their order was too long.
+    pub is_undecided: bool,
+}
+
+/// The violation of a promise.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Violation {
+    /// The first event that violates it.
+    pub at: EventId,
+    pub time: Micros,
+    pub evidence: String,
+}
+
+/// An event in a list.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventRow {
+    pub id: EventId,
+    pub at: Micros,
+    pub node: NodeId,
+    pub class: EventClass,
+    /// The event in the words of the trace.
+    pub trace_text: String,
+    pub sentence: Sentence,
+    /// The type that a student's program has given the message of the event.
+    pub own_type: Option<Cow<'static, str>>,
+    /// The promise that it violates first.
+    pub violated: Option<Promise>,
+}
+
+/// The size of the event list, and the shown event in it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct EventListing {
+    pub total: usize,
+    /// The index of the last event at or before the shown moment.
+    pub shown_index: Option<usize>,
+    /// The types of the messages of the run.
+    pub types: Vec<Cow<'static, str>>,
+}
+
+/// Everything about an event.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EventDetail {
+    pub row: EventRow,
+    pub kind: &'static str,
+    pub fields: Vec<EventField>,
+    pub causes: Option<CauseChain>,
+    /// The events that it caused directly.
+    pub effects: Vec<EventRow>,
+    pub has_more_effects: bool,
+}
+
+/// Why an event happened.
+#[derive(Clone, Debug, PartialEq)]
+pub struct CauseChain {
+    /// From the event back to its first cause.
+    pub chain: Vec<EventRow>,
+    /// Where the chain ends.
+    pub end: ChainEnd,
+}

@@ -1,0 +1,133 @@
+//! Saving, reading and deleting sessions.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use glassraft_collections::DynSort as _;
+use glassraft_share::session;
+
+use crate::model::{MAX_BYTES, MAX_NAMED, MAX_UNNAMED, SessionList, SessionSummary, StorageError};
+
+use super::database::Database;
+use super::tab::{self, SessionLock};
+
+/// The saved sessions of this browser, as one tab sees them. A clone is the same storage.
+#[derive(Clone, Default)]
+pub struct SessionStorage(Rc<Inner>);
+
+#[derive(Default)]
+struct Inner {
+    /// `None` until it is open, and if the browser has none.
+    database: RefCell<Option<Rc<Database>>>,
+    lock: SessionLock,
+}
+
+impl SessionStorage {
+    pub(super) fn set_database(&self, database: Database) {
+        *self.0.database.borrow_mut() = Some(Rc::new(database));
+    }
+
+    pub(super) fn is_open(&self) -> bool {
+        self.0.database.borrow().is_some()
+    }
+
+    fn database(&self) -> Result<Rc<Database>, StorageError> {
+        let database = self.0.database.borrow().clone();
+        database.ok_or(StorageError::Unavailable)
+    }
+
+    /// The lock on the id of this tab's session.
+    pub(super) fn lock(&self) -> &SessionLock {
+        &self.0.lock
+    }
+
+    /// All sessions but that of this tab.
+    pub async fn list(&self) -> Result<SessionList, StorageError> {
+        let mut list = self.database()?.summaries().await?;
+        let own_id = self.0.lock.id();
+        list.sessions.retain(|summary| summary.id != own_id);
+        Ok(list)
+    }
+
+    /// Reads a session.
+    pub async fn read(&self, id: &str) -> Result<glassraft_share::Session, StorageError> {
+        let text = self.text(id).await?;
+        session::read(&text).map_err(StorageError::Damaged)
+    }
+
+    /// Reads the text of a session, which is the content of a session file.
+    pub async fn text(&self, id: &str) -> Result<String, StorageError> {
+        self.database()?.text(id).await
+    }
+
+    /// Saves a named session: over that of `summary.id`, or as a new one if the id is empty.
+    pub async fn save(
+        &self,
+        summary: SessionSummary,
+        session: &glassraft_share::Session,
+    ) -> Result<(), StorageError> {
+        self.save_text(summary, &to_text(session)?).await
+    }
+
+    /// As [`Self::save`], with the text of the session.
+    pub async fn save_text(
+        &self,
+        mut summary: SessionSummary,
+        text: &str,
+    ) -> Result<(), StorageError> {
+        if summary.id.is_empty() {
+            let sessions = self.database()?.summaries().await?.sessions;
+            let named = sessions.iter().filter(|session| session.name.is_some());
+            if named.count() >= MAX_NAMED {
+                return Err(StorageError::TooMany);
+            }
+            summary.id = tab::new_id();
+        }
+        self.put(&summary, text).await
+    }
+
+    pub(super) async fn put(
+        &self,
+        summary: &SessionSummary,
+        text: &str,
+    ) -> Result<(), StorageError> {
+        if text.len() > MAX_BYTES {
+            return Err(StorageError::TooLarge(text.len()));
+        }
+        self.database()?.put(summary, text).await
+    }
+
+    /// Deletes a session.
+    pub async fn delete(&self, id: &str) -> Result<(), StorageError> {
+        self.database()?.delete(&[id.to_owned()]).await
+    }
+
+    /// Deletes unnamed sessions beyond [`MAX_UNNAMED`], but none that a tab has locked: first those in which the user
+    /// did nothing, then the oldest.
+    pub(super) async fn delete_old(&self) -> Result<(), StorageError> {
+        let database = self.database()?;
+        let sessions = database.summaries().await?.sessions;
+        let mut unnamed: Vec<_> = sessions
+            .into_iter()
+            .filter(|summary| summary.name.is_none())
+            .collect();
+        unnamed.sort_dyn_by_key(|summary| !summary.has_changes());
+        let old = unnamed.into_iter().skip(MAX_UNNAMED);
+        let mut ids: Vec<String> = old.map(|old| old.id).collect();
+        if ids.is_empty() {
+            return Ok(());
+        }
+        let locked = tab::locked_ids().await;
+        ids.retain(|id| !locked.contains(id));
+        database.delete(&ids).await
+    }
+}
+
+/// The text of a session file, after checking that it can be read again.
+pub(super) fn to_text(session: &glassraft_share::Session) -> Result<String, StorageError> {
+    session::check(session).map_err(StorageError::ExceedsLimits)?;
+    let mut text = String::new();
+    // Writing to a string cannot fail.
+    let _infallible = session::write(&mut text, session);
+    Ok(text)
+}

@@ -82,7 +82,7 @@ impl Purpose {
     fn bundler(self) -> [&'static str; 4] {
         let profile = match self {
             Self::Run | Self::Publish => "--profile=dev",
-            Self::Develop => "--profile=bundler",
+            Self::Develop => "--profile=release",
         };
         [
             "--locked",

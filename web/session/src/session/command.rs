@@ -14,8 +14,8 @@ use glassraft_share::{Position, RunStart};
 use glassraft_world::{Action, Setup, SystemKind};
 
 use crate::model::{
-    Destination, FuturesCommand, Inspection, Item, Notice, PageView, Prompt, QuizKind,
-    SearchRequest, SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
+    Destination, FuturesCommand, Inspection, Item, Notice, PageView, QuizKind, SearchRequest,
+    SessionToOpen, Speed, Tab, TaskToOpen, Theme, TrialId,
 };
 use crate::texts::Voice;
 
@@ -249,73 +249,4 @@ groups! {
     TableCommand => ExamCommand::Table,
     ChangeCommand => ExamCommand::Change,
     ExploreCommand => ExamCommand::Explore,
-}
-
-impl SessionCommand {
-    /// Whether it opens what the address already names, and so adds no entry to the browser's history.
-    pub(super) fn follows_address(&self) -> bool {
-        match self {
-            Self::Trace(TraceCommand::Open(source)) => source.served_as.is_some(),
-            other => *other == Self::OpenAddress,
-        }
-    }
-
-    /// Whether it is about the run that the user sees, and not about the page or another run.
-    pub(super) fn needs_run(&self) -> bool {
-        matches!(
-            self,
-            Self::Step
-                | Self::StepBack
-                | Self::NextPause
-                | Self::Learn(LearnCommand::RestartTask)
-                | Self::PreviousPause
-                | Self::ToggleNode(_)
-                | Self::Act(_)
-                | Self::Arrange(_)
-                | Self::Futures(_)
-                | Self::Undo
-                | Self::Redo
-                | Self::SubmitLine(..)
-                | Self::RunLine(..)
-                | Self::ExplainLine(..)
-                | Self::StepThrough(..)
-                | Self::TypeInput(..)
-        )
-    }
-
-    /// Whether a notice is about something that this command takes back or moves on from.
-    pub(super) fn outdates(&self, notice: &Notice) -> bool {
-        match notice {
-            Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run(),
-            Notice::Unavailable(_) => self.needs_run() || matches!(self, Self::Search(_)),
-            Notice::BranchStarted { .. }
-            | Notice::PromiseBroken { .. }
-            | Notice::CommandFailed(_) => {
-                matches!(self, Self::Undo | Self::Redo | Self::Arrange(_))
-            }
-            _ => false,
-        }
-    }
-
-    /// Whether it pauses the run, also if it fails then.
-    pub(super) fn pauses(&self) -> bool {
-        matches!(
-            self,
-            Self::Step
-                | Self::StepBack
-                | Self::Seek(_)
-                | Self::GoTo(_)
-                | Self::PreviousPause
-                | Self::ReturnToScene
-                | Self::ShowMoment(_)
-                | Self::ShowBranchAt(..)
-                | Self::ExplainLine(..)
-                | Self::StepThrough(..)
-                | Self::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
-                | Self::Undo
-                | Self::Redo
-                | Self::HashBranches
-                | Self::CompareBranches(_)
-        )
-    }
 }

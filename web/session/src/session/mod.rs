@@ -38,6 +38,7 @@ mod caches;
 mod captions;
 mod class;
 mod command;
+mod command_properties;
 mod comparison;
 mod completion;
 mod conflict;

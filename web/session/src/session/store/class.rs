@@ -32,7 +32,7 @@ impl Store {
         let on_close = self.weakly(|store| {
             let mut view = (*store.view()).clone();
             let had_class = view.class.disconnect();
-            store.publish(view, false);
+            store.conclude(view, false);
             if had_class {
                 store.send(SessionCommand::ShowNotice(Notice::ClassDisconnected));
             }
@@ -59,7 +59,7 @@ impl Store {
             view.page = PageView::Full;
             view.notice = Some(Rc::new(Notice::Refused(reason)));
         }
-        self.publish(view, news.is_waiting);
+        self.conclude(view, news.is_waiting);
         if news.is_decided {
             self.send(SessionCommand::NextPause);
         }

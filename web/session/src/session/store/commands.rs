@@ -10,6 +10,7 @@ use glassraft_run::StepKind;
 use crate::browser;
 use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
 use crate::session::command::SessionCommand;
+use crate::session::command_properties::Properties;
 use crate::session::lecture::LectureCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
@@ -24,9 +25,11 @@ impl Store {
     pub fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
         let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
-        let follows_address = command.follows_address();
-        view.notice.take_if(|shown| command.outdates(shown));
-        let result = self.execute(command, &mut view);
+        let properties = Properties::of(&command);
+        view.notice.take_if(|shown| properties.outdates(shown));
+        let result = self
+            .prepare(properties, &mut view)
+            .and_then(|()| self.execute(command, &mut view));
         let has_moved = (self.visit(&view), view.page) != before;
         if has_moved {
             view.notice
@@ -35,7 +38,7 @@ impl Store {
             browser::scroll_to_top();
         }
         // A frame shares its history with the page around it, so it adds no entries.
-        if follows_address {
+        if properties.follows_address {
             self.0.address_bar.accept();
         } else if has_moved && view.page != PageView::Embedded {
             self.0.address_bar.keep_in_history();
@@ -43,7 +46,7 @@ impl Store {
         if let Err(error) = result {
             view.notice = Some(Rc::new(Notice::CommandFailed(error)));
         }
-        self.publish(view, true);
+        self.conclude(view, true);
         self.schedule_frame();
     }
 
@@ -78,19 +81,28 @@ impl Store {
         Ok(true)
     }
 
+    /// Ends what is under way and would get in the way of a command with these properties.
+    fn prepare(&self, properties: Properties, view: &mut View) -> Result<(), CommandError> {
+        let mut session = self.0.session.borrow_mut();
+        session.finish_glide()?;
+        if properties.needs_run {
+            session.finish_opening()?;
+        }
+        view.playing &= !properties.pauses;
+        Ok(())
+    }
+
     fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
         let session = || self.0.session.borrow_mut();
-        session().finish_glide()?;
-        if command.needs_run() {
-            session().finish_opening()?;
-        }
-        if command.pauses() {
-            view.playing = false;
+        let is_taken = match command {
+            SessionCommand::TogglePlay | SessionCommand::NextPause => self.lead_onwards(view)?,
+            SessionCommand::PreviousPause => self.lead_backwards(view)?,
+            _ => false,
+        };
+        if is_taken {
+            return Ok(());
         }
         match command {
-            SessionCommand::TogglePlay | SessionCommand::NextPause
-                if self.lead_onwards(view)? => {}
-            SessionCommand::PreviousPause if self.lead_backwards(view)? => {}
             SessionCommand::TogglePlay => toggle_play(&mut session(), view)?,
             SessionCommand::SetSpeed(speed) => view.speed = speed,
             SessionCommand::Step => session().step(view.step_by())?,

@@ -58,7 +58,7 @@ impl Store {
         // If no frame follows, this one has to update the throttled part, too.
         let has_ended = needed_time && !self.0.session.borrow().needs_time();
         let is_throttle_over = now - self.0.throttled_at_ms.get() >= THROTTLE_MS;
-        self.publish(view, is_throttle_over || was_busy || has_ended);
+        self.conclude(view, is_throttle_over || was_busy || has_ended);
         *self.0.next_frame.borrow_mut() = None;
         self.schedule_frame();
     }

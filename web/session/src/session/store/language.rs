@@ -47,6 +47,6 @@ impl Store {
         if !is_loaded {
             view.notice = Some(Rc::new(Notice::LanguageMissing));
         }
-        self.publish(view, true);
+        self.conclude(view, true);
     }
 }

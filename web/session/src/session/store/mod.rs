@@ -209,45 +209,59 @@ impl Store {
         self.0.autosave.storage().clone()
     }
 
-    /// Updates the view from the session, and passes it to all components.
-    fn publish(&self, mut view: View, mut renew_throttled: bool) {
-        {
-            let mut session = self.0.session.borrow_mut();
-            session.start_newcomer();
-            session.drop_stale_futures();
-            session.judge_task();
-            let mut advances = session.lesson.take_advances();
-            advances.extend(session.take_changed_work(&view.progress));
-            renew_throttled |= !advances.is_empty();
-            progress::record_advances(advances, &session.lesson, &mut view);
-            if session.playback.wait_mut().take_pause_request() {
-                view.playing = false;
-                renew_throttled = true;
-            }
-            if !view.playing && !session.needs_time() {
-                session.playback.pause();
-            }
-            update(&mut view, &mut session, renew_throttled);
-            let former = self.shelf().former;
-            view.has_former = self.shelf().get(former).is_some();
-            if renew_throttled {
-                view.follow_talk();
-                self.remember_plan(&view);
-                self.update_address(&session, &view);
-                view.reduced_motion = browser::prefers_reduced_motion();
-                self.0.throttled_at_ms.set(browser::now_ms());
-            }
-        }
+    /// Draws the consequences of a change to the session or the view, and shows the result.
+    fn conclude(&self, mut view: View, renews_throttled: bool) {
+        let is_urgent = self.settle(&mut view);
+        self.refresh(&mut view, renews_throttled || is_urgent);
         self.send_remote_requests();
+        self.publish(view);
+        if renews_throttled || is_urgent {
+            self.save_soon();
+        }
+    }
+
+    /// Judges the task, records the student's progress, and pauses the run if it has arrived. Returns whether the throttled
+    /// part of the view has to show the result at once.
+    fn settle(&self, view: &mut View) -> bool {
+        let mut session = self.0.session.borrow_mut();
+        session.start_newcomer();
+        session.drop_stale_futures();
+        session.judge_task();
+        let mut advances = session.lesson.take_advances();
+        advances.extend(session.take_changed_work(&view.progress));
+        let has_advanced = !advances.is_empty();
+        progress::record_advances(advances, &session.lesson, view);
+        let has_arrived = session.playback.wait_mut().take_pause_request();
+        view.playing &= !has_arrived;
+        if !view.playing && !session.needs_time() {
+            session.playback.pause();
+        }
+        has_advanced || has_arrived
+    }
+
+    /// Updates the view and the address from the session.
+    fn refresh(&self, view: &mut View, renews_throttled: bool) {
+        let mut session = self.0.session.borrow_mut();
+        update(view, &mut session, renews_throttled);
+        let former = self.shelf().former;
+        view.has_former = self.shelf().get(former).is_some();
+        if renews_throttled {
+            view.follow_talk();
+            self.remember_plan(view);
+            self.update_address(&session, view);
+            view.reduced_motion = browser::prefers_reduced_motion();
+            self.0.throttled_at_ms.set(browser::now_ms());
+        }
+    }
+
+    /// Passes the view to all components.
+    fn publish(&self, view: View) {
         let view = Rc::new(view);
         *self.0.view.borrow_mut() = Rc::clone(&view);
         // A listener may add or remove others.
         let listeners = self.0.listeners.borrow().clone();
         for (_, listener) in listeners {
             listener(&view);
-        }
-        if renew_throttled {
-            self.save_soon();
         }
     }
 
@@ -256,7 +270,7 @@ impl Store {
         let mut view = (*self.view()).clone();
         view.progress = Rc::new(latest_progress(&view.progress));
         view.today = browser::today();
-        self.publish(view, false);
+        self.conclude(view, false);
     }
 
     fn listen_to_page(&self) {

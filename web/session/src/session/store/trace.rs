@@ -36,7 +36,7 @@ impl Store {
                 return false;
             };
             open.state = state;
-            self.publish(view, false);
+            self.conclude(view, false);
             true
         };
         let fragment = source.served_as.as_deref().unwrap_or_default();

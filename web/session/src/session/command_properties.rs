@@ -1,0 +1,147 @@
+//! What the store has to know about a command before it executes it.
+
+use crate::model::{Notice, Prompt};
+
+use super::command::{LearnCommand, SessionCommand, TraceCommand};
+use super::lecture::LectureCommand;
+
+#[derive(Clone, Copy)]
+pub(super) struct Properties {
+    /// Whether it opens what the address already names, and so adds no entry to the browser's history.
+    pub(super) follows_address: bool,
+    /// Whether it is about the run that the user sees, and not about the page or another run.
+    pub(super) needs_run: bool,
+    /// Whether it pauses the run, also if it fails then.
+    pub(super) pauses: bool,
+    /// Whether it takes back or replaces the last action.
+    replaces_action: bool,
+    is_search: bool,
+}
+
+/// The properties of most commands.
+const PLAIN: Properties = Properties {
+    follows_address: false,
+    needs_run: false,
+    pauses: false,
+    replaces_action: false,
+    is_search: false,
+};
+const ON_RUN: Properties = Properties {
+    needs_run: true,
+    ..PLAIN
+};
+
+impl Properties {
+    /// The match names every command, so that a new one cannot get its properties by accident.
+    pub(super) fn of(command: &SessionCommand) -> Self {
+        use SessionCommand as C;
+
+        match command {
+            C::Step | C::StepBack | C::PreviousPause | C::ExplainLine(..) | C::StepThrough(..) => {
+                Self {
+                    pauses: true,
+                    ..ON_RUN
+                }
+            }
+            C::Undo | C::Redo => Self {
+                pauses: true,
+                replaces_action: true,
+                ..ON_RUN
+            },
+            C::Arrange(_) => Self {
+                replaces_action: true,
+                ..ON_RUN
+            },
+            C::NextPause
+            | C::Learn(LearnCommand::RestartTask)
+            | C::ToggleNode(_)
+            | C::Act(_)
+            | C::Futures(_)
+            | C::SubmitLine(..)
+            | C::RunLine(..)
+            | C::TypeInput(..) => ON_RUN,
+            C::Seek(_)
+            | C::GoTo(_)
+            | C::ReturnToScene
+            | C::ShowMoment(_)
+            | C::ShowBranchAt(..)
+            | C::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
+            | C::HashBranches
+            | C::CompareBranches(_) => Self {
+                pauses: true,
+                ..PLAIN
+            },
+            C::OpenAddress => Self {
+                follows_address: true,
+                ..PLAIN
+            },
+            C::Trace(TraceCommand::Open(source)) => Self {
+                follows_address: source.served_as.is_some(),
+                ..PLAIN
+            },
+            C::Search(_) => Self {
+                is_search: true,
+                ..PLAIN
+            },
+            C::TogglePlay
+            | C::SetSpeed(_)
+            | C::SetStepKind(_)
+            | C::ShowPicture(_)
+            | C::GoToMoment(_)
+            | C::ToLive
+            | C::RunUntil(_)
+            | C::DismissResult
+            | C::FinishCommands
+            | C::Cancel
+            | C::RestartRun
+            | C::StartRun(_)
+            | C::StartRunWith(_)
+            | C::StartFresh
+            | C::StartFreshOn(_)
+            | C::OpenFound(_)
+            | C::OpenFile(_)
+            | C::OpenBackup(_)
+            | C::OpenSession(_)
+            | C::OpenScene(_)
+            | C::Guess(_)
+            | C::LeaveScene
+            | C::GoOnFrom(..)
+            | C::Learn(_)
+            | C::Assignment(_)
+            | C::Exam(_)
+            | C::Trace(_)
+            | C::Experiment(_)
+            | C::Class(_)
+            | C::Lecture(_)
+            | C::Inspect(_)
+            | C::SwitchBranch(_)
+            | C::RenameBranch(..)
+            | C::DeleteBranch(_)
+            | C::UndeleteBranch
+            | C::StopCommand(_)
+            | C::AddFile(..)
+            | C::ShowNotice(_)
+            | C::DismissNotice
+            | C::ShowPage(_)
+            | C::Go(_)
+            | C::Close
+            | C::ShowTab(_)
+            | C::ToggleDrawer
+            | C::ToggleRoutineMessages
+            | C::SetVoice(_)
+            | C::SetTheme(_) => PLAIN,
+        }
+    }
+
+    /// Whether a notice is about something that the command takes back or moves on from.
+    pub(super) fn outdates(self, notice: &Notice) -> bool {
+        match notice {
+            Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run,
+            Notice::Unavailable(_) => self.needs_run || self.is_search,
+            Notice::BranchStarted { .. }
+            | Notice::PromiseBroken { .. }
+            | Notice::CommandFailed(_) => self.replaces_action,
+            _ => false,
+        }
+    }
+}

@@ -81,7 +81,7 @@ impl Session {
         if let Some(done) = arranged.preparation {
             self.notice = Some(Notice::Prepared(done));
         }
-        self.playback.begin_step();
+        self.stepping.begin(&mut self.playback);
         self.go_to(arranged.shown.events)
     }
 
@@ -91,7 +91,7 @@ impl Session {
             self.playback.frame().events == self.event_count() && self.playback.is_live();
         let may_act = is_newest
             && !self.is_busy()
-            && !self.playback.is_gliding()
+            && !self.stepping.is_gliding()
             && self.scripted().is_none();
         let frame = self.branches.run().frame();
         let Some(node) = self

@@ -52,12 +52,15 @@ impl Session {
                     self.work = Some(Work::LookAhead(copy, by));
                     return Ok(());
                 }
-                return self.finish_look_ahead(copy, by);
+                return self
+                    .take_step(|stepping, parts| Ok(stepping.finish_look_ahead(parts, copy, by)));
             }
             Work::Search(mut search, by) => {
                 match search.advance(self.branches.run_mut(), &mut over_budget) {
                     SearchProgress::Found(id) => {
-                        return self.start_glide(GlideTarget::Forward(by, id));
+                        let target = GlideTarget::Forward(by, id);
+                        return self
+                            .take_step(|stepping, parts| Ok(stepping.start_glide(parts, target)));
                     }
                     SearchProgress::NotFound => self.catch_up(),
                     SearchProgress::Searching => {
@@ -95,7 +98,9 @@ impl Session {
                 return self.continue_returning(replay, state, over_budget);
             }
             Work::Compare(work) => return self.continue_comparing(work, over_budget),
-            Work::Futures => return self.continue_futures(over_budget),
+            Work::Futures => {
+                self.work = self.futures.advance(over_budget)?.then_some(Work::Futures);
+            }
             Work::Hash(work) => return self.continue_hashing(work, over_budget),
         }
         Ok(())

@@ -14,6 +14,7 @@ use glassraft_world::promises::Promise;
 use super::event_list::EventList;
 use super::insight::Insight;
 use super::playback::Playback;
+use super::stepping_state::SteppingState;
 use super::view::EventListing;
 
 /// An explanation, with the violation that it explains.
@@ -102,6 +103,7 @@ impl Caches {
         &self,
         branches: &Branches,
         playback: &Playback,
+        stepping: &SteppingState,
         is_lesson: bool,
     ) -> Rc<Insight> {
         let (branch, run) = (branches.active(), branches.run());
@@ -110,11 +112,12 @@ impl Caches {
             *last = None;
         }
         let (_, stories) = cached.get_or_insert_with(|| (branch, Stories::new(run)));
-        let previous = last.take_if(|_| !playback.is_gliding());
+        let previous = last.take_if(|_| !stepping.is_gliding());
         Rc::clone(last.get_or_insert_with(|| {
             Rc::new(Insight::new(
                 run,
                 playback,
+                stepping.has_stepped(),
                 stories,
                 previous.as_deref(),
                 is_lesson,

@@ -3,23 +3,16 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use glassraft_experiments::Sample;
-use glassraft_futures::{FUTURES, Question};
-use glassraft_run::ReplayTarget;
+use glassraft_futures::Question;
 use glassraft_world::EventId;
 
 use crate::model::{CommandError, Forecast, FuturesCommand, Undoable};
-use crate::{browser, words};
+use crate::words;
 
+use super::futures_state::{Example, FuturesState, Opening, pass_time};
 use super::insight::Insight;
-use super::playback::repeat;
-use super::playing::replay_target;
-use super::sampling::{Example, Sampling, pass_time};
 use super::state::Session;
 use super::work::{Deferred, Work};
-
-/// The least time that is spent on futures in an animation frame, in ms. Only their count moves meanwhile.
-const SLICE_MS: f64 = 30.0;
 
 impl Session {
     /// In a task, futures would do the student's work, and a live cluster does not wait for them.
@@ -27,10 +20,7 @@ impl Session {
         if self.lesson.task().is_some() || self.follows() && self.playback.is_live() {
             return Vec::new();
         }
-        let is_example = self
-            .sampling
-            .as_ref()
-            .is_some_and(|it| it.has_example_on(self.branch()));
+        let is_example = self.futures.has_example_on(self.branch());
         let questions =
             Question::offered(self.run(), self.playback.frame(), insight.story.as_ref());
         let asked = questions.into_iter().map(FuturesCommand::Ask);
@@ -41,20 +31,15 @@ impl Session {
 
     /// The count, while its moment is shown.
     pub(super) fn forecast(&self) -> Option<Rc<Forecast>> {
-        let sampling = self.sampling.as_ref()?;
-        (sampling.moment == (self.branch(), self.playback.shown()))
-            .then(|| Rc::new(sampling.forecast()))
+        let shown = (self.branch(), self.playback.shown());
+        self.futures.forecast(shown).map(Rc::new)
     }
 
-    /// Forgets the futures once the user has cancelled them, or has left both their moment and their examples.
     pub(super) fn drop_stale_futures(&mut self) {
-        let (branch, shown) = (self.branch(), self.playback.shown());
+        let shown = (self.branch(), self.playback.shown());
         let is_running = matches!(self.work, Some(Work::Futures));
-        self.sampling.take_if(|it| {
-            let is_near = it.moment == (branch, shown)
-                || it.has_example_on(branch) && self.branches.get(it.moment.0).is_some();
-            !(is_near && (is_running || it.sample.is_complete()))
-        });
+        self.futures
+            .drop_if_stale(&self.branches, shown, is_running);
     }
 
     pub(super) fn futures(&mut self, command: FuturesCommand) -> Result<(), CommandError> {
@@ -62,13 +47,13 @@ impl Session {
             FuturesCommand::Ask(question) => self.ask_futures(&question)?,
             FuturesCommand::Open(number) => self.open_future(number)?,
             FuturesCommand::Return => {
-                if let Some((branch, shown)) = self.sampling.as_ref().map(|it| it.moment) {
+                if let Some((branch, shown)) = self.futures.moment() {
                     self.switch_branch(branch)?;
                     self.finish_opening()?;
                     self.show_opened(Some(shown))?;
                 }
             }
-            FuturesCommand::Close => self.sampling = None,
+            FuturesCommand::Close => self.futures = FuturesState::default(),
         }
         Ok(())
     }
@@ -82,9 +67,12 @@ impl Session {
             self.go_to(last.0 + 1)?;
         }
         // The run may have played on since the question was offered.
-        let insight =
-            self.caches
-                .insight(&self.branches, &self.playback, self.scripted().is_some());
+        let insight = self.caches.insight(
+            &self.branches,
+            &self.playback,
+            &self.stepping,
+            self.scripted().is_some(),
+        );
         let offered = Question::offered(self.run(), self.playback.frame(), insight.story.as_ref());
         let Some(question) = offered
             .into_iter()
@@ -94,88 +82,29 @@ impl Session {
         };
         self.playback.wait_mut().cancel();
         self.playback.wait_mut().hold_commands(true);
-        let (run, shown) = (self.run(), self.playback.shown());
-        let mut sampling = Sampling {
-            question,
-            moment: (self.branch(), shown),
-            target: replay_target(shown.events),
-            replay: None,
-            points: insight.no_return.clone(),
-            futures: None,
-            safety: None,
-            sample: Sample::new(FUTURES),
-            examples: Vec::new(),
-        };
-        if (shown.events, shown.at) == (self.event_count(), self.end()) && !self.follows() {
-            sampling.target = ReplayTarget::End {
-                step: run.steps(),
-                at: run.now(),
-            };
-            sampling.start_from(run);
-        } else {
-            sampling.replay = Some(repeat(run, sampling.target)?);
-        }
-        self.sampling = Some(sampling);
+        let shown = self.playback.shown();
+        let is_newest =
+            (shown.events, shown.at) == (self.event_count(), self.end()) && !self.follows();
+        let (points, moment) = (insight.no_return.clone(), (self.branch(), shown));
+        self.futures = FuturesState::ask(question, points, self.run(), moment, is_newest)?;
         self.start_work(Work::Futures)
-    }
-
-    pub(super) fn continue_futures(
-        &mut self,
-        mut over_budget: impl FnMut() -> bool,
-    ) -> Result<(), CommandError> {
-        let Some(sampling) = &mut self.sampling else {
-            return Ok(());
-        };
-        let deadline_ms = browser::now_ms() + SLICE_MS;
-        let mut should_pause = || browser::now_ms() >= deadline_ms && over_budget();
-        if let Some(replay) = &mut sampling.replay
-            && replay
-                .advance(&mut should_pause)
-                .map_err(CommandError::Run)?
-                .done
-            && let Some(mut run) = sampling.replay.take().and_then(|it| it.into_run())
-        {
-            pass_time(&mut run, sampling.moment.1.at);
-            sampling.start_from(&run);
-        }
-        if let Some(futures) = &sampling.futures {
-            sampling.sample.advance(futures, should_pause);
-        }
-        if sampling.replay.is_some() || sampling.futures.is_some() && !sampling.sample.is_complete()
-        {
-            self.work = Some(Work::Futures);
-        }
-        Ok(())
     }
 
     /// Records a future up to its outcome, and shows its beginning.
     fn open_future(&mut self, number: u32) -> Result<(), CommandError> {
-        let Some(sampling) = self
-            .sampling
-            .as_ref()
-            .filter(|it| it.moment.0 == self.branch())
-        else {
-            return Ok(());
-        };
-        let is_intact = |example: &&Example| {
-            let recording = || self.branches.recording(example.branch);
-            example.number == number
-                && recording().is_some_and(|it| it.actions.len() == example.actions)
-        };
-        if let Some(&Example { branch, events, .. }) = sampling.examples.iter().find(is_intact) {
-            return self.show_branch_at(branch, events);
-        }
-        let (Some(futures), Some(&future)) = (
-            &sampling.futures,
-            sampling.sample.measures().get(number as usize),
-        ) else {
-            return Ok(());
-        };
-        let (actions, target, at) = (
-            futures.actions(number),
-            sampling.target,
-            sampling.moment.1.at,
-        );
+        let (future, target, at, actions) =
+            match self.futures.opening(number, &self.branches, self.branch()) {
+                None => return Ok(()),
+                Some(Opening::Known(example)) => {
+                    return self.show_branch_at(example.branch, example.events);
+                }
+                Some(Opening::New {
+                    future,
+                    target,
+                    at,
+                    actions,
+                }) => (future, target, at, actions),
+            };
         self.remember(Some(Undoable::Question));
         self.branches.fork(target, None)?;
         self.start_work(Work::ActivateBranch(Deferred::Nothing))?;
@@ -191,13 +120,11 @@ impl Session {
             events: self.event_count(),
             actions: self.run().action_count(),
         };
-        if let Some(kept) = &mut self.sampling {
-            kept.examples.push(example);
-        }
+        self.futures.add_example(example);
         let end = self.end() + future.span_us;
         self.branches.run_mut().advance(end);
         self.run_checks();
-        self.playback.begin_step();
+        self.stepping.begin(&mut self.playback);
         self.go_to(example.events)
     }
 }

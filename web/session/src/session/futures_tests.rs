@@ -55,7 +55,7 @@ fn an_example_ends_as_counted_and_leads_back_to_the_count() -> Result<(), Comman
         assert_eq!(session.branches.list().count(), 3);
         session.go_to(0)?;
         session.drop_stale_futures();
-        assert!(session.sampling.is_none());
+        assert!(session.futures.moment().is_none());
     }
     Ok(())
 }

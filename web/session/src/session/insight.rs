@@ -35,6 +35,7 @@ impl Insight {
     pub(super) fn new(
         run: &Run,
         playback: &Playback,
+        has_stepped: bool,
         stories: &mut Stories,
         previous: Option<&Self>,
         is_lesson: bool,
@@ -68,7 +69,7 @@ impl Insight {
             subject: stop.clone().or_else(narrated),
             stop,
             shows_table: playback.picture().shows_table(),
-            has_stepped: playback.has_stepped(),
+            has_stepped,
             no_return: if is_lesson {
                 Vec::new()
             } else {

@@ -7,7 +7,9 @@
 //!
 //! The rest of its state is in parts with private fields:
 //!
-//! - [`playback`]: the shown moment, the step that is under way, and what playing waits for;
+//! - [`playback`]: the shown moment, and what playing waits for;
+//! - [`stepping_state`]: the step that is under way;
+//! - [`futures_state`]: the futures of a moment, and the branches that show examples of them;
 //! - [`lesson`]: the open scene or task, and what the student has achieved;
 //! - [`origin`]: where the run comes from, and whether it may be saved;
 //! - [`findings`]: the results of checking, hashing and comparing branches;
@@ -51,6 +53,7 @@ mod findings;
 mod following;
 mod fresh;
 mod futures;
+mod futures_state;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod futures_tests;
 mod glide;
@@ -69,7 +72,6 @@ mod program;
 mod remote;
 mod replies;
 mod requests;
-mod sampling;
 mod saved;
 mod scene;
 mod scene_progress;
@@ -78,6 +80,7 @@ mod sequence;
 mod side_by_side;
 mod state;
 mod stepping;
+mod stepping_state;
 mod store;
 mod story;
 mod talk;

@@ -15,7 +15,6 @@ use crate::browser;
 use crate::model::CommandError;
 
 use super::captions::Caption;
-use super::glide::{Glide, GlideTarget};
 use super::narration::{caption_at, narrate};
 use super::picture::Picture;
 use super::replies::REPLY_SHOWN_US;
@@ -28,11 +27,8 @@ pub(super) struct Playback {
     /// Whether the newest moment is shown. Events of the last step may still follow.
     live: bool,
     wait: Wait,
-    /// The step that is under way. Meanwhile the picture has a moment in between, and `live` is about its beginning.
-    glide: Option<Glide>,
     /// A copy of the active branch, for events that are no longer recorded or have not happened yet.
     copy: Option<Box<Replay>>,
-    has_stepped: bool,
     /// Whether the moments are the pictures of a video.
     is_filmed: bool,
 }
@@ -44,9 +40,7 @@ impl Playback {
             picture: Picture::new(nodes),
             live: true,
             wait: Wait::default(),
-            glide: None,
             copy: None,
-            has_stepped: false,
             is_filmed: false,
         }
     }
@@ -54,7 +48,6 @@ impl Playback {
     /// Drops all that belongs to a run that was replaced. The picture stays until another moment is shown.
     pub(super) fn forget_run(&mut self) {
         self.wait = Wait::default();
-        self.glide = None;
         self.copy = None;
     }
 
@@ -93,17 +86,6 @@ impl Playback {
     pub(super) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
         last.filter(|_| self.now() == self.frame().at && !self.is_filmed)
-    }
-
-    pub(super) fn has_stepped(&self) -> bool {
-        self.has_stepped
-    }
-
-    /// Leaves the run to the user's steps, so that nothing else moves it.
-    pub(super) fn begin_step(&mut self) {
-        self.wait.cancel();
-        self.wait.hold_commands(true);
-        self.has_stepped = true;
     }
 
     pub(super) fn wait(&self) -> &Wait {
@@ -286,36 +268,10 @@ impl Playback {
         }
     }
 
-    /// Starts the animation of a step from the shown moment to a time.
-    pub(super) fn start_glide(&mut self, to: Micros, target: GlideTarget) {
-        let origin = (self.picture.frame.clone(), self.picture.now);
-        self.glide = Some(Glide::new(origin, to, target));
-    }
-
-    pub(super) fn is_gliding(&self) -> bool {
-        self.glide.is_some()
-    }
-
-    /// Shows the next moment of the animation. Returns whether it is over.
-    pub(super) fn continue_glide(&mut self, run: &Run, passed_ms: f64) -> bool {
-        let glide = self.glide.as_mut();
-        let Some(at) = glide.and_then(|glide| glide.advance(passed_ms)) else {
-            return true;
-        };
-        // Moments that are no longer recorded are skipped.
-        if let Ok(frame) = run.frame_at(at) {
-            self.picture.frame = frame;
-            self.picture.now = at;
-        }
-        false
-    }
-
-    /// Ends the animation, and returns the step that is still to be taken. The picture goes back to where the step began,
-    /// because the narrator has seen none of the moments in between.
-    pub(super) fn end_glide(&mut self) -> Option<GlideTarget> {
-        let (origin, target) = self.glide.take()?.into_ends();
-        (self.picture.frame, self.picture.now) = origin;
-        Some(target)
+    /// Shows a moment that the animation of a step passes through. The narrator does not see it, and the moment is as live
+    /// as the one at which the step began.
+    pub(super) fn show_in_passing(&mut self, frame: Frame, at: Micros) {
+        (self.picture.frame, self.picture.now) = (frame, at);
     }
 
     /// The events after the shown moment up to a time. If they are no longer recorded, the run is
@@ -375,4 +331,12 @@ impl Playback {
 pub(super) fn repeat(run: &Run, target: ReplayTarget) -> Result<Box<Replay>, CommandError> {
     let replay = Replay::new(Rc::new(run.recording().clone()), target);
     replay.map(Box::new).map_err(CommandError::Run)
+}
+
+/// The moment after this many events, for a replay.
+pub(super) fn replay_target(events: u64) -> ReplayTarget {
+    match events.checked_sub(1) {
+        Some(last) => ReplayTarget::Event(EventId(last)),
+        None => ReplayTarget::End { step: 0, at: 0 },
+    }
 }

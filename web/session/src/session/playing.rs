@@ -3,7 +3,6 @@
 use glassraft_base::Micros;
 use glassraft_console::EventOrTime;
 use glassraft_run::{Frame, ReplayTarget, SeekError};
-use glassraft_world::EventId;
 use glassraft_world::promises::Verdict;
 
 use crate::browser;
@@ -11,6 +10,7 @@ use crate::model::{CommandError, Notice, Speed};
 
 use super::pace::{self, whole_us};
 use super::playback::repeat;
+use super::playback::replay_target;
 use super::state::Session;
 use super::work::Work;
 
@@ -36,8 +36,8 @@ impl Session {
         if self.is_busy() {
             return self.continue_work(over_budget);
         }
-        if self.playback.is_gliding() {
-            return self.continue_glide(passed_ms);
+        if self.stepping.is_gliding() {
+            return self.take_step(|stepping, parts| Ok(stepping.continue_glide(parts, passed_ms)));
         }
         if self.follows() {
             let passed_us = whole_us(passed_ms * 1_000.0);
@@ -91,7 +91,7 @@ impl Session {
         let wait = self.playback.wait();
         let serves_console =
             self.console.advances_time() && !wait.holds_commands() || wait.is_for_commands();
-        self.playback.is_gliding() || self.playback.is_live() && serves_console
+        self.stepping.is_gliding() || self.playback.is_live() && serves_console
     }
 
     /// Pauses the run, because a promise was broken for the first time.
@@ -261,13 +261,5 @@ impl Session {
     /// Checks the promises up to the newest event.
     pub(super) fn run_checks(&mut self) {
         self.findings.check(&mut self.console, self.branches.run());
-    }
-}
-
-/// The moment after this many events, for a replay.
-pub(super) fn replay_target(events: u64) -> ReplayTarget {
-    match events.checked_sub(1) {
-        Some(last) => ReplayTarget::Event(EventId(last)),
-        None => ReplayTarget::End { step: 0, at: 0 },
     }
 }

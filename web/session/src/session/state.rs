@@ -17,12 +17,13 @@ use crate::model::Notice;
 
 use super::caches::Caches;
 use super::findings::Findings;
+use super::futures_state::FuturesState;
 use super::lesson::Lesson;
 use super::origin::Origin;
 use super::picture::Picture;
 use super::playback::Playback;
 use super::remote::Remote;
-use super::sampling::Sampling;
+use super::stepping_state::SteppingState;
 use super::timeline::TimelineWindow;
 use super::undo_stack::UndoStack;
 use super::view::{FollowedCluster, JudgedOperations, ThrottledView, Violation};
@@ -45,7 +46,8 @@ pub struct Session {
     pub(super) findings: Findings,
     pub(super) caches: Caches,
     pub(super) undo: UndoStack,
-    pub(super) sampling: Option<Sampling>,
+    pub(super) futures: FuturesState,
+    pub(super) stepping: SteppingState,
     /// A node that the user has added to etcd, and that no script is going to start.
     pub(super) newcomer: Option<NodeId>,
     /// The work that goes on in the background.
@@ -69,7 +71,8 @@ impl Session {
             findings: Findings::default(),
             caches: Caches::default(),
             undo: UndoStack::default(),
-            sampling: None,
+            futures: FuturesState::default(),
+            stepping: SteppingState::default(),
             newcomer: None,
             work: None,
             remote: None,
@@ -90,7 +93,8 @@ impl Session {
         self.playback.forget_run();
         self.findings = Findings::default();
         self.caches = Caches::default();
-        self.sampling = None;
+        self.futures = FuturesState::default();
+        self.stepping.forget_run();
         self.console.abort_all();
         self.run_checks();
     }
@@ -180,9 +184,12 @@ impl Session {
             Some(_) => self.visible_end().saturating_sub(1),
             None => self.end(),
         };
-        let insight =
-            self.caches
-                .insight(&self.branches, &self.playback, self.scripted().is_some());
+        let insight = self.caches.insight(
+            &self.branches,
+            &self.playback,
+            &self.stepping,
+            self.scripted().is_some(),
+        );
         ThrottledView {
             frame: frame.clone(),
             now: *now,

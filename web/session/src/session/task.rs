@@ -11,7 +11,7 @@ use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{Advance, CommandError, Notice, Progress, TaskOwner, TaskToOpen};
 
-use super::playing::replay_target;
+use super::playback::replay_target;
 use super::state::{FIRST_BRANCH, Session};
 use super::work::{Deferred, Work};
 

@@ -44,13 +44,18 @@ fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
     let newest = session.playback.shown();
     session.seek(0).expect("it is recorded");
     let target = GlideTarget::Forward(StepKind::Event.into(), EventId(newest.events - 1));
-    session.playback.start_glide(newest.at, target);
-    session.continue_glide(100.0).expect("it is recorded");
+    session
+        .stepping
+        .animate(&session.playback, newest.at, target);
+    let glide = |gliding: &mut Session, ms| {
+        gliding.take_step(|stepping, parts| Ok(stepping.continue_glide(parts, ms)))
+    };
+    glide(&mut session, 100.0).expect("it is recorded");
     assert!((1..newest.at).contains(&session.playback.shown().at));
     assert!(!session.playback.is_live());
-    session.continue_glide(1_000.0).expect("it is recorded");
+    glide(&mut session, 1_000.0).expect("it is recorded");
     assert_eq!(session.playback.shown().events, newest.events);
-    assert!(session.playback.is_live() && !session.playback.is_gliding());
+    assert!(session.playback.is_live() && !session.stepping.is_gliding());
 }
 
 #[test]

@@ -7,8 +7,7 @@ use glassraft_world::{Action, SystemKind};
 
 use crate::model::{CommandError, Notice, Undoable};
 
-use super::playback::repeat;
-use super::playing::replay_target;
+use super::playback::{repeat, replay_target};
 use super::state::Session;
 use super::undo_stack::{Begun, Checkpoint, States};
 use super::work::Work;

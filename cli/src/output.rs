@@ -11,15 +11,19 @@ pub(crate) const WIDTH: usize = 100;
 
 /// A paragraph as whole lines. The first begins with `start`, and the others are indented as far.
 pub(crate) fn wrapped(start: &str, text: &str) -> String {
-    let (mut lines, mut line) = (String::new(), start.to_owned());
-    for word in text.split_whitespace() {
-        if line.len() > start.len() && line.chars().count() + word.chars().count() > WIDTH {
-            lines.extend([line.trim_end(), "\n"]);
-            line = " ".repeat(start.len());
-        }
-        line.extend([word, " "]);
+    let words = Vec::from_iter(text.split_whitespace()).join(" ");
+    let indent = start.chars().count();
+    let lines = glassraft_base::text::wrapped(&words, WIDTH.saturating_sub(indent));
+    let paragraph = start.to_owned() + &lines.join(&format!("\n{:indent$}", ""));
+    paragraph.trim_end().to_owned() + "\n"
+}
+
+/// Joins parts as in "a, b and c".
+pub(crate) fn listed(parts: &[String]) -> String {
+    match parts {
+        [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
+        _ => parts.concat(),
     }
-    lines + line.trim_end() + "\n"
 }
 
 /// Prints a text that is all that a command has to do.

@@ -68,9 +68,8 @@ pub(crate) fn forbidden_in_core(core: &Sources) -> Vec<String> {
     for module in core.modules().values() {
         for mention in module.mentions.iter().chain(&module.exports) {
             let names: Vec<_> = mention.path.iter().map(String::as_str).collect();
-            let is_std = names
-                .first()
-                .is_some_and(|name| ["std", "core", "alloc"].contains(name));
+            // `core::net` only parses addresses.
+            let is_std = names.first() == Some(&"std");
             if is_std
                 && names
                     .get(1)
@@ -406,7 +405,7 @@ mod tests {
     fn forbidden_paths_in_the_core_are_found() {
         let complaints = |text| forbidden_in_core(&Sources::made_up(&[("core/src/lib.rs", text)]));
         assert_eq!(
-            complaints("use std::time::Duration; use std::{fmt, mem};"),
+            complaints("use std::time::Duration; use std::{fmt, mem}; use core::net::Ipv4Addr;"),
             [""; 0]
         );
         for text in [

@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use glassraft_base::text::{self, Align};
 use glassraft_diagnosis::{Index, NodeState, Role};
 
 /// Longer logs are folded, so that a column stands for a stretch of indexes in which no log changes its term.
@@ -83,15 +84,7 @@ pub(super) fn table(nodes: &[NodeState]) -> String {
                 .collect(),
         );
     }
-    let width = |column: usize| rows.iter().map(|row| row[column].len()).max().unwrap_or(0);
-    let line = |row: &Vec<String>| {
-        let cells: Vec<_> = row
-            .iter()
-            .enumerate()
-            .map(|(column, text)| format!("{text:<0$}", width(column)))
-            .collect();
-        format!("    {}\n", cells.join("  ").trim_end())
-    };
+    let lines = text::columns(&rows, Align::Left);
     let meanings = [
         ("#", "is in a snapshot, or too far back to show"),
         ("?", "is unknown"),
@@ -102,6 +95,6 @@ pub(super) fn table(nodes: &[NodeState]) -> String {
     let legend: String = used
         .map(|(sign, meaning)| format!("; {sign} {meaning}"))
         .collect();
-    rows.iter().map(line).collect::<String>()
+    String::from_iter(lines.iter().map(|line| format!("    {line}\n")))
         + &format!("    (Each entry is shown as its term{legend}.)\n")
 }

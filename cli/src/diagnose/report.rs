@@ -3,13 +3,13 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_diagnosis::{
-    CHECKED, Departure, Finding, Mistake, Outcome, Summary, UNSEEN, Verdict,
+    CHECKED, Departure, Finding, Mistake, Outcome, Summary, UNSEEN, Verdict, counted,
 };
 
 use super::case::{Case, Cases};
-use super::summary::{self, counted, listed};
+use super::summary;
 use crate::arguments::BaseUrl;
-use crate::output::wrapped;
+use crate::output::{listed, wrapped};
 
 /// Further tests with the same finding are only counted.
 const MAX_NAMED_TESTS: usize = 3;

@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use glassraft_diagnosis::{Finding, Outcome, Summary};
+use glassraft_diagnosis::{Finding, Outcome, Summary, counted};
 
 use super::case::Cases;
-use crate::output::wrapped;
+use crate::output::{listed, wrapped};
 
 pub(super) fn paragraphs(cases: &Cases, summary: &Summary<'_>) -> Vec<String> {
     let departing = cases.verdicts().filter(|of| !of.is_clean()).count();
@@ -22,18 +22,6 @@ pub(super) fn paragraphs(cases: &Cases, summary: &Summary<'_>) -> Vec<String> {
         failures(cases, summary),
     ];
     all.into_iter().filter(|text| !text.is_empty()).collect()
-}
-
-pub(super) fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
-}
-
-/// Joins parts as in "a, b and c".
-pub(super) fn listed(parts: &[String]) -> String {
-    match parts {
-        [most @ .., last] if !most.is_empty() => format!("{} and {last}", most.join(", ")),
-        _ => parts.concat(),
-    }
 }
 
 fn verb(outcome: Outcome) -> &'static str {

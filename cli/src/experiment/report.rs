@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 
+use glassraft_base::text::{Align, columns};
 use glassraft_experiments::{
     Case, Experiment, Kind, MAX_CHART_TRIALS, Parameter, Point, Published, Series, Start, Summary,
     ms,
@@ -148,18 +149,14 @@ fn published(figure: Published) -> String {
 
 /// Aligns rows that have the same columns, and omits the empty columns.
 fn table(rows: &[Row]) -> String {
-    let mut lines = vec![String::new(); rows.len() + 1];
+    let mut cells = vec![Vec::new(); rows.len() + 1];
     for (column, (title, _)) in rows.first().into_iter().flatten().enumerate() {
-        let cells = || rows.iter().map(|row| row[column].1.as_str());
-        if let Some(widest @ 1..) = cells().map(str::len).max() {
-            let width = widest.max(title.len());
-            for (line, cell) in lines.iter_mut().zip([*title].into_iter().chain(cells())) {
-                *line += &format!("{cell:>width$}  ");
+        let values = || rows.iter().map(|row| row[column].1.as_str());
+        if values().any(|value| !value.is_empty()) {
+            for (line, cell) in cells.iter_mut().zip([*title].into_iter().chain(values())) {
+                line.push(cell.to_owned());
             }
         }
     }
-    lines
-        .iter()
-        .flat_map(|line| [line.trim_end(), "\n"])
-        .collect()
+    columns(&cells, Align::Right).join("\n") + "\n"
 }

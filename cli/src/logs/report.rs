@@ -6,8 +6,8 @@ use glassraft_lessons::what_if::{
 };
 use glassraft_logs::{Cell, Fate, Names, Reading, Row, Table, Violation, configuration_text};
 
-use super::storyboard::{self, listed, with_votes};
-use crate::output;
+use super::storyboard::{self, with_votes};
+use crate::output::{self, listed};
 
 const INDENT: &str = "  ";
 

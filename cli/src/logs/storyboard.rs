@@ -10,14 +10,6 @@ use crate::output::WIDTH;
 /// The number of spaces between two panels.
 const GAP: usize = 4;
 
-/// `a, b and c`.
-pub(super) fn listed(parts: &[String]) -> String {
-    match parts {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => parts.concat(),
-    }
-}
-
 /// `with the votes of n2 and n3`.
 pub(super) fn with_votes(voters: &[NodeId]) -> String {
     match voters {

@@ -14,6 +14,7 @@ mod deprecated;
 #[cfg(target_arch = "wasm32")]
 mod entropy;
 pub mod etcd_api;
+pub mod go;
 mod invariant;
 pub mod json;
 pub mod kubernetes;

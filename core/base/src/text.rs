@@ -13,6 +13,49 @@ pub fn cut(text: &str, max_chars: usize) -> Option<&str> {
     Some(&text[..end])
 }
 
+/// Breaks a text at spaces into lines of at most `width` characters, except where a single word is longer.
+#[must_use]
+pub fn wrapped(text: &str, width: usize) -> Vec<String> {
+    let mut lines: Vec<String> = Vec::new();
+    for word in text.split(' ') {
+        match lines.last_mut() {
+            Some(line) if line.chars().count() + word.chars().count() < width => {
+                *line += &format!(" {word}");
+            }
+            _ if word.is_empty() => {}
+            _ => lines.push(word.to_owned()),
+        }
+    }
+    lines
+}
+
+/// The side of its column at which a cell stands.
+#[derive(Clone, Copy, Debug)]
+pub enum Align {
+    /// As for words.
+    Left,
+    /// As for numbers.
+    Right,
+}
+
+/// One line for each row, with the cells in columns that are two blanks apart.
+pub fn columns(rows: &[impl AsRef<[String]>], align: Align) -> Vec<String> {
+    let width = |column: usize| {
+        let cells = rows.iter().filter_map(|row| row.as_ref().get(column));
+        cells.map(|cell| cell.chars().count()).max().unwrap_or(0)
+    };
+    let count = rows.iter().map(|row| row.as_ref().len()).max();
+    let widths = Vec::from_iter((0..count.unwrap_or(0)).map(width));
+    let line = |row: &[String]| {
+        let padded = row.iter().zip(&widths).map(|(cell, room)| match align {
+            Align::Left => format!("{cell:<room$}  "),
+            Align::Right => format!("{cell:>room$}  "),
+        });
+        String::from_iter(padded).trim_end().to_owned()
+    };
+    rows.iter().map(|row| line(row.as_ref())).collect()
+}
+
 /// Microseconds as seconds with all digits: `1.500000`.
 pub fn decimal_seconds(us: u64) -> String {
     format!("{}.{:06}", us / 1_000_000, us % 1_000_000)
@@ -51,7 +94,15 @@ pub fn parse_decimal(text: &str, unit: u64) -> Option<u128> {
 
 #[cfg(test)]
 mod tests {
-    use super::{seconds, shorten};
+    use super::{Align, columns, seconds, shorten, wrapped};
+
+    #[test]
+    fn lines_and_columns_are_measured_in_characters() {
+        assert_eq!(wrapped("äö ü toolong a b", 4), ["äö ü", "toolong", "a b"]);
+        let rows = [["µs", "x"], ["1", ""]].map(|row| row.map(str::to_owned));
+        assert_eq!(columns(&rows, Align::Left), ["µs  x", "1"]);
+        assert_eq!(columns(&rows, Align::Right), ["µs  x", " 1"]);
+    }
 
     #[test]
     fn only_long_texts_are_cut() {

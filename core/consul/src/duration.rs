@@ -1,28 +1,24 @@
 //! Durations as Go writes them: `15s`, `1m30s`.
 
-/// The units with their length in ms.
-const UNITS: [(&str, u64); 4] = [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000)];
+use glassraft_base::go::parse_duration_ns;
 
-/// Reads a duration in whole units, in ms. The error is Go's.
+const UNITS: [&str; 4] = ["ms", "s", "m", "h"];
+
+/// Reads a duration in whole units, in ms. Saved runs depend on which texts are refused, so it takes fewer than Go does.
 pub(super) fn parse_ms(text: &str) -> Result<u64, String> {
-    let invalid = || format!("time: invalid duration {text:?}");
     let is_digit = |character: char| character.is_ascii_digit();
-    let mut rest = text;
-    let mut total_ms: u64 = 0;
-    while !rest.is_empty() && rest != "0" {
-        let digits = rest.find(|character| !is_digit(character));
-        let (number, unit) = rest.split_at(digits.ok_or_else(invalid)?);
-        let (unit, left) = unit.split_at(unit.find(is_digit).unwrap_or(unit.len()));
-        let known = UNITS.iter().find(|(name, _)| *name == unit);
-        let unit_ms = known.ok_or_else(invalid)?.1;
-        let count: u64 = number.parse().map_err(|_| invalid())?;
-        total_ms = total_ms.saturating_add(count.saturating_mul(unit_ms));
-        rest = left;
-    }
-    if text.is_empty() {
-        Err(invalid())
-    } else {
-        Ok(total_ms)
+    let with_units = text
+        .strip_suffix('0')
+        .filter(|rest| rest.ends_with(char::is_alphabetic));
+    let is_whole = text
+        .split(is_digit)
+        .all(|unit| unit.is_empty() || UNITS.contains(&unit))
+        && text
+            .split(|it| !is_digit(it))
+            .all(|number| number.is_empty() || number.parse::<u64>().is_ok());
+    match parse_duration_ns(with_units.unwrap_or(text)) {
+        Ok(ns) if is_whole => Ok(u64::try_from(ns / 1_000_000).unwrap_or(u64::MAX)),
+        _ => Err(format!("time: invalid duration {text:?}")),
     }
 }
 
@@ -35,7 +31,8 @@ mod tests {
         assert_eq!(parse_ms("15s"), Ok(15_000));
         assert_eq!(parse_ms("1m30s500ms"), Ok(90_500));
         assert_eq!(parse_ms("0"), Ok(0));
-        for invalid in ["", "5", "s", "5 s", "5x"] {
+        assert_eq!(parse_ms("5s0"), Ok(5_000));
+        for invalid in ["", "5", "s", "5 s", "5x", "5s00", "-5s", "1.5s", "5us"] {
             assert!(parse_ms(invalid).is_err(), "{invalid}");
         }
     }

@@ -24,6 +24,7 @@ mod verdict;
 
 pub use moment::{NodeState, Role, Standing};
 pub use observation::{Observation, Sign};
+pub use observe::counted;
 pub use read::{FieldNames, MAX_TRACE_BYTES, ReadError, Reader, is_trace};
 pub use rule::Rule;
 pub use summary::{Mistake, Summary};

@@ -98,10 +98,7 @@ impl Parameter {
 }
 
 pub(crate) fn quoted(text: &str) -> String {
-    match text.char_indices().nth(MAX_QUOTED_CHARS) {
-        Some((end, _)) => format!("{}…", &text[..end]),
-        None => text.to_owned(),
-    }
+    glassraft_base::shorten(text, MAX_QUOTED_CHARS)
 }
 
 pub(crate) fn not_one_of(name: &str, text: &str, allowed: &[&str]) -> Wording {

@@ -1,5 +1,6 @@
 //! Questions and their answers as plain text, for a monospaced font.
 
+use glassraft_base::text::wrapped;
 use glassraft_base::{Wording, wording};
 
 use crate::answer::{Input, joined};
@@ -33,7 +34,7 @@ impl Question {
     /// The question, with room for the answer. `say` puts a text into the sheet's language.
     #[must_use]
     pub fn text(&self, say: impl Fn(&Wording) -> String) -> String {
-        let mut lines = wrapped(&say(self.prompt()));
+        let mut lines = wrapped(&say(self.prompt()), WIDTH);
         let longest = self.rows().iter().map(|row| row.log().len()).max();
         let indexes = joined(1..=longest.unwrap_or(0), " ");
         let corner = say(&wording!("index"));
@@ -50,7 +51,7 @@ impl Question {
         }
         if let Some(message) = self.message() {
             lines.extend([String::new(), format!("{}:", say(&message.title()))]);
-            lines.extend(wrapped(&said(message.fields(), &say).join(", ")));
+            lines.extend(wrapped(&said(message.fields(), &say).join(", "), WIDTH));
         }
         lines.push(String::new());
         for part in self.parts() {
@@ -61,7 +62,7 @@ impl Question {
                 Input::Choice(_) => "_".repeat(4),
                 Input::Log { .. } | Input::Nodes(_) => "_".repeat(20),
             };
-            lines.extend(wrapped(&format!("{}  {room}", say(part.label()))));
+            lines.extend(wrapped(&format!("{}  {room}", say(part.label())), WIDTH));
         }
         ended(&lines)
     }
@@ -72,10 +73,10 @@ impl Question {
         let mut lines = vec![format!("{} ({})", say(&self.topic().name()), self.id())];
         for (part, value) in self.parts().iter().zip(self.right().values()) {
             let (label, answer) = (say(part.label()), say(&value.wording()));
-            lines.extend(wrapped(&format!("{label}  [{answer}]")));
+            lines.extend(wrapped(&format!("{label}  [{answer}]"), WIDTH));
         }
         for reason in self.reasons() {
-            lines.extend(wrapped(&say(reason.rule())));
+            lines.extend(wrapped(&say(reason.rule()), WIDTH));
             lines.extend(reason.check().map(|check| format!("  {check}")));
         }
         ended(&lines)
@@ -107,21 +108,6 @@ fn listed(head: String, facts: impl Iterator<Item = String>) -> Vec<String> {
         line += &fact;
     }
     lines.push(line);
-    lines
-}
-
-/// Breaks a text at spaces.
-fn wrapped(text: &str) -> Vec<String> {
-    let mut lines: Vec<String> = Vec::new();
-    for word in text.split(' ') {
-        match lines.last_mut() {
-            Some(line) if line.chars().count() + word.chars().count() < WIDTH => {
-                *line += &format!(" {word}");
-            }
-            _ if word.is_empty() => {}
-            _ => lines.push(word.to_owned()),
-        }
-    }
     lines
 }
 

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeOptions;
 use glassraft_base::etcd_api::parse_urls;
+use glassraft_base::go::{Flag, read_flag};
 use glassraft_base::stdio::displayed;
 use glassraft_collections::SortedMap;
 use glassraft_world::validate_options;
@@ -10,46 +11,53 @@ use crate::etcdctl::{named_members, parse_bool, parse_duration_us};
 use crate::machines::NamedMember;
 use crate::shell::variables::Variables;
 
-/// The flags that the simulation follows. In these lists, a question mark ends a flag that needs no value.
+/// The flags that the simulation follows.
 const SIMULATED: &str = "name data-dir initial-cluster initial-cluster-state initial-cluster-token \
-    initial-advertise-peer-urls listen-peer-urls advertise-client-urls listen-client-urls force-new-cluster? \
-    quota-backend-bytes snapshot-count snapshot-catchup-entries heartbeat-interval election-timeout pre-vote? \
-    strict-reconfig-check? watch-progress-notify-interval";
+    initial-advertise-peer-urls listen-peer-urls advertise-client-urls listen-client-urls force-new-cluster \
+    quota-backend-bytes snapshot-count snapshot-catchup-entries heartbeat-interval election-timeout pre-vote \
+    strict-reconfig-check watch-progress-notify-interval";
 
 /// Flags about certificates, logs and the operating system, which change nothing that the console could show.
-const HARMLESS: &str = "cert-file key-file client-cert-auth? client-cert-file client-key-file client-crl-file \
-    client-cert-allowed-hostname trusted-ca-file auto-tls? peer-cert-file peer-key-file peer-client-cert-auth? \
+const HARMLESS: &str = "cert-file key-file client-cert-auth client-cert-file client-key-file client-crl-file \
+    client-cert-allowed-hostname trusted-ca-file auto-tls peer-cert-file peer-key-file peer-client-cert-auth \
     peer-client-cert-file peer-client-key-file peer-trusted-ca-file peer-cert-allowed-cn peer-cert-allowed-hostname \
-    peer-auto-tls? peer-crl-file peer-skip-client-san-verification? self-signed-cert-validity cipher-suites cors \
-    host-whitelist tls-min-version tls-max-version logger log-outputs log-level log-format debug? enable-log-rotation? \
-    log-rotation-config-json warning-unary-request-duration warning-apply-duration enable-pprof? metrics \
-    listen-metrics-urls listen-client-http-urls enable-grpc-gateway? memory-mlock? socket-reuse-port? \
-    socket-reuse-address? max-snapshots max-wals backend-bbolt-freelist-type bcrypt-cost v2-deprecation \
-    enable-distributed-tracing? distributed-tracing-address distributed-tracing-service-name \
+    peer-auto-tls peer-crl-file peer-skip-client-san-verification self-signed-cert-validity cipher-suites cors \
+    host-whitelist tls-min-version tls-max-version logger log-outputs log-level log-format debug enable-log-rotation \
+    log-rotation-config-json warning-unary-request-duration warning-apply-duration enable-pprof metrics \
+    listen-metrics-urls listen-client-http-urls enable-grpc-gateway memory-mlock socket-reuse-port \
+    socket-reuse-address max-snapshots max-wals backend-bbolt-freelist-type bcrypt-cost v2-deprecation \
+    enable-distributed-tracing distributed-tracing-address distributed-tracing-service-name \
     distributed-tracing-instance-id distributed-tracing-sampling-rate";
 
 /// Flags that would make a difference, so the console says that they have no effect.
-const IGNORED: &str = "auto-compaction-retention auto-compaction-mode wal-dir initial-election-tick-advance? \
+const IGNORED: &str = "auto-compaction-retention auto-compaction-mode wal-dir initial-election-tick-advance \
     backend-batch-interval backend-batch-limit max-txn-ops max-request-bytes max-concurrent-streams max-learners \
     grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout raft-read-timeout raft-write-timeout \
     feature-gates auth-token auth-token-ttl corrupt-check-time compact-hash-check-time compaction-batch-limit \
-    compaction-sleep-interval bootstrap-defrag-threshold-megabytes downgrade-check-time unsafe-no-fsync? enable-v2? \
-    initial-corrupt-check?";
+    compaction-sleep-interval bootstrap-defrag-threshold-megabytes downgrade-check-time unsafe-no-fsync enable-v2 \
+    initial-corrupt-check";
 
 /// Flags without which it is unknown what to start.
 const REFUSED: &str =
     "config-file discovery discovery-srv discovery-token discovery-endpoints proxy";
 
+/// Those of all these flags that need no value.
+const SWITCHES: &str = "force-new-cluster pre-vote strict-reconfig-check client-cert-auth auto-tls peer-client-cert-auth \
+    peer-auto-tls peer-skip-client-san-verification debug enable-log-rotation enable-pprof \
+    enable-grpc-gateway memory-mlock socket-reuse-port socket-reuse-address enable-distributed-tracing \
+    initial-election-tick-advance unsafe-no-fsync enable-v2 initial-corrupt-check";
+
 /// The largest quota of a simulated member, in bytes.
 pub(super) const MAX_QUOTA_BYTES: u64 = 1 << 30;
 
-/// The names in a list, and whether each needs no value.
-fn listed(list: &'static str) -> impl Iterator<Item = (&'static str, bool)> {
-    list.split_whitespace()
-        .map(|flag| (flag.trim_end_matches('?'), flag.ends_with('?')))
+fn listed(list: &'static str) -> impl Iterator<Item = Flag<'static>> {
+    list.split_whitespace().map(|name| Flag {
+        name,
+        is_switch: SWITCHES.split_whitespace().any(|switch| switch == name),
+    })
 }
 
-fn all() -> impl Iterator<Item = (&'static str, bool)> {
+fn all() -> impl Iterator<Item = Flag<'static>> {
     [SIMULATED, HARMLESS, IGNORED, REFUSED]
         .into_iter()
         .flat_map(listed)
@@ -58,7 +66,7 @@ fn all() -> impl Iterator<Item = (&'static str, bool)> {
 /// `etcd --help`.
 pub(super) fn help() -> String {
     let flags: Vec<String> = listed(SIMULATED)
-        .map(|(name, _)| format!("  --{name}"))
+        .map(|Flag { name, .. }| format!("  --{name}"))
         .collect();
     format!(
         "Usage: etcd [flags]\n\nStarts a member on a simulated node. These flags, or their ETCD_* variables, take effect:\n{}",
@@ -85,20 +93,14 @@ impl Flags {
                     displayed(word)
                 ));
             }
-            let mut parts = word.trim_start_matches('-').splitn(2, '=');
-            let typed = parts.next().unwrap_or_default();
             // Guides for older versions have this prefix.
-            let (name, is_switch) = all()
-                .find(|(name, _)| *name == typed.trim_start_matches("experimental-"))
-                .ok_or_else(|| format!("flag provided but not defined: -{}", displayed(typed)))?;
-            let value = parts
-                .next()
-                .or(is_switch.then_some("true"))
-                .or_else(|| rest.next().map(String::as_str));
-            let given = value.ok_or_else(|| format!("flag needs an argument: -{name}"))?;
+            let find = |typed: &str| {
+                all().find(|flag| flag.name == typed.trim_start_matches("experimental-"))
+            };
+            let (name, given) = read_flag(word, &mut rest, find, displayed)?;
             flags.values.insert(name, given.to_owned());
         }
-        for (name, _) in all() {
+        for Flag { name, .. } in all() {
             let variable = format!("ETCD_{}", name.to_uppercase().replace('-', "_"));
             if let Some(value) = variables.exported(&variable).filter(|it| !it.is_empty())
                 && flags.values.insert(name, value.to_owned()).is_some()
@@ -114,12 +116,14 @@ impl Flags {
     }
 
     fn check(&self) -> Result<(), String> {
-        if let Some((name, _)) = listed(REFUSED).find(|(name, _)| self.get(name).is_some()) {
+        if let Some(Flag { name, .. }) =
+            listed(REFUSED).find(|Flag { name, .. }| self.get(name).is_some())
+        {
             return Err(format!(
                 "--{name} is not simulated; use flags such as --name, --data-dir and --initial-cluster instead"
             ));
         }
-        for (name, is_switch) in listed(SIMULATED) {
+        for Flag { name, is_switch } in listed(SIMULATED) {
             let Some(value) = self.get(name) else {
                 continue;
             };
@@ -195,8 +199,8 @@ impl Flags {
     /// What to say about the flags that have no effect.
     pub(super) fn reservations(&self) -> impl Iterator<Item = String> {
         listed(IGNORED)
-            .filter(|(name, _)| self.get(name).is_some())
-            .map(|(name, _)| {
+            .filter(|Flag { name, .. }| self.get(name).is_some())
+            .map(|Flag { name, .. }| {
                 let instead = if name.starts_with("auto-compaction") {
                     " Use `etcdctl compaction REVISION' instead."
                 } else {

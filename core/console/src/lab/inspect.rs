@@ -6,6 +6,7 @@ use glassraft_base::etcd_api::{Operation, Request};
 use glassraft_base::kubernetes::{self, ObjectWrite};
 use glassraft_base::stdio::displayed;
 use glassraft_base::text::seconds;
+use glassraft_base::text::{Align, columns};
 use glassraft_base::{Contents, NodeId};
 use glassraft_raft::RaftContents;
 use glassraft_run::check::RunObserver;
@@ -201,21 +202,9 @@ fn node_row(node: &NodeFrame) -> [String; 11] {
     ]
 }
 
-/// Aligned columns with two blanks between them.
 fn table<const N: usize>(rows: &[[String; N]]) -> String {
-    let widths: [usize; N] = std::array::from_fn(|column| {
-        let lengths = rows.iter().map(|row| row[column].chars().count());
-        lengths.max().unwrap_or(0)
-    });
-    let mut text = String::new();
-    for row in rows {
-        let cells = widths.iter().zip(row);
-        let line: String = cells
-            .map(|(width, cell)| format!("{cell:<width$}  "))
-            .collect();
-        let _ = writeln!(text, "{}", line.trim_end());
-    }
-    text
+    let lines = columns(rows, Align::Left).into_iter();
+    lines.map(|line| line + "\n").collect()
 }
 
 /// The configurations of the running nodes, unless all nodes are voters.

@@ -1,5 +1,7 @@
 //! Addresses as guides write them. Nothing here looks up a name or opens a socket.
 
+use core::net::{Ipv4Addr, Ipv6Addr};
+
 use glassraft_base::NodeId;
 
 const LOCAL: &str = "localhost";
@@ -180,23 +182,10 @@ fn normal_host(typed: &str) -> Option<String> {
 }
 
 fn parse_ipv4(host: &str) -> Option<[u8; 4]> {
-    let parts: Option<Vec<u8>> = host.split('.').map(|part| part.parse().ok()).collect();
-    parts?.try_into().ok()
+    Some(host.parse::<Ipv4Addr>().ok()?.octets())
 }
 
-/// Ignores a zone, as in `fe80::1%eth0`. The standard library's parser is in a module that the core must not use.
+/// Ignores a zone, as in `fe80::1%eth0`.
 fn parse_ipv6(host: &str) -> Option<[u16; 8]> {
-    let groups = |text: &str| -> Option<Vec<u16>> {
-        let parts = text.split(':').filter(|_| !text.is_empty());
-        parts
-            .map(|group| u16::from_str_radix(group, 16).ok())
-            .collect()
-    };
-    let ip = host.split('%').next()?;
-    let Some((before, after)) = ip.split_once("::") else {
-        return groups(ip)?.try_into().ok();
-    };
-    let (first, last) = (groups(before)?, groups(after)?);
-    let zeros = vec![0; 8_usize.checked_sub(first.len() + last.len())?];
-    [first, zeros, last].concat().try_into().ok()
+    Some(host.split('%').next()?.parse::<Ipv6Addr>().ok()?.segments())
 }

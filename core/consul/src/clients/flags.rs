@@ -2,6 +2,7 @@
 
 use crate::address;
 use glassraft_base::NodeId;
+use glassraft_base::go::{Flag, read_flag};
 use glassraft_collections::SortedMap;
 
 /// The options of all commands that have a value.
@@ -27,20 +28,14 @@ impl Flags {
             if word == "--" {
                 break;
             }
-            let name = word.trim_start_matches('-');
-            let (name, value) = match name.split_once('=') {
-                Some((name, value)) => (name, Some(value.to_owned())),
-                None => (name, None),
+            let find = |name| {
+                let is_switch = switches.contains(&name) || name == "stale";
+                (is_switch || options.contains(&name) || COMMON.contains(&name))
+                    .then_some(Flag { name, is_switch })
             };
-            let value = if switches.contains(&name) || name == "stale" {
-                value.unwrap_or_else(|| "true".to_owned())
-            } else if options.contains(&name) || COMMON.contains(&name) {
-                let value = value.or_else(|| words.next().cloned());
-                value.ok_or_else(|| format!("flag needs an argument: -{name}"))?
-            } else {
-                return Err(format!("flag provided but not defined: -{name}"));
-            };
-            flags.values.entry(name.to_owned()).or_default().push(value);
+            let (name, value) = read_flag(word, &mut words, find, str::to_owned)?;
+            let values = flags.values.entry(name.to_owned()).or_default();
+            values.push(value.to_owned());
         }
         flags.arguments = words.cloned().collect();
         Ok(flags)

@@ -15,6 +15,8 @@ mod run;
 mod starts;
 mod timers;
 
+pub use notes::counted;
+
 use crate::observation::Observation;
 use crate::trace::Test;
 use crate::verdict::Outcome;

@@ -82,6 +82,6 @@ pub(super) fn duration(us: u64) -> String {
 }
 
 /// A number with a noun whose plural is regular.
-pub(super) fn counted(count: usize, noun: &str) -> String {
+pub fn counted(count: usize, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

@@ -1,69 +1,14 @@
 //! Durations as Go's `time` package parses and prints them: `1.5s`, `500ms`, `1m30s`.
 
-use glassraft_base::text::parse_decimal;
+use glassraft_base::go::parse_duration_ns;
 use glassraft_base::{MAX_TIME_US, Micros};
-
-use super::raw::hex;
 
 /// Parses a duration (`time.ParseDuration`). A negative one counts as 0, and one of more than a
 /// day as a day.
 pub fn parse_duration_us(text: &str) -> Result<Micros, String> {
-    let (is_negative, mut rest) = match text.strip_prefix('-') {
-        Some(rest) => (true, rest),
-        None => (false, text.strip_prefix('+').unwrap_or(text)),
-    };
-    let shown = quote(text);
-    let invalid = || format!("time: invalid duration {shown}");
-    if rest == "0" {
-        return Ok(0);
-    }
-    if rest.is_empty() {
-        return Err(invalid());
-    }
-    let is_numeric = |c: char| c.is_ascii_digit() || c == '.';
-    let mut total_ns: u128 = 0;
-    while !rest.is_empty() {
-        let number_end = rest.find(|c: char| !is_numeric(c)).unwrap_or(rest.len());
-        let (number, after) = rest.split_at(number_end);
-        let (unit, after) = after.split_at(after.find(is_numeric).unwrap_or(after.len()));
-        if parse_decimal(number, 1).is_none() {
-            return Err(invalid());
-        }
-        let unit_ns = match unit {
-            "" => return Err(format!("time: missing unit in duration {shown}")),
-            "ns" => 1,
-            "us" | "µs" | "μs" => 1_000,
-            "ms" => 1_000_000,
-            "s" => 1_000_000_000,
-            "m" => 60_000_000_000,
-            "h" => 3_600_000_000_000,
-            _ => {
-                let unit = quote(unit);
-                return Err(format!("time: unknown unit {unit} in duration {shown}"));
-            }
-        };
-        let part_ns = parse_decimal(number, unit_ns).ok_or_else(invalid)?;
-        total_ns = total_ns.saturating_add(part_ns);
-        rest = after;
-    }
-    if is_negative {
-        return Ok(0);
-    }
+    let total_ns = parse_duration_ns(text)?;
     let total_us = Micros::try_from(total_ns / 1_000).unwrap_or(MAX_TIME_US);
     Ok(total_us.min(MAX_TIME_US))
-}
-
-/// Quotes a text as the errors of the `time` package do.
-fn quote(text: &str) -> String {
-    let mut quoted = String::from("\"");
-    for character in text.chars() {
-        match character {
-            '"' | '\\' => quoted.extend(['\\', character]),
-            ' '..='\u{7f}' => quoted.push(character),
-            _ => quoted.push_str(&hex(character.encode_utf8(&mut [0; 4]).as_bytes())),
-        }
-    }
-    quoted + "\""
 }
 
 /// Prints a duration (`Duration.String`): `1.5s`, `10.335ms`, `1m0s`.

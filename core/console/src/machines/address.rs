@@ -1,12 +1,13 @@
 //! Addresses as guides write them. Nothing here looks up a name or opens a socket.
 
 use core::net::{Ipv4Addr, Ipv6Addr};
+use std::fmt;
 
 use glassraft_base::NodeId;
 
 const LOCAL: &str = "localhost";
-const CLIENT_PORT: &str = "2379";
-const PEER_PORT: &str = "2380";
+const CLIENT_PORT: u16 = 2379;
+const PEER_PORT: u16 = 2380;
 
 /// The maximum length of a host name, as in DNS.
 const MAX_HOST_BYTES: usize = 253;
@@ -15,8 +16,39 @@ const MAX_HOST_BYTES: usize = 253;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Address {
     host: String,
-    /// A peer port has the form of the client port that belongs to it, or else the prefix `peer`.
-    port: String,
+    port: Port,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Port {
+    /// A port for clients, which also stands for the peer port that belongs to it.
+    Client(u16),
+    /// A peer port whose number does not tell its client port.
+    Peer(u16),
+}
+
+impl Port {
+    fn is_peer(self) -> bool {
+        matches!(self, Self::Peer(_))
+    }
+
+    /// The digits before and after 2379, if its number has that in it.
+    fn around_default(self) -> Option<(String, String)> {
+        let (Self::Client(number) | Self::Peer(number)) = self;
+        let digits = number.to_string();
+        let (before, after) = digits.split_once(&CLIENT_PORT.to_string())?;
+        Some((before.to_owned(), after.to_owned()))
+    }
+}
+
+/// The form in which links contain an address.
+impl fmt::Display for Address {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self.port {
+            Port::Client(number) => write!(f, "{}:{number}", self.host),
+            Port::Peer(number) => write!(f, "{}:peer{number}", self.host),
+        }
+    }
 }
 
 impl Address {
@@ -37,35 +69,41 @@ impl Address {
             None => address.split_at(address.find(':').unwrap_or(address.len())),
         };
         let port = match end {
-            "" => CLIENT_PORT.to_owned(),
-            _ => end.strip_prefix(':')?.parse::<u16>().ok()?.to_string(),
+            "" => CLIENT_PORT,
+            _ => end.strip_prefix(':')?.parse().ok()?,
         };
         Some(Self {
             host: normal_host(&host.to_lowercase())?,
-            port,
+            port: Port::Client(port),
         })
     }
 
     /// A peer URL. Port 2380 belongs to the same member as 2379, and 22380 to the same as 22379.
     pub(crate) fn of_peer(text: &str) -> Option<Self> {
-        let Self { host, port } = Self::of_client(text)?;
-        let paired = if port.contains(PEER_PORT) {
-            port.replace(PEER_PORT, CLIENT_PORT)
+        let Self {
+            host,
+            port: Port::Client(number) | Port::Peer(number),
+        } = Self::of_client(text)?;
+        let digits = number.to_string();
+        let paired = digits.replace(&PEER_PORT.to_string(), &CLIENT_PORT.to_string());
+        let port = if paired == digits {
+            Port::Peer(number)
         } else {
-            format!("peer{port}")
+            Port::Client(paired.parse().ok()?)
         };
-        Some(Self { host, port: paired })
+        Some(Self { host, port })
     }
 
-    pub(super) fn key(&self) -> String {
-        format!("{}:{}", self.host, self.port)
-    }
-
-    pub(super) fn from_key(key: &str) -> Option<Self> {
-        let (host, port) = key.rsplit_once(':')?;
+    /// Reads the form in which links contain an address.
+    pub(super) fn from_link(text: &str) -> Option<Self> {
+        let (host, end) = text.rsplit_once(':')?;
+        let port = match end.strip_prefix("peer") {
+            Some(number) => Port::Peer(number.parse().ok()?),
+            None => Port::Client(end.parse().ok()?),
+        };
         Some(Self {
             host: host.to_owned(),
-            port: port.to_owned(),
+            port,
         })
     }
 
@@ -74,18 +112,25 @@ impl Address {
     }
 
     pub(super) fn has_peer_port(&self) -> bool {
-        self.port == PEER_PORT
+        self.port == Port::Client(PEER_PORT)
     }
 
     /// Whether this is etcd's default, which every machine has.
     pub(crate) fn is_default(&self) -> bool {
-        self.host == LOCAL && self.port == CLIENT_PORT
+        self.host == LOCAL && self.port == Port::Client(CLIENT_PORT)
     }
 
     /// The node that the address suggests: n2 for `etcd2`, 10.0.0.2, and the ports 22379 and 23792.
     pub(crate) fn suggested_node(&self) -> Option<NodeId> {
-        let number = match (self.port.split_once(CLIENT_PORT), parse_ipv4(&self.host)) {
-            (Some(("", rest) | (rest, "")), _) if !rest.is_empty() => rest.parse().ok()?,
+        let around = self.port.around_default();
+        let digits = around
+            .as_ref()
+            .map(|(before, after)| (&before[..], &after[..]));
+        let number = match (digits, parse_ipv4(&self.host)) {
+            (Some((_, "")), _) if self.port.is_peer() => return None,
+            (Some(("", rest) | (rest, "")), _) if !rest.is_empty() && !self.port.is_peer() => {
+                rest.parse().ok()?
+            }
             (_, Some([10 | 127, 0, 0, last])) => last,
             (_, None) if !self.is_ip() => {
                 let label = self.machine().split('.').next()?;
@@ -130,7 +175,7 @@ impl Address {
 
     /// Whether both are local, IP addresses or host names. A machine often has one of each.
     pub(super) fn is_same_kind(&self, other: &Self) -> bool {
-        let kind = |it: &Self| (it.host == LOCAL, it.is_ip(), it.port.starts_with("peer"));
+        let kind = |it: &Self| (it.host == LOCAL, it.is_ip(), it.port.is_peer());
         kind(self) == kind(other)
     }
 
@@ -143,10 +188,11 @@ impl Address {
                     .machine()
                     .replace(|digit: char| digit.is_ascii_digit(), ""),
             };
-            (
-                host,
-                it.port.find(CLIENT_PORT).filter(|_| it.port != CLIENT_PORT),
-            )
+            let around = it
+                .port
+                .around_default()
+                .filter(|_| it.port != Port::Client(CLIENT_PORT));
+            (host, around.map(|(before, _)| before.len()))
         };
         let ((host, port), (other_host, other_port)) = (series(self), series(other));
         self.is_same_kind(other)

@@ -12,8 +12,9 @@ use glassraft_base::etcd_api::{MAX_SNAPSHOT_BYTES, MAX_TOKEN_BYTES, RestoreConfi
 use glassraft_catalog::Catalog;
 use glassraft_world::{Action, MAX_NODES};
 
+use super::key::{Fact, Key};
 use super::path;
-use super::state::{Fact, Machines};
+use super::state::Machines;
 
 /// The data directory of kubeadm and of most packages.
 pub(super) const USUAL: &str = "/var/lib/etcd";
@@ -41,10 +42,6 @@ impl Directory {
     pub(crate) fn nodes(&self) -> Vec<NodeId> {
         self.members.iter().map(|(node, _)| *node).collect()
     }
-}
-
-pub(super) fn key(node: NodeId, member: &str) -> String {
-    format!("{node} directory {member}")
 }
 
 impl Machines<'_> {
@@ -149,12 +146,12 @@ impl Machines<'_> {
     }
 
     pub(crate) fn directory(&self, node: NodeId, member: &str) -> Option<Directory> {
-        serde_json::from_str(self.memos.get(&key(node, member))?).ok()
+        serde_json::from_str(self.memo(&Key::Directory(node, member))?).ok()
     }
 
     pub(crate) fn put_directory(&mut self, node: NodeId, member: &str, directory: &Directory) {
         let json = serde_json::to_string(directory).expect("it has only texts and nodes");
-        self.memos.insert(key(node, member), json.into());
+        self.set_memo(&Key::Directory(node, member), Some(&json));
     }
 
     /// Keeps a catalog once, however many directories have it. Returns its name.
@@ -238,7 +235,7 @@ impl Machines<'_> {
         }
         let (members, token) = (directory.nodes(), directory.token.clone());
         self.make_room(node, &members, &token)?;
-        self.memos.remove(&key(node, member));
+        self.set_memo(&Key::Directory(node, member), None);
         self.choose_data_dir(node, path::split(member).0);
         self.show_name(node, &directory.name);
         for (other, urls) in &directory.members {

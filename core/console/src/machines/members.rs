@@ -8,7 +8,8 @@ use glassraft_etcd::member::Member;
 use glassraft_run::Run;
 use glassraft_world::MAX_NODES;
 
-use super::state::{Fact, Machines};
+use super::key::{Fact, Key};
+use super::state::Machines;
 
 impl Machines<'_> {
     /// The members that a node knows, by their nodes; none while it is down.
@@ -64,7 +65,7 @@ impl Machines<'_> {
 }
 
 fn urls(run: &Run, node: NodeId, fact: Fact) -> Option<Vec<String>> {
-    let list = run.memos().get(&fact.key(node))?;
+    let list = run.memos().get(&Key::Fact(node, fact).to_string())?;
     Some(list.split(',').map(str::to_owned).collect())
 }
 
@@ -96,7 +97,7 @@ pub(crate) fn presented<'a>(run: &Run, response: &'a Response) -> Cow<'a, Respon
         }
         if let Some(node) = NodeId::parse(&member.name) {
             member.client_urls = client_urls(run, node);
-            if let Some(name) = run.memos().get(&Fact::Name.key(node)) {
+            if let Some(name) = run.memos().get(&Key::Fact(node, Fact::Name).to_string()) {
                 member.name = name.to_string();
             }
         }

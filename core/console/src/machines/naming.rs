@@ -5,11 +5,8 @@ use glassraft_base::stdio::displayed;
 use glassraft_world::MAX_NODES;
 
 use super::address::Address;
-use super::state::{Fact, Machines};
-
-/// The prefixes of the memos.
-const ADDRESS: &str = "address ";
-const NAME: &str = "name ";
+use super::key::{Fact, Key};
+use super::state::Machines;
 
 /// One member of `--initial-cluster`.
 #[derive(Clone, Debug)]
@@ -38,33 +35,46 @@ impl Machines<'_> {
         }
     }
 
-    fn remembered(&self, prefix: &str, key: &str) -> Option<NodeId> {
-        NodeId::parse(self.memos.get(&format!("{prefix}{key}"))?)
+    fn remembered(&self, key: &Key<'_>) -> Option<NodeId> {
+        NodeId::parse(self.memo(key)?)
+    }
+
+    /// The names of members and containers, each with its node.
+    fn names(&self) -> impl Iterator<Item = (&str, Option<NodeId>)> {
+        self.all_memos().filter_map(|(key, node)| match key {
+            Key::Name(name) => Some((name, NodeId::parse(node))),
+            _ => None,
+        })
+    }
+
+    /// The same for addresses.
+    fn addresses(&self) -> impl Iterator<Item = (Address, Option<NodeId>)> {
+        self.all_memos().filter_map(|(key, node)| match key {
+            Key::Address(address) => Some((address, NodeId::parse(node))),
+            _ => None,
+        })
     }
 
     /// The node that an address already stands for.
     pub(crate) fn node_at(&self, address: &Address) -> Option<NodeId> {
-        NodeId::parse(address.host()).or_else(|| self.remembered(ADDRESS, &address.key()))
+        NodeId::parse(address.host()).or_else(|| self.remembered(&Key::Address(address.clone())))
     }
 
     /// The node that a member or a container with this name already runs on.
     pub(crate) fn node_named(&self, name: &str) -> Option<NodeId> {
-        self.remembered(NAME, name)
+        self.remembered(&Key::Name(name))
             .or_else(|| self.node_at(&Address::of_client(name)?))
     }
 
     /// The node that has this address under any of its names.
     fn node_of_alias(&self, address: &Address) -> Option<NodeId> {
         let names = self
-            .under(NAME)
-            .map(|(name, node)| (Address::of_client(name), node));
-        let addresses = self
-            .under(ADDRESS)
-            .map(|(key, node)| (Address::from_key(key), node));
+            .names()
+            .filter_map(|(name, node)| Some((Address::of_client(name)?, node)));
         let (_, node) = names
-            .chain(addresses)
-            .find(|(known, _)| known.as_ref().is_some_and(|it| it.is_alias(address)))?;
-        NodeId::parse(node)
+            .chain(self.addresses())
+            .find(|(known, _)| known.is_alias(address))?;
+        node
     }
 
     /// Gives the host of a pasted prompt to a node, unless it has one.
@@ -82,9 +92,7 @@ impl Machines<'_> {
         let Some(host) = &self.new_host else {
             return Ok(());
         };
-        let is_named = self
-            .under(NAME)
-            .any(|(_, node)| NodeId::parse(node) == Some(self.here));
+        let is_named = self.names().any(|(_, node)| node == Some(self.here));
         let node = self
             .choose(host, &self.nodes(), (!is_named).then_some(self.here))
             .ok_or_else(|| {
@@ -98,19 +106,15 @@ impl Machines<'_> {
 
     /// Whether `localhost:2379` is this machine's member, whichever node had that address first.
     fn has_own_localhost(&self, listed: &[Address]) -> bool {
-        let mut known = self
-            .under(ADDRESS)
-            .filter_map(|(key, _)| Address::from_key(key))
-            .chain(listed.iter().cloned());
+        let given = self.addresses().map(|(address, _)| address);
+        let mut known = given.chain(listed.iter().cloned());
         // With further local ports, all members run on one host.
         self.is_in_container || self.is_chosen && known.all(|it| it.is_default() || !it.is_local())
     }
 
     fn addresses_of(&self, node: NodeId) -> impl Iterator<Item = Address> {
-        let own = self
-            .under(ADDRESS)
-            .filter(move |(_, owner)| NodeId::parse(owner) == Some(node));
-        own.filter_map(|(key, _)| Address::from_key(key))
+        self.addresses()
+            .filter_map(move |(address, owner)| (owner == Some(node)).then_some(address))
     }
 
     /// Gives an address, which was typed as `text`, to a node.
@@ -128,10 +132,7 @@ impl Machines<'_> {
                 ));
             }
             None => {
-                self.memos.insert(
-                    format!("{ADDRESS}{}", address.key()),
-                    node.to_string().into(),
-                );
+                self.set_memo(&Key::Address(address.clone()), Some(&node.to_string()));
                 self.say(format!("{} stands for {node} from now on.", text.trim()));
             }
         }
@@ -150,8 +151,7 @@ impl Machines<'_> {
     /// Unlike an address, a name can pass to the member that replaces its holder.
     pub(crate) fn give_name(&mut self, name: &str, node: NodeId) {
         if NodeId::parse(name).is_none() && name != "default" {
-            self.memos
-                .insert(format!("{NAME}{name}"), node.to_string().into());
+            self.set_memo(&Key::Name(name), Some(&node.to_string()));
         }
     }
 
@@ -163,7 +163,7 @@ impl Machines<'_> {
         usual: Option<NodeId>,
     ) -> Option<NodeId> {
         let suggested = self
-            .remembered(NAME, address.host())
+            .remembered(&Key::Name(address.host()))
             .or(self.node_of_alias(address))
             .or(address.suggested_node());
         let is_free = |node: &NodeId| {

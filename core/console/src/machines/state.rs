@@ -8,41 +8,11 @@ use glassraft_run::{Memo, Memos, NodeFrame, NodeState, Run};
 use glassraft_world::{Action, MAX_NODES};
 
 use super::address::Address;
+use super::key::{Fact, Key};
 use crate::context::CommandContext;
 
 /// The maximum size of a memo with its key, in bytes. It has to fit a link.
 const MAX_MEMO_BYTES: usize = 128 * 1024;
-
-/// What can be known about one machine. Links contain the keys, so these never change.
-#[derive(Clone, Copy, Debug)]
-pub(crate) enum Fact {
-    Name,
-    PeerUrls,
-    ClientUrls,
-    /// The `--data-dir` with which its service starts.
-    DataDir,
-    /// Where the node's disk is, if its folder `member` was moved out of the data directory.
-    MovedDisk,
-    /// The number of restarts of a removed node whose data was deleted.
-    Erased,
-    /// Where the manifest of its static pod is, if it was moved.
-    Manifest,
-}
-
-impl Fact {
-    pub(super) fn key(self, node: NodeId) -> String {
-        let name = match self {
-            Self::Name => "name",
-            Self::PeerUrls => "peer-urls",
-            Self::ClientUrls => "client-urls",
-            Self::DataDir => "data-dir",
-            Self::MovedDisk => "moved-disk",
-            Self::Erased => "erased",
-            Self::Manifest => "manifest",
-        };
-        format!("{node} {name}")
-    }
-}
 
 /// Changes take effect with the next action or at [`Self::finish`], so a command that is refused leaves nothing behind.
 pub(crate) struct Machines<'a> {
@@ -91,21 +61,29 @@ impl<'a> Machines<'a> {
     }
 
     pub(crate) fn fact(&self, node: NodeId, fact: Fact) -> Option<&str> {
-        self.memos.get(&fact.key(node)).map(|value| &**value)
+        self.memo(&Key::Fact(node, fact))
     }
 
     pub(crate) fn set(&mut self, node: NodeId, fact: Fact, value: Option<&str>) {
+        self.set_memo(&Key::Fact(node, fact), value);
+    }
+
+    pub(super) fn memo(&self, key: &Key<'_>) -> Option<&str> {
+        self.memos.get(&key.to_string()).map(|value| &**value)
+    }
+
+    /// `None` deletes the memo.
+    pub(super) fn set_memo(&mut self, key: &Key<'_>, value: Option<&str>) {
         match value {
-            Some(text) => self.memos.insert(fact.key(node), text.into()),
-            None => self.memos.remove(&fact.key(node)),
+            Some(text) => self.memos.insert(key.to_string(), text.into()),
+            None => self.memos.remove(&key.to_string()),
         };
     }
 
-    /// The memos whose keys have a prefix, without it.
-    pub(super) fn under<'b>(&'b self, prefix: &'b str) -> impl Iterator<Item = (&'b str, &'b str)> {
-        self.memos
-            .iter()
-            .filter_map(move |(key, value)| Some((key.strip_prefix(prefix)?, &**value)))
+    /// The memos, in the order of their keys as text.
+    pub(super) fn all_memos(&self) -> impl Iterator<Item = (Key<'_>, &str)> {
+        let memos = self.memos.iter();
+        memos.filter_map(|(key, value)| Some((Key::parse(key)?, &**value)))
     }
 
     pub(crate) fn has_changes(&self) -> bool {

@@ -9,9 +9,10 @@ use glassraft_base::NodeId;
 use glassraft_collections::SortedSet;
 use glassraft_world::MAX_NODES;
 
-use super::directories::{self, USUAL};
+use super::directories::USUAL;
+use super::key::{Fact, Key};
 use super::path::{self, below};
-use super::state::{Fact, Machines};
+use super::state::Machines;
 
 /// The kubelet runs etcd for as long as this file exists.
 pub(crate) const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
@@ -58,10 +59,6 @@ impl Item {
     }
 }
 
-fn folder_key(node: NodeId, folder: &str) -> String {
-    format!("{node} folder {folder}")
-}
-
 impl Machines<'_> {
     /// The data directories of one machine.
     pub(crate) fn data_items(&self, node: NodeId) -> Vec<Item> {
@@ -69,10 +66,12 @@ impl Machines<'_> {
             .disk_paths(node)
             .into_iter()
             .map(|path| (path, Kind::Disk));
-        let prefix = directories::key(node, "");
-        let others = self
-            .under(&prefix)
-            .map(|(path, _)| (path.to_owned(), Kind::Directory));
+        let others = self.all_memos().filter_map(|(key, _)| match key {
+            Key::Directory(owner, path) if owner == node => {
+                Some((path.to_owned(), Kind::Directory))
+            }
+            _ => None,
+        });
         disks
             .chain(others)
             .map(|(path, kind)| Item { path, kind, node })
@@ -84,7 +83,7 @@ impl Machines<'_> {
         let uses = |node: &NodeId| {
             self.service_paths(*node).iter().any(|it| it == member)
                 || self.fact(*node, Fact::MovedDisk) == Some(member)
-                || self.memos.contains_key(&directories::key(*node, member))
+                || self.memo(&Key::Directory(*node, member)).is_some()
         };
         match NodeId::first(MAX_NODES).filter(uses).collect::<Vec<_>>()[..] {
             [only] if below(member, USUAL) != Some("/member") => only,
@@ -99,10 +98,10 @@ impl Machines<'_> {
             .files
             .iter()
             .map(|(name, _)| (path::absolute(name), Kind::File));
-        let prefix = folder_key(node, "");
-        let folders = self
-            .under(&prefix)
-            .map(|(path, _)| (path.to_owned(), Kind::Folder));
+        let folders = self.all_memos().filter_map(|(key, _)| match key {
+            Key::Folder(owner, path) if owner == node => Some((path.to_owned(), Kind::Folder)),
+            _ => None,
+        });
         let manifest = (
             self.fact(node, Fact::Manifest)
                 .unwrap_or(MANIFEST)
@@ -162,7 +161,7 @@ impl Machines<'_> {
 
     pub(crate) fn make_folder(&mut self, node: NodeId, path: &str) {
         if !FOLDERS.iter().any(|it| below(it, path).is_some()) {
-            self.memos.insert(folder_key(node, path), "".into());
+            self.set_memo(&Key::Folder(node, path), Some(""));
         }
     }
 
@@ -170,8 +169,8 @@ impl Machines<'_> {
     pub(crate) fn forget(&mut self, item: &Item) {
         match item.kind {
             Kind::File => self.files.remove(path::short(&item.path)),
-            Kind::Folder => _ = self.memos.remove(&folder_key(item.node, &item.path)),
-            Kind::Directory => _ = self.memos.remove(&directories::key(item.node, &item.path)),
+            Kind::Folder => self.set_memo(&Key::Folder(item.node, &item.path), None),
+            Kind::Directory => self.set_memo(&Key::Directory(item.node, &item.path), None),
             Kind::Disk | Kind::Manifest => {}
         }
     }

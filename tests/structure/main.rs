@@ -137,6 +137,11 @@ fn the_sources_are_tidy() {
 }
 
 #[test]
+fn the_components_have_no_long_lines() {
+    expect_none(&tidy::long_lines(&Sources::of("web")));
+}
+
+#[test]
 fn no_file_contains_a_path_of_one_machine() {
     expect_none(&tidy::places(&Sources::tracked()));
 }

@@ -9,6 +9,9 @@ use syn::visit::{self, Visit};
 /// Longer files are to be split.
 const MAX_LINES: usize = 600;
 
+/// rustfmt leaves the lines of `html!` as they are, so the components have a limit of their own.
+const MAX_COLUMNS: usize = 140;
+
 /// Modules of the standard library that have no business in the core. Clippy can forbid
 /// types and functions, not modules, so these are looked for here.
 const FORBIDDEN_MODULES: [&str; 5] = ["env", "fs", "net", "process", "thread"];
@@ -159,6 +162,19 @@ pub(crate) fn rust(sources: &Sources) -> Vec<String> {
                 .iter()
                 .map(|(line, what)| format!("{file}:{line}: {what}")),
         );
+    }
+    complaints
+}
+
+/// Complaints about lines that are too long to read.
+pub(crate) fn long_lines(sources: &Sources) -> Vec<String> {
+    let mut complaints = Vec::new();
+    for (file, text) in sources.rust() {
+        for (number, line) in (1..).zip(text.lines()) {
+            if line.chars().count() > MAX_COLUMNS {
+                complaints.push(format!("{file}:{number}: more than {MAX_COLUMNS} columns"));
+            }
+        }
     }
     complaints
 }
@@ -399,6 +415,16 @@ mod tests {
             assert_eq!(in_file(text).len(), 1, "{text}");
         }
         assert_eq!(in_file(&"\n".repeat(MAX_LINES + 1)).len(), 1);
+    }
+
+    #[test]
+    fn a_long_line_is_found() {
+        let complaints = |length| long_lines(&Sources::made_up(&[("a.rs", &"→".repeat(length))]));
+        assert_eq!(complaints(MAX_COLUMNS), [""; 0]);
+        assert_eq!(
+            complaints(MAX_COLUMNS + 1),
+            ["a.rs:1: more than 140 columns"]
+        );
     }
 
     #[test]

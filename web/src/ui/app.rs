@@ -127,7 +127,8 @@ fn Page() -> Html {
     let table = use_view(View::edited_table);
     let has_lecture = use_view(|view| view.lecture.plan().is_some());
     let outline = has_lecture.then(|| html! {
-        <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()} test_id="outline-dialog">
+        <Dialog open={*dialog == Some(PageDialog::Outline)} on_close={on_close.clone()} title={texts::plan::outline()}
+            test_id="outline-dialog">
             <Outline on_done={on_close.clone()} />
         </Dialog>
     });
@@ -158,7 +159,11 @@ fn Page() -> Html {
         ),
         (_, Some(draft)) => html! { <TableWithAnswers {draft} /> },
         _ if is_full => {
-            html! { <main class={classes!("whole", is_plain.then_some("plain-lesson"))}><ViewsWithActions /><Playback /><Drawer /><Panel /></main> }
+            html! {
+                <main class={classes!("whole", is_plain.then_some("plain-lesson"))}>
+                    <ViewsWithActions /><Playback /><Drawer /><Panel />
+                </main>
+            }
         }
         _ if page == PageView::Embedded => html! { <Embedded /> },
         _ => html! { <Presenting /> },
@@ -175,7 +180,10 @@ fn Page() -> Html {
             <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
             if is_full {
                 <Sessions open={*dialog == Some(PageDialog::Sessions)} on_close={on_close.clone()} />
-                <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog" manual={ManualPage::Links}><Share /></Dialog>
+                <Dialog open={*dialog == Some(PageDialog::Share)} {on_close} title={texts::header::share()} test_id="share-dialog"
+                    manual={ManualPage::Links}>
+                    <Share />
+                </Dialog>
             }
         }
     };
@@ -248,7 +256,8 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
 const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
-    .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, .undo-redo button, .offer-list button, .futures-link, \
+    .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
+    .undo-redo button, .offer-list button, .futures-link, \
     .lab-buttons button, .time-tools button, .program-output button, .headline .broken, .keys-note button";
 
 fn listen_to_clicks() -> EventListener {
@@ -283,16 +292,24 @@ fn NoticeBar() -> Html {
     let alert = notice.map(|notice: Rc<Notice>| {
         let offer = match &*notice {
             Notice::Restored(_) => Some(("new-session", texts::sessions::start_new_run().into(), SessionCommand::StartFresh)),
-            Notice::BranchStarted { parent: (id, name), .. } => Some(("back-to-branch", texts::branches::back_to(name).text(), SessionCommand::SwitchBranch(*id))),
+            Notice::BranchStarted { parent: (id, name), .. } => {
+                let label = texts::branches::back_to(name).text();
+                Some(("back-to-branch", label, SessionCommand::SwitchBranch(*id)))
+            }
             Notice::RunReplaced => Some(("back-to-run", texts::header::run_before().into(), LectureCommand::SwapRuns.into())),
-            Notice::TaskLeft(task) => Some(("back-to-task", texts::tasks::back().into(), SessionCommand::Learn(LearnCommand::ReturnToTask(task.clone())))),
+            Notice::TaskLeft(task) => {
+                let command = LearnCommand::ReturnToTask(task.clone());
+                Some(("back-to-task", texts::tasks::back().into(), command.into()))
+            }
             Notice::PromiseBroken { at, .. } => Some(("to-broken", texts::event_list::go_there().into(), SessionCommand::GoTo(at.0 + 1))),
             _ => None,
         };
         html! {
             <div class="notice" role="alert">
                 <p data-testid="notice">{ phrase_html(&dated::notice(&notice)) }</p>
-                if let Some((test_id, label, command)) = offer { <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button> }
+                if let Some((test_id, label, command)) = offer {
+                    <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button>
+                }
                 <button type="button" onclick={store.on_click(SessionCommand::DismissNotice)}>{ texts::common::dismiss() }</button>
             </div>
         }

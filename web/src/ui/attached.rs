@@ -80,7 +80,9 @@ fn Members() -> Html {
             <table>
                 <thead><tr>
                     <th scope="col">{ real_cluster::title() }</th>
-                    { for report.nodes().map(|(node, member)| html! { <th scope="col" title={member.url.clone()}>{ node.to_string() }</th> }) }
+                    { for report.nodes().map(|(node, member)| html! {
+                        <th scope="col" title={member.url.clone()}>{ node.to_string() }</th>
+                    }) }
                 </tr></thead>
                 <tbody>{ for body }</tbody>
             </table>

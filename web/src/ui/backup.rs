@@ -39,7 +39,8 @@ pub(super) fn BackupView(props: &BackupViewProps) -> Html {
         let width = format!("{:.1}%", usage.bytes as f64 * 100.0 / largest as f64);
         html! {
             <li key={prefix.clone()}>
-                <button type="button" data-testid="backup-group" aria-pressed={is_chosen.to_string()} onclick={move |_| set.set(next.clone())}>
+                <button type="button" data-testid="backup-group" aria-pressed={is_chosen.to_string()}
+                    onclick={move |_| set.set(next.clone())}>
                     <bdi>{ if prefix.is_empty() { backup::no_folder() } else { prefix } }</bdi>
                     <b>{ size(usage.bytes) }</b>
                     <svg height="6" aria-hidden="true"><rect {width} height="6" rx="3" /></svg>
@@ -70,7 +71,8 @@ pub(super) fn BackupView(props: &BackupViewProps) -> Html {
             { inspection_head(&store, phrase_html(&title(shown)), &notes(shown)) }
             <div class="backup" data-testid="backup">
                 <div class="scroller"><ol aria-label={backup::folders()}>{ for outline.groups.iter().map(group) }</ol></div>
-                <input type="search" data-testid="backup-search" aria-label={backup::search()} placeholder={backup::search()} value={(*search).clone()} {oninput} />
+                <input type="search" data-testid="backup-search" aria-label={backup::search()} placeholder={backup::search()}
+                    value={(*search).clone()} {oninput} />
                 <div class="scroller" tabindex="0" role="region" aria-label={backup::keys()} data-testid="backup-keys">
                     <table>
                         <thead><tr>{ for columns.map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>

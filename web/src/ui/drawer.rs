@@ -25,7 +25,11 @@ pub(super) fn Drawer() -> Html {
     let buttons = Tab::ALL.into_iter().filter(is_offered).map(|tab| {
         let is_shown = open == Some(tab);
         let onclick = store.on_click(SessionCommand::ShowTab(if is_shown { Tab::Console } else { tab }));
-        html! { <button type="button" data-testid={tab.test_id()} aria-pressed={is_shown.to_string()} {onclick}>{ words::panel::tab(tab) }</button> }
+        html! {
+            <button type="button" data-testid={tab.test_id()} aria-pressed={is_shown.to_string()} {onclick}>
+                { words::panel::tab(tab) }
+            </button>
+        }
     });
     html! {
         <div class="drawer" data-testid="drawer" hidden={open.is_none()}>

@@ -38,7 +38,9 @@ pub(crate) fn Embedded() -> Html {
             <div class="embedded-row">
                 <Buttons />
                 if offers_rules {
-                    <button type="button" data-testid="show-rules" aria-expanded={shows_rules.to_string()} onclick={toggle_rules}>{ texts::views::rules() }</button>
+                    <button type="button" data-testid="show-rules" aria-expanded={shows_rules.to_string()} onclick={toggle_rules}>
+                        { texts::views::rules() }
+                    </button>
                 }
                 <OpenFull />
             </div>

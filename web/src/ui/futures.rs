@@ -71,7 +71,8 @@ pub(super) fn FuturesCount(props: &FuturesProps) -> Html {
     ));
     let example = |(letter, group): (char, &Group)| {
         html! {
-            <button type="button" data-testid="open-future" data-count={group.count.to_string()} onclick={store.on_click(FuturesCommand::Open(group.number))}>
+            <button type="button" data-testid="open-future" data-count={group.count.to_string()}
+                onclick={store.on_click(FuturesCommand::Open(group.number))}>
                 if is_presented { <kbd>{ letter }</kbd> }
                 { mark(group.example.outcome) }
                 <span>

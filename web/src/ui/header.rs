@@ -48,15 +48,24 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let has_systems = matches!(screen, Screen::SideBySide(_));
     let buttons = html! {
         if may_share {
-            if !has_systems { <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()} onclick={opens(PageDialog::Share)} /> }
-            <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()} onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
+            if !has_systems {
+                <Button test_id="share" title={texts::header::share_hint()} label={texts::header::share()}
+                    onclick={opens(PageDialog::Share)} />
+            }
+            <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()}
+                onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
             if may_vote && (has_scene || has_systems) {
-                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()} onclick={store.on_click(ClassCommand::Open)} />
+                <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()}
+                    onclick={store.on_click(ClassCommand::Open)} />
             }
         }
     };
-    let leave = subject.clone().map(|open| html! {
-        <button type="button" data-testid={open.test_id} onclick={store.on_click(open.leave)}>{ open.label }<kbd>{ texts::keys::escape() }</kbd></button>
+    let leave = subject.clone().map(|open| {
+        html! {
+            <button type="button" data-testid={open.test_id} onclick={store.on_click(open.leave)}>
+                { open.label }<kbd>{ texts::keys::escape() }</kbd>
+            </button>
+        }
     });
     // A lesson of the course keeps everything but its own buttons in the menu.
     let is_folded = has_scene && screen == Screen::Run;
@@ -76,30 +85,40 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
                     <strong>{ &subject.title }</strong>
                     if let Some(place) = &subject.place { <span class="step">{ " · " }{ place }</span> }
                 } else if let Some(cluster) = &cluster {
-                    <span data-testid="cluster" data-confirmed={cluster.confirmed.to_string()}>{ subtitle(cluster, nodes, has_kubernetes) }</span>
+                    <span data-testid="cluster" data-confirmed={cluster.confirmed.to_string()}>
+                        { subtitle(cluster, nodes, has_kubernetes) }
+                    </span>
                 }
             </p>
             if !screen.shows_run() { { manual_link(manual) } }
             if !is_plain { <SearchButton /> }
             if has_lecture {
-                <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>{ texts::plan::lecture() }<kbd>{ "0" }</kbd></button>
+                <button type="button" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}>
+                    { texts::plan::lecture() }<kbd>{ "0" }</kbd>
+                </button>
             }
             if has_left_cluster {
                 <Button test_id="to-live-cluster" label={back} onclick={Callback::from(|_: MouseEvent| browser::reload())} />
             }
             if destination == Destination::Cluster && cluster.is_none() {
-                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}><RunMenu /></Dropdown>
+                <Dropdown test_id="run-menu" label={phrase!(texts::header::Run, system = system.name(), nodes).text()}>
+                    <RunMenu />
+                </Dropdown>
             }
             if !is_folded { { buttons.clone() }{ leave.clone() } }
             <Dropdown test_id="app-menu" label="☰" title={texts::header::menu()}>
                 if is_folded { { buttons }{ leave } }
                 if is_plain { <SearchButton /> }
-                if has_scene { <Button test_id="lesson-tools" label={texts::panel::drawer()} onclick={store.on_click(SessionCommand::ToggleDrawer)} /> }
+                if has_scene {
+                    <Button test_id="lesson-tools" label={texts::panel::drawer()}
+                        onclick={store.on_click(SessionCommand::ToggleDrawer)} />
+                }
                 <LanguageField test_id="language" focused="app-menu" />
                 { themes(&store, theme) }
                 if system == SystemKind::Etcd { { voices(&store, voice) } }
                 if cluster.is_none() {
-                    <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()} onclick={opens(PageDialog::Sessions)} />
+                    <Button test_id="sessions" title={texts::sessions::open_dialog_hint()} label={texts::sessions::open_dialog()}
+                        onclick={opens(PageDialog::Sessions)} />
                 }
                 if !is_real { <Button test_id="help" label={texts::header::help()} onclick={opens(PageDialog::Help)} /> }
                 { manual_link(manual) }
@@ -272,7 +291,8 @@ fn system_choices(store: &Store, chosen: SystemKind) -> Html {
     let choice = |system: SystemKind| {
         let onclick = store.on_click(SessionCommand::StartRun(RunStart::of_system(system)));
         html! {
-            <button type="button" class="choice" data-testid={format!("system-{}", system.id())} aria-pressed={(system == chosen).to_string()}
+            <button type="button" class="choice" data-testid={format!("system-{}", system.id())}
+                aria-pressed={(system == chosen).to_string()}
                 {onclick}><strong>{ words::systems::name(system) }</strong><span>{ words::systems::about(system) }</span></button>
         }
     };

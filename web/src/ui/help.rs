@@ -58,7 +58,8 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let picture = use_view(|view| view.picture);
     html! {
-        <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::help::title()} test_id="help-dialog" manual={ManualPage::Keys}>
+        <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::help::title()} test_id="help-dialog"
+            manual={ManualPage::Keys}>
             if props.open {
                 <div class="columns">
                     { keys() }
@@ -186,7 +187,10 @@ fn marks(title: &'static str, samples: Vec<(&'static str, Html)>) -> Html {
 
 fn item(name: &'static str, shape: Html) -> Html {
     html! {
-        <div><dt><svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt><dd>{ name }</dd></div>
+        <div>
+            <dt><svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape }</svg></dt>
+            <dd>{ name }</dd>
+        </div>
     }
 }
 

@@ -90,7 +90,9 @@ pub(super) fn KeyLine() -> Html {
     let content = match prompt.as_deref() {
         Some(Prompt::Write(_)) => html! {
             <>
-                <button type="button" class="primary" data-testid="write-own" data-key-of="Enter"><kbd>{ keys::enter() }</kbd>{ lecture::write_it() }</button>
+                <button type="button" class="primary" data-testid="write-own" data-key-of="Enter">
+                    <kbd>{ keys::enter() }</kbd>{ lecture::write_it() }
+                </button>
                 if may_start { { key_hint(&[keys::shift_enter()], lecture::in_new_run()) } }
                 { key_hint(&[keys::tab()], lecture::other_field()) }
                 { key_hint(&["↑"], lecture::earlier()) }
@@ -109,7 +111,10 @@ pub(super) fn KeyLine() -> Html {
                 <>
                     { arrows(has_scene && !(has_left && steps_through)) }
                     if is_improvising {
-                        <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0" title={texts::plan::back()}><kbd>{ "0" }</kbd>{ texts::plan::lecture() }</button>
+                        <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0"
+                            title={texts::plan::back()}>
+                            <kbd>{ "0" }</kbd>{ texts::plan::lecture() }
+                        </button>
                     } else if turn != Some(Turn::Nowhere) {
                         { space_button(&store, go_on, label) }
                     }
@@ -132,13 +137,19 @@ pub(super) fn KeyLine() -> Html {
         }
     };
     let test_id = if playing { "keys-meanwhile" } else { "keys" };
-    html! { <div class={classes!("key-line", hides_run.then_some("on-slide"), (!is_shown).then_some("faded"))} data-testid={test_id}>{ content }</div> }
+    html! {
+        <div class={classes!("key-line", hides_run.then_some("on-slide"), (!is_shown).then_some("faded"))} data-testid={test_id}>
+            { content }
+        </div>
+    }
 }
 
 /// A button that shows only its key.
 fn bare_key(key: &str, name: &str, label: String) -> Html {
     html! {
-        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key.to_owned()} aria-label={label}><kbd>{ name }</kbd></button>
+        <button type="button" class="key-hint" data-testid={format!("key-{key}")} data-key-of={key.to_owned()} aria-label={label}>
+            <kbd>{ name }</kbd>
+        </button>
     }
 }
 
@@ -184,7 +195,11 @@ fn next_label(turn: Option<Turn>) -> &'static str {
 }
 
 fn space_button(store: &Store, command: SessionCommand, label: &'static str) -> Html {
-    html! { <button type="button" class="primary" data-testid="key-next" onclick={store.on_click(command)}><kbd>{ quick_actions::space_key() }</kbd>{ label }</button> }
+    html! {
+        <button type="button" class="primary" data-testid="key-next" onclick={store.on_click(command)}>
+            <kbd>{ quick_actions::space_key() }</kbd>{ label }
+        </button>
+    }
 }
 
 /// The few keys that work while no run is in sight.

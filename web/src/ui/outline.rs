@@ -35,7 +35,8 @@ pub(super) fn Outline(props: &DialogContentProps) -> Html {
         );
         html! {
             <li class={classes!((!is_slide).then_some("played"))}>
-                <button type="button" data-testid={format!("part-{}", index + 1)} aria-current={(index == plan.place.part).then_some("step")}
+                <button type="button" data-testid={format!("part-{}", index + 1)}
+                    aria-current={(index == plan.place.part).then_some("step")}
                     onclick={close_and(PlanCommand::GoTo(index).into())}>
                     <span class="starts">{ format!("{}:{:02}", start / 60, start % 60) }</span>
                     <span>{ phrase_html(&words::plan::title(&part.translated(&translation))) }</span>
@@ -47,9 +48,12 @@ pub(super) fn Outline(props: &DialogContentProps) -> Html {
     html! {
         <div class="lecture-outline">
             <div class="lab-buttons">
-                <Button test_id="lecture-handout" label={texts::handout::name()} onclick={Callback::from(move |_: MouseEvent| prints.set(true))} />
+                <Button test_id="lecture-handout" label={texts::handout::name()}
+                    onclick={Callback::from(move |_: MouseEvent| prints.set(true))} />
                 <CopyButton test_id="copy-lecture" label={texts::share::copy()} text={Callback::from(move |()| link.clone())} />
-                if may_vote { <Button test_id="lecture-class" label={texts::class::open()} onclick={close_and(ClassCommand::Open.into())} /> }
+                if may_vote {
+                    <Button test_id="lecture-class" label={texts::class::open()} onclick={close_and(ClassCommand::Open.into())} />
+                }
                 <Button test_id="end-lecture" label={texts::plan::end()} onclick={close_and(PlanCommand::End.into())} />
             </div>
             <ol>{ for plan.lecture.parts().iter().enumerate().map(row) }</ol>

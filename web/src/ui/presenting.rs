@@ -57,7 +57,9 @@ pub(crate) fn Presenting() -> Html {
         }
         if let Some(asked) = scene.clone().filter(|_| is_alone) {
             return html! {
-                <div class="alone"><SceneQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p></div>
+                <div class="alone">
+                    <SceneQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
+                </div>
             };
         }
         html! {
@@ -76,7 +78,9 @@ pub(crate) fn Presenting() -> Html {
         }
     });
     html! {
-        <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"), keeps_rule_line.then_some("keeps-rule-line"))} ref={main}
+        <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"),
+            keeps_rule_line.then_some("keeps-rule-line"))}
+            ref={main}
             data-part={part} data-pause={pause}>
             <h1 class="unseen">{ texts::header::name() }</h1>
             { content }

@@ -76,7 +76,9 @@ fn QuickActions() -> Html {
         <div class="quick-actions" role="group" aria-label={texts::quick_actions::label()}>
             if is_mesh {
                 // Such a program need not know a write, or a leader.
-                if has_broadcasts { <Button test_id="try-broadcast" label={texts::workloads::broadcast_number()} onclick={act(broadcast)} /> }
+                if has_broadcasts {
+                    <Button test_id="try-broadcast" label={texts::workloads::broadcast_number()} onclick={act(broadcast)} />
+                }
             } else if has_kubernetes {
                 <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
             } else {
@@ -84,12 +86,20 @@ fn QuickActions() -> Html {
                 <Button test_id="step-write" label={texts::quick_actions::step_through()} onclick={write(step_through_write)} />
             }
             if takes_messages { <Button test_id="try-hand" label={texts::paper::hand()} onclick={act(ask_for_message)} /> }
-            if picture == Picture::Logs { <Button test_id="edit-logs" label={texts::what_if::edit()} onclick={store.on_click(TableCommand::EditLogs)} /> }
-            if picture == Picture::Sequence { <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} /> }
+            if picture == Picture::Logs {
+                <Button test_id="edit-logs" label={texts::what_if::edit()} onclick={store.on_click(TableCommand::EditLogs)} />
+            }
+            if picture == Picture::Sequence {
+                <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} />
+            }
             if picture == Picture::Sequence { <RoutineSwitch /> }
             <InspectionButtons />
             // It stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
-            <p hidden={is_cut}><span>{ if is_live { Some(texts::quick_actions::live_note()) } else { may_drag.then(texts::quick_actions::note) } }</span></p>
+            <p hidden={is_cut}>
+                <span>
+                    { if is_live { Some(texts::quick_actions::live_note()) } else { may_drag.then(texts::quick_actions::note) } }
+                </span>
+            </p>
             if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }
             <UndoButtons />
         </div>

@@ -88,7 +88,9 @@ pub(crate) fn Repeat() -> Html {
         <div class="repeat">
             if may_act {
                 // It stays while the runs go on, and keeps the focus.
-                <button type="button" data-testid="repeat-run" aria-disabled={is_running.then_some("true")} onclick={repeat}>{ texts::explanation::repeat() }</button>
+                <button type="button" data-testid="repeat-run" aria-disabled={is_running.then_some("true")} onclick={repeat}>
+                    { texts::explanation::repeat() }
+                </button>
             }
             <Button test_id="save-test" label={texts::explanation::save_test()} onclick={save} />
             <p class="note" aria-live="polite" data-testid="repeated">{ result.map(|phrase: Phrase| phrase.text()) }</p>

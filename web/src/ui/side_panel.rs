@@ -27,5 +27,9 @@ pub(crate) fn Panel() -> Html {
         _ => html! { <><Explanation /><Explain /></> },
     };
     let panel = use_lost_focus();
-    html! { <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>{ content }</section> }
+    html! {
+        <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>
+            { content }
+        </section>
+    }
 }

@@ -51,7 +51,11 @@ impl SlideTexts {
 
     pub(crate) fn lines_html(&self) -> Html {
         let line = |(marker, text): &(Option<String>, Text)| {
-            html! { <p class="slide-line">{ for marker.iter().map(|marker| html! { <b>{ marker.clone() }</b> }) }<span>{ text_html(text) }</span></p> }
+            html! {
+                <p class="slide-line">
+                    { for marker.iter().map(|marker| html! { <b>{ marker.clone() }</b> }) }<span>{ text_html(text) }</span>
+                </p>
+            }
         };
         self.lines.iter().map(line).collect()
     }

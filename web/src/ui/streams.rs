@@ -157,7 +157,9 @@ fn lease_row(id: i64, lease: &Lease, now: Micros) -> Html {
         <tr key={id.to_string()} data-testid="lease-row" data-lease={hex.clone()}>
             <th scope="row">{ hex }</th>
             <td class="left">{ left.unwrap_or_else(|| html! { { texts::streams::unknown_time() } }) }</td>
-            <td class="lease-keys">{ for lease.keys.iter().take(MAX_KEYS).map(|key| html! { <div title={key.clone()}>{ key }</div> }) }{ more }</td>
+            <td class="lease-keys">
+                { for lease.keys.iter().take(MAX_KEYS).map(|key| html! { <div title={key.clone()}>{ key }</div> }) }{ more }
+            </td>
             <td>{ lease.kept_alive_at.join(" ") }</td>
         </tr>
     }

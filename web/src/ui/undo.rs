@@ -24,7 +24,10 @@ pub(crate) fn UndoButtons() -> Html {
                     onclick={store.on_click(SessionCommand::Undo)}><b>{ "↶" }</b><span class="undo-name">{ undo }</span></button>
             }
             if let Some(redo) = redo {
-                <button type="button" data-testid="redo" aria-label={redo.clone()} title={redo} onclick={store.on_click(SessionCommand::Redo)}><b>{ "↷" }</b></button>
+                <button type="button" data-testid="redo" aria-label={redo.clone()} title={redo}
+                    onclick={store.on_click(SessionCommand::Redo)}>
+                    <b>{ "↷" }</b>
+                </button>
             }
         </div>
     }

@@ -1,6 +1,7 @@
 //! A task on the page.
 //!
-//! The run of a task is an ordinary run that begins with the task's preparation. A [`Judge`](glassraft_lessons::task::Judge) follows its active branch.
+//! The run of a task is an ordinary run that begins with the task's preparation.
+//! A [`Judge`](glassraft_lessons::task::Judge) follows its active branch.
 //! Each attempt is a branch, so attempts are saved and restored as branches are.
 
 use std::rc::Rc;

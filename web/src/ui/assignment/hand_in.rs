@@ -22,7 +22,9 @@ pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
             <header><h3>{ texts::tasks::hand_in() }</h3></header>
             <p>{ texts::assignment::hand_in_note() }</p>
             if !lacking.is_empty() {
-                <p data-testid="lacking" data-state="begun">{ texts::assignment::lacking(texts::list(lacking.iter().map(String::as_str))).text() }</p>
+                <p data-testid="lacking" data-state="begun">
+                    { texts::assignment::lacking(texts::list(lacking.iter().map(String::as_str))).text() }
+                </p>
             }
             if !is_stored(work) { <p class="problem" role="alert">{ texts::assignment::not_stored() }</p> }
             { link_to_hand_in(work.to_fragment(), "glassraft-assignment.txt") }

@@ -39,7 +39,8 @@ pub(super) fn NameForm(props: &NameFormProps) -> Html {
         <form class="action" {onsubmit}>
             <label>
                 { label }
-                <input data-testid="student-name" value={(*typed).clone()} maxlength={MAX_STUDENT_CHARS.to_string()} {autocomplete} {oninput} />
+                <input data-testid="student-name" value={(*typed).clone()} maxlength={MAX_STUDENT_CHARS.to_string()}
+                    {autocomplete} {oninput} />
             </label>
             <button class="primary" data-testid="begin-assignment" {disabled}>{ texts::learn::begin() }</button>
             <small>{ texts::assignment::name_note() }</small>

@@ -85,7 +85,8 @@ fn byline(store: &Store, work: &Rc<Work>, is_own: bool) -> Html {
                 <Button test_id="change-student" label={texts::change()} onclick={store.on_click(AssignmentCommand::ChangeStudent)} />
             } else {
                 <p data-testid="student">{ texts::linked(work.student()).text() }</p>
-                <Button test_id="resume-work" label={texts::resume()} onclick={store.on_click(AssignmentCommand::Resume(Rc::clone(work)))} />
+                <Button test_id="resume-work" label={texts::resume()}
+                    onclick={store.on_click(AssignmentCommand::Resume(Rc::clone(work)))} />
             }
         </div>
     }

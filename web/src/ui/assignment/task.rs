@@ -43,7 +43,8 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
             <div class="action">
                 <p data-testid={format!("state-{number}")} data-state={state}>{ text }</p>
                 if props.is_own {
-                    <button type="button" class={classes!((state != "done").then_some("primary"))} data-testid={format!("open-part-{number}")}
+                    <button type="button" class={classes!((state != "done").then_some("primary"))}
+                        data-testid={format!("open-part-{number}")}
                         onclick={store.on_click(AssignmentCommand::OpenTask(task.clone()))}>{ assignment::open_task() }</button>
                 } else if let Some(fragment) = attempt.and_then(|(run, _)| part.run_fragment(variant, run)) {
                     <a href={browser::address_with(&fragment)}>{ assignment::watch() }</a>

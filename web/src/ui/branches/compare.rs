@@ -77,7 +77,9 @@ pub(super) fn Compare(props: &CompareProps) -> Html {
             <div class="ask-row">
                 { one(0, texts::branches::compare(), "compare-one") }
                 { one(1, texts::branches::compare_with(), "compare-other") }
-                <button type="button" class="primary" data-testid="compare" {onclick} disabled={chosen[0] == chosen[1]}>{ texts::branches::find_difference() }</button>
+                <button type="button" class="primary" data-testid="compare" {onclick} disabled={chosen[0] == chosen[1]}>
+                    { texts::branches::find_difference() }
+                </button>
             </div>
             { compared.map(|comparison| comparison_html(&comparison, &branches, (voice, system), &visit)) }
         </section>
@@ -91,7 +93,11 @@ fn comparison_html(
     visit: &Callback<(BranchId, u64)>,
 ) -> Html {
     let Some(sides) = &comparison.difference else {
-        return html! { <p data-testid="compared" data-same={comparison.common_events.to_string()}>{ texts::branches::are_same(comparison.common_events).text() }</p> };
+        return html! {
+            <p data-testid="compared" data-same={comparison.common_events.to_string()}>
+                { texts::branches::are_same(comparison.common_events).text() }
+            </p>
+        };
     };
     let names = comparison.pair.map(|id| name_of(branches, id));
     let lines = [0, 1].map(|side| {
@@ -101,7 +107,11 @@ fn comparison_html(
         let sentence = phrase_html(&words::sentence(voice, system, &sides.sentences[side]));
         html! {
             <div class="side">
-                <p><b>{ names[side] }</b>{ " " }<button type="button" data-testid="visit" {onclick}>{ texts::branches::go_there(names[side]).text() }</button></p>
+                <p>
+                    <b>{ names[side] }</b>
+                    { " " }
+                    <button type="button" data-testid="visit" {onclick}>{ texts::branches::go_there(names[side]).text() }</button>
+                </p>
                 <p>{ sentence }</p>
                 <small><code>{ &sides.lines[side] }</code></small>
             </div>

@@ -22,11 +22,21 @@ pub(crate) fn Hash() -> Html {
         };
         html! {
             <>
-                <p class="hash"><span>{ texts::branches::hash_of_events(events).text() }</span>{ " " }<code data-testid="hash" data-events={events.to_string()}>{ hash }</code></p>
+                <p class="hash">
+                    <span>{ texts::branches::hash_of_events(events).text() }</span>
+                    { " " }
+                    <code data-testid="hash" data-events={events.to_string()}>{ hash }</code>
+                </p>
                 <div class="lab-buttons">
                     <CopyButton test_id="copy-hash" label={texts::branches::copy_hash()} {text} />
                 </div>
-                <p class="note">{ texts::branches::hash_note() }{ " " }<code data-testid="hash-line">{ format!("glassraft run glassraft.json --until 'event >= {last} within 24h' --hash") }</code></p>
+                <p class="note">
+                    { texts::branches::hash_note() }
+                    { " " }
+                    <code data-testid="hash-line">
+                        { format!("glassraft run glassraft.json --until 'event >= {last} within 24h' --hash") }
+                    </code>
+                </p>
             </>
         }
     });

@@ -98,7 +98,10 @@ fn row(
     let buttons = if is_active {
         html! { <em>{ texts::branches::shown() }</em> }
     } else {
-        html! { <Button test_id="branch-show" label={texts::branches::show()} onclick={store.on_click(SessionCommand::SwitchBranch(id))} /> }
+        html! {
+            <Button test_id="branch-show" label={texts::branches::show()}
+                onclick={store.on_click(SessionCommand::SwitchBranch(id))} />
+        }
     };
     let delete_hint = if is_active {
         texts::branches::delete_shown_hint()

@@ -64,7 +64,9 @@ pub(crate) fn ChangePage(props: &ChangeProps) -> Html {
                 if !mistake.reports().is_empty() {
                     <p class="reports" data-testid="reports">
                         { changes::reported() }
-                        for report in mistake.reports() { <a href={report.url} target="_blank" rel="noopener noreferrer">{ report.project }</a> }
+                        for report in mistake.reports() {
+                            <a href={report.url} target="_blank" rel="noopener noreferrer">{ report.project }</a>
+                        }
                     </p>
                 }
             </header>
@@ -110,7 +112,8 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
             if let Some(change) = mistake.in_paper() {
                 <div>
                     if harm != Harm::NotFound {
-                        <Button primary=true test_id="play-change" label={what_if::play()} onclick={store.on_click(ChangeCommand::Play(change))} />
+                        <Button primary=true test_id="play-change" label={what_if::play()}
+                            onclick={store.on_click(ChangeCommand::Play(change))} />
                     }
                     if has_task(change) {
                         <Button test_id="find-harm" label={changes::find()} onclick={store.on_click(ChangeCommand::Find(change))} />
@@ -122,8 +125,10 @@ fn buttons(store: &Store, mistake: Mistake) -> Html {
                 { on_etcd }
                 <Button test_id="switch-change" label={switch} onclick={store.on_click(ChangeCommand::Switch(mistake, is_on))} />
                 if let Some(change) = mistake.in_paper() {
-                    <Button test_id="change-table" label={changes::to_table()} onclick={store.on_click(ChangeCommand::UseInTable(change))} />
-                    <Button test_id="explore-change" label={explore::combine()} onclick={store.on_click(ExploreCommand::Show(Query::of_change(change).into()))} />
+                    <Button test_id="change-table" label={changes::to_table()}
+                        onclick={store.on_click(ChangeCommand::UseInTable(change))} />
+                    <Button test_id="explore-change" label={explore::combine()}
+                        onclick={store.on_click(ExploreCommand::Show(Query::of_change(change).into()))} />
                 }
             </div>
         </div>

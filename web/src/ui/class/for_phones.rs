@@ -90,7 +90,9 @@ fn use_unfinished_chart() -> bool {
 /// The view as an SVG file. It is drawn in the page, whose style rules give it its colours.
 async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
     let content = html! {
-        <ContextProvider<Store> context={store.clone()}>{ picture_or_chart(&store.view(), DisplayKind::Page, SIZE, false) }</ContextProvider<Store>>
+        <ContextProvider<Store> context={store.clone()}>
+            { picture_or_chart(&store.view(), DisplayKind::Page, SIZE, false) }
+        </ContextProvider<Store>>
     };
     let read = || browser::svg_file(DRAWING, CONTROLS, texts::language(), "", "");
     let root = place.cast::<Element>()?;

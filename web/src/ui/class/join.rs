@@ -63,7 +63,9 @@ pub(crate) fn Join(props: &JoinProps) -> Html {
                     <p role="status">{ phrase_html(&texts::class::phones(class.phones)) }</p>
                     { dots(class.phones, None, area) }
                 </div>
-                <button type="button" class="primary big" data-testid="start-class" onclick={store.on_click(command)}>{ label }<kbd>{ texts::class::next_key() }</kbd></button>
+                <button type="button" class="primary big" data-testid="start-class" onclick={store.on_click(command)}>
+                    { label }<kbd>{ texts::class::next_key() }</kbd>
+                </button>
                 <p class="fine">{ note }</p>
             </section>
             <button type="button" class="leave" data-testid="end-class" title={texts::class::end()}

@@ -97,11 +97,18 @@ pub(crate) fn SystemsVote(props: &SystemsVoteProps) -> Html {
     };
     let most = last.iter().copied().max().unwrap_or(0);
     let (_, right) = question_on_systems(&props.systems);
-    let votes = props.systems.iter().zip(last).enumerate().map(|(index, ((system, _), count))| {
-        html! {
-            <li class={classes!(right.contains(&index).then_some("right"))}>{ system.name() }{ bar(*count, most * 3, 27.0) }<b>{ count }</b></li>
-        }
-    });
+    let votes = props
+        .systems
+        .iter()
+        .zip(last)
+        .enumerate()
+        .map(|(index, ((system, _), count))| {
+            html! {
+                <li class={classes!(right.contains(&index).then_some("right"))}>
+                    { system.name() }{ bar(*count, most * 3, 27.0) }<b>{ count }</b>
+                </li>
+            }
+        });
     html! { <section class="systems-vote"><ol data-testid="systems-votes">{ for votes }</ol></section> }
 }
 

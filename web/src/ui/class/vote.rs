@@ -82,7 +82,10 @@ pub(crate) fn Vote(props: &VoteProps) -> Html {
         <>
             <header class={classes!("ask-head", pause.answered.then_some("shown"))}>
                 if !pause.answered {
-                    <p class="lead"><span>{ lead }</span><span class="late">{ texts::class::late() }{ " " }<b>{ for class.address.clone() }</b></span></p>
+                    <p class="lead">
+                        <span>{ lead }</span>
+                        <span class="late">{ texts::class::late() }{ " " }<b>{ for class.address.clone() }</b></span>
+                    </p>
                 }
                 <h2 class={classes!(is_long.then_some("long"))}>{ title }</h2>
             </header>
@@ -103,7 +106,11 @@ fn choices(question: &PlayedQuestion, is_known: bool, votes: Option<&[Vec<usize>
         let is_last = vote == 1 || !has_second;
         html! {
             <p class={classes!("row", is_last.then_some("last"))}>
-                if has_second { <span class="round">{ if vote == 0 { texts::class::first_vote() } else { texts::class::second_vote() } }</span> }
+                if has_second {
+                    <span class="round">
+                        { if vote == 0 { texts::class::first_vote() } else { texts::class::second_vote() } }
+                    </span>
+                }
                 { bar(count, most, if is_last { 27.0 } else { 14.0 }) }<b>{ count }</b>
             </p>
         }
@@ -124,7 +131,11 @@ fn choices(question: &PlayedQuestion, is_known: bool, votes: Option<&[Vec<usize>
     let answers = question.answers.iter().enumerate().map(answer);
     let mut texts = question.answers.iter();
     let is_long = texts.any(|text| texts::width(&text.to_string()) > LONG_ANSWER);
-    html! { <ol class={classes!("choices", is_known.then_some("known"), is_long.then_some("long"))} data-testid="choices">{ for answers }</ol> }
+    html! {
+        <ol class={classes!("choices", is_known.then_some("known"), is_long.then_some("long"))} data-testid="choices">
+            { for answers }
+        </ol>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -174,7 +185,9 @@ pub(super) fn Count(props: &CountProps) -> Html {
                     { dots(class.phones, Some(class.answered), area) }
                 }
             </div>
-            <button type="button" class="primary big" data-testid="class-next" onclick={on_next.clone()}>{ label }<kbd>{ texts::class::next_key() }</kbd></button>
+            <button type="button" class="primary big" data-testid="class-next" onclick={on_next.clone()}>
+                { label }<kbd>{ texts::class::next_key() }</kbd>
+            </button>
         </footer>
     }
 }

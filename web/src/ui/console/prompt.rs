@@ -88,7 +88,8 @@ pub(super) fn Prompt() -> Html {
     };
     html! {
         <>
-            <Select test_id="console-node" label={texts::console::node()} options={names.collect::<Vec<_>>()} selected={index} on_select={on_choose} />
+            <Select test_id="console-node" label={texts::console::node()} options={names.collect::<Vec<_>>()} selected={index}
+                on_select={on_choose} />
             <textarea ref={input} rows="1" wrap="off" data-testid="console-input" aria-label={texts::console::input()}
                 placeholder={placeholder} autocomplete="off" autocapitalize="off"
                 spellcheck="false" enterkeyhint="send" {onkeydown} {oninput} />

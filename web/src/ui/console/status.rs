@@ -23,9 +23,13 @@ pub(crate) fn Status() -> Html {
     let (waiting, playing) = use_view(|view| (view.throttled.wait_status.clone(), view.playing));
     let store = use_store();
     let stop = html! {
-        <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>{ texts::waiting::stop() }<kbd>{ texts::keys::escape() }</kbd></button>
+        <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>
+            { texts::waiting::stop() }<kbd>{ texts::keys::escape() }</kbd>
+        </button>
     };
-    let dismiss = html! { <Button test_id="read" label={texts::common::dismiss()} onclick={store.on_click(SessionCommand::DismissResult)} /> };
+    let dismiss = html! {
+        <Button test_id="read" label={texts::common::dismiss()} onclick={store.on_click(SessionCommand::DismissResult)} />
+    };
     let (state, text, button) = match &waiting {
         WaitStatus::Until {
             condition,
@@ -75,7 +79,10 @@ pub(crate) fn Status() -> Html {
             advances_time: false,
         } if !playing => {
             let finish = store.on_click(SessionCommand::FinishCommands);
-            let button = html! { <Button test_id="serve" title={texts::waiting::run_until_done_hint()} label={texts::waiting::run_until_done()} onclick={finish} /> };
+            let button = html! {
+                <Button test_id="serve" title={texts::waiting::run_until_done_hint()} label={texts::waiting::run_until_done()}
+                    onclick={finish} />
+            };
             (
                 "paused",
                 phrase!(

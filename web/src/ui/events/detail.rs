@@ -55,7 +55,12 @@ fn content(store: &Store, voice: (Voice, SystemKind), detail: &EventDetail) -> H
     };
     html! {
         <>
-            <h2>{ phrase!(texts::event_list::Event, number = detail.row.id.0, kind = detail.kind).text() }<small>{ texts::common::seconds(seconds(detail.row.at, 6)).text() }{ " · " }{ detail.row.node.to_string() }</small></h2>
+            <h2>
+                { phrase!(texts::event_list::Event, number = detail.row.id.0, kind = detail.kind).text() }
+                <small>
+                    { texts::common::seconds(seconds(detail.row.at, 6)).text() }{ " · " }{ detail.row.node.to_string() }
+                </small>
+            </h2>
             <p data-testid="event-told">{ phrase_html(&detail.row.phrase(voice.0, voice.1)) }</p>
             <p class="trace-line" data-testid="trace-line">{ &detail.row.trace_text }</p>
             <dl class="facts">{ for facts }</dl>

@@ -84,9 +84,12 @@ pub(super) fn filters(
     let on_message = on_choose.reform(move |message| EventFilter { message, ..rest });
     html! {
         <div class="filters">
-            { choice("filter-node", texts::event_list::node_filter(), texts::event_list::all_nodes(), nodes, filter.node.as_ref(), on_node, true) }
-            { choice("filter-kind", texts::event_list::kind_filter(), texts::event_list::all_kinds(), kinds, filter.class.as_ref(), on_kind, true) }
-            { choice("filter-type", texts::event_list::type_filter(), texts::event_list::all_types(), types, filter.message.as_ref(), on_message, has_types(filter.class)) }
+            { choice("filter-node", texts::event_list::node_filter(), texts::event_list::all_nodes(),
+                nodes, filter.node.as_ref(), on_node, true) }
+            { choice("filter-kind", texts::event_list::kind_filter(), texts::event_list::all_kinds(),
+                kinds, filter.class.as_ref(), on_kind, true) }
+            { choice("filter-type", texts::event_list::type_filter(), texts::event_list::all_types(),
+                types, filter.message.as_ref(), on_message, has_types(filter.class)) }
         </div>
     }
 }

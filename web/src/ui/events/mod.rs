@@ -104,7 +104,9 @@ fn body(store: &crate::session::Store, rows: &VisibleRows, context: &EventContex
                 <td class="id">{ row.id.0 }</td>
                 <td class="when">{ seconds(row.at, 6) }</td>
                 <td class="class" title={name}><span aria-hidden="true">{ sign }</span><span class="unseen">{ name }</span></td>
-                <td class="what" title={row.trace_text.clone()}>{ violation }{ phrase_html(&row.phrase(context.voice, context.system)) }</td>
+                <td class="what" title={row.trace_text.clone()}>
+                    { violation }{ phrase_html(&row.phrase(context.voice, context.system)) }
+                </td>
             </tr>
         }
     };

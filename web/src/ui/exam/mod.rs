@@ -27,7 +27,8 @@ pub(crate) fn ExamPage() -> Html {
             { changes(&store) }
             { questions(&store, &progress.practice) }
             <Tile title={exam::timing()} note={exam::timing_note()}>
-                <Button test_id="open-timing" label={exam::open_timing()} onclick={store.on_click(TableCommand::Time(FIRST_TIMING.to_owned()))} />
+                <Button test_id="open-timing" label={exam::open_timing()}
+                    onclick={store.on_click(TableCommand::Time(FIRST_TIMING.to_owned()))} />
             </Tile>
             <Tile title={explore::title()} note={explore::note()}>
                 <Button test_id="open-explore" label={explore::open()} onclick={store.on_click(ExploreCommand::Show(Rc::default()))} />
@@ -39,7 +40,8 @@ pub(crate) fn ExamPage() -> Html {
 fn changes(store: &Store) -> Html {
     let offer = |mistake: Mistake| {
         html! {
-            <button type="button" class="offer" data-testid={format!("change-{}", mistake.name())} onclick={store.on_click(ChangeCommand::Show(mistake))}>
+            <button type="button" class="offer" data-testid={format!("change-{}", mistake.name())}
+                onclick={store.on_click(ChangeCommand::Show(mistake))}>
                 if mistake == Mistake::FIRST { <s>{ rule_of(mistake).map(Rule::short_text) }</s> }
                 { label(mistake) }
             </button>

@@ -110,8 +110,10 @@ pub(super) fn Chart(props: &ChartProps) -> Html {
         .then(experiment::keys())
         .text();
     html! {
-        <svg class={classes!("trial-chart", pointed.is_some().then_some("on-point"))} ref={svg} data-testid="chart" data-done={results.is_complete().to_string()}
-            width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", drawing.px(drawing.width), drawing.px(drawing.height))} font-size={drawing.px(1.0)}
+        <svg class={classes!("trial-chart", pointed.is_some().then_some("on-point"))} ref={svg} data-testid="chart"
+            data-done={results.is_complete().to_string()}
+            width={px(size.width)} height={px(size.height)}
+            viewBox={format!("0 0 {} {}", drawing.px(drawing.width), drawing.px(drawing.height))} font-size={drawing.px(1.0)}
             tabindex="0" role="slider" aria-label={label} aria-valuenow={cursor.map_or(0, |(_, rank)| rank).to_string()}
             aria-valuemax={drawing.spots.iter().map(Vec::len).max().unwrap_or(0).to_string()} aria-valuetext={spoken}
             {onpointermove} {onpointerleave} {onclick} {onmousedown} {onkeydown} {onfocus} {onblur}>

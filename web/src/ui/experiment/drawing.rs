@@ -142,7 +142,8 @@ impl Drawing {
 
     pub(super) fn block(&mut self, class: &str, area: Area) {
         self.paths.push(html! {
-            <rect class={class.to_owned()} x={self.px(area.left)} y={self.px(area.top)} width={self.px(area.width())} height={self.px(area.bottom - area.top)} rx="3" />
+            <rect class={class.to_owned()} x={self.px(area.left)} y={self.px(area.top)} width={self.px(area.width())}
+                height={self.px(area.bottom - area.top)} rx="3" />
         });
     }
 

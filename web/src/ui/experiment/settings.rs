@@ -68,17 +68,23 @@ pub(super) fn Settings(props: &SettingsProps) -> Html {
                 <h2 class={classes!((count > 1).then_some("unseen"))}>{ experiment::settings() }</h2>
                 if count > 1 {
                     { swatch(line) }
-                    <Select key={count} test_id="chosen-line" label={experiment::chosen_line()} options={(0..count).map(option).collect::<Vec<_>>()}
+                    <Select key={count} test_id="chosen-line" label={experiment::chosen_line()}
+                        options={(0..count).map(option).collect::<Vec<_>>()}
                         selected={Some(line)} on_select={callback(&chosen, |choice, index| choice.set(Some(index)))} />
-                    <button type="button" data-testid="remove-line" onclick={with_lines(shown.without_line(line))}>{ experiment::remove_line() }</button>
+                    <button type="button" data-testid="remove-line" onclick={with_lines(shown.without_line(line))}>
+                        { experiment::remove_line() }
+                    </button>
                 }
             </div>
-            { for kind.knobs().iter().map(|knob| html! { <Slider key={knob.name()} shown={Rc::clone(shown)} {line} knob={*knob} show={show.clone()} /> }) }
+            { for kind.knobs().iter().map(|knob| html! {
+                <Slider key={knob.name()} shown={Rc::clone(shown)} {line} knob={*knob} show={show.clone()} />
+            }) }
             if kind == Kind::Failover {
                 <label class="paper-start" title={experiment::paper_start_hint()}>
                     <input type="checkbox" data-testid="paper-start" checked={is_paper} {onchange} />{ experiment::paper_start() }
                 </label>
-                <button type="button" data-testid="keep-line" disabled={count == MAX_LINES} onclick={with_lines(shown.with_line_added(line))}>
+                <button type="button" data-testid="keep-line" disabled={count == MAX_LINES}
+                    onclick={with_lines(shown.with_line_added(line))}>
                     if count == MAX_LINES { { experiment::most_lines(MAX_LINES).text() } } else { { experiment::keep_line() } }
                 </button>
             }
@@ -129,7 +135,8 @@ fn Slider(props: &SliderProps) -> Html {
     html! {
         <label class="knob">
             { knob_name(kind, knob) }<b aria-hidden="true">{ &value }</b>
-            <input type="range" ref={input} data-testid={format!("knob-{}", knob.name())} min="0" max={last.to_string()} disabled={last == 0}
+            <input type="range" ref={input} data-testid={format!("knob-{}", knob.name())} min="0" max={last.to_string()}
+                disabled={last == 0}
                 aria-valuetext={value.clone()} oninput={move |event| { oninput.emit(event); }} />
         </label>
     }

@@ -14,7 +14,11 @@ use super::drawing::toned;
 
 /// A piece of a line, with its colour and dashes.
 pub(super) fn swatch(line: usize) -> Html {
-    html! { <svg class="trial-chart line-swatch" aria-hidden="true"><line class={toned("curve", line)} x2="100%" y1="50%" y2="50%" /></svg> }
+    html! {
+        <svg class="trial-chart line-swatch" aria-hidden="true">
+            <line class={toned("curve", line)} x2="100%" y1="50%" y2="50%" />
+        </svg>
+    }
 }
 
 pub(super) fn numbers(store: &Store, results: &Results, table: &Table) -> Html {

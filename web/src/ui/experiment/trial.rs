@@ -26,7 +26,10 @@ pub(crate) fn TrialBar() -> Html {
     html! {
         <section class="trial-bar" aria-label={experiment::title()}>
             <p data-testid="trial"><b>{ name }</b>{ " " }if is_changed { { experiment::trial_changed() } } else { { result } }</p>
-            if !is_changed { <Button test_id="to-result" label={experiment::to_result()} onclick={store.on_click(SessionCommand::Seek(trial.end_us))} /> }
+            if !is_changed {
+                <Button test_id="to-result" label={experiment::to_result()}
+                    onclick={store.on_click(SessionCommand::Seek(trial.end_us))} />
+            }
             <Button test_id="back-to-chart" label={experiment::back()} onclick={store.on_click(ExperimentCommand::Return)} />
         </section>
     }

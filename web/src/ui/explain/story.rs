@@ -49,7 +49,9 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         let (set, start) = (choice.setter(), story.start);
         html! { <button type="button" class="plain" onclick={move |_| set.set(Some((told, start)))}>{ heading(&story.topic) }</button> }
     });
-    let others = html! { <div class="others" role="group" aria-label={write_story::others()} data-testid="other-stories">{ for links }</div> };
+    let others = html! {
+        <div class="others" role="group" aria-label={write_story::others()} data-testid="other-stories">{ for links }</div>
+    };
     let latest = shown
         .iter()
         .flat_map(|story| &story.lines)
@@ -77,13 +79,16 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             ));
         };
         html! {
-            <li aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")} data-step={format!("{:?}", line.deed)}>
+            <li aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
+                data-step={format!("{:?}", line.deed)}>
                 <button type="button" {onclick}>{ text(words::write_story::line(system, topic, line), topic) }</button>
             </li>
         }
     };
     let future = ahead.iter().map(|step| html! {
-        <li class="ahead" data-step={format!("{step:?}")}><span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }</li>
+        <li class="ahead" data-step={format!("{step:?}")}>
+            <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }
+        </li>
     });
     html! {
         <div class="story" data-testid="story-so-far">

@@ -38,7 +38,8 @@ pub(super) fn Offers(props: &OffersProps) -> Html {
         };
         html! {
             <label key={change.name()} title={told(&change.description())}>
-                <input type="checkbox" data-testid={format!("with-{change}")} checked={is_on} oninput={props.on_choose.reform(move |_| toggled)} />
+                <input type="checkbox" data-testid={format!("with-{change}")} checked={is_on}
+                    oninput={props.on_choose.reform(move |_| toggled)} />
                 { told(&change.label()) }
             </label>
         }

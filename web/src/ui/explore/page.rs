@@ -109,7 +109,8 @@ fn finding(store: &Store, answer: &ToldAnswer) -> Html {
     html! {
         <>
             if let Some(lesson) = &answer.lesson {
-                <Button primary=true test_id="play-finding" label={what_if::play()} onclick={store.on_click(ExploreCommand::Play(lesson.clone()))} />
+                <Button primary=true test_id="play-finding" label={what_if::play()}
+                    onclick={store.on_click(ExploreCommand::Play(lesson.clone()))} />
             }
             if let Some(last) = answer.panels.len().checked_sub(1) {
                 <Storyboard panels={Rc::clone(&answer.panels)} first={0} marked={answer.is_violation.then_some(last)} />

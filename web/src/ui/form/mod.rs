@@ -106,10 +106,15 @@ pub(crate) fn Form(props: &FormProps) -> Html {
                 <button type="submit" class="primary" data-testid={format!("{id}-apply")} disabled={nothing}
                     title={texts::form::apply_hint()}>{ texts::form::apply() }</button>
                 if !subject.is_one_time() {
-                    <button type="button" data-testid={format!("{id}-reset")} title={texts::form::reset_hint()} onclick={reset}>{ texts::form::reset() }</button>
+                    <button type="button" data-testid={format!("{id}-reset")} title={texts::form::reset_hint()} onclick={reset}>
+                        { texts::form::reset() }
+                    </button>
                 }
                 if subject.can_start_run() {
-                    <button type="button" data-testid={format!("{id}-start-run")} title={texts::form::start_run_hint()} onclick={start_run}>{ texts::form::start_run() }</button>
+                    <button type="button" data-testid={format!("{id}-start-run")} title={texts::form::start_run_hint()}
+                        onclick={start_run}>
+                        { texts::form::start_run() }
+                    </button>
                 }
             </div>
         </form>
@@ -156,7 +161,11 @@ fn draw(
     let (label, hint) = words::form::label_and_hint(field);
     let problem = found.and_then(|(at, error)| (at == field).then_some(error));
     let message = problem.map(|error| {
-        html! { <p class="wrong" role="alert" id={format!("{id}-wrong")} data-testid={format!("{id}-wrong")}>{ words::form::wrong(field, error).text() }</p> }
+        html! {
+            <p class="wrong" role="alert" id={format!("{id}-wrong")} data-testid={format!("{id}-wrong")}>
+                { words::form::wrong(field, error).text() }
+            </p>
+        }
     });
     let is_wrong = problem.is_some();
     let described = is_wrong.then(|| format!("{id}-wrong"));
@@ -168,7 +177,9 @@ fn draw(
                 <select id={id.clone()} data-testid={id.clone()} title={hint} {onchange}>
                     if other { <option key="other" value="" selected=true disabled=true>{ texts::form::differs() }</option> }
                     { for choices.iter().map(|each| html! {
-                        <option key={*each} value={*each} selected={*each == value}>{ texts::fields::choice(Argument::Choice(each)).text() }</option>
+                        <option key={*each} value={*each} selected={*each == value}>
+                            { texts::fields::choice(Argument::Choice(each)).text() }
+                        </option>
                     }) }
                 </select>
             }
@@ -181,9 +192,14 @@ fn draw(
             html! {
                 <span class="form-typed">
                     <input type="text" id={id.clone()} data-testid={id.clone()} title={hint} value={value.to_owned()}
-                        placeholder={if subject.is_one_time() || matches!(field, FormField::Jump | FormField::Learners) { "" } else { texts::form::differs() }}
+                        placeholder={if subject.is_one_time() || matches!(field, FormField::Jump | FormField::Learners) {
+                            ""
+                        } else {
+                            texts::form::differs()
+                        }}
                         spellcheck="false" autocapitalize="off" aria-invalid={is_wrong.then_some("true")}
-                        aria-describedby={described} {oninput} onfocus={subject.is_timing().then(|| Callback::from(|event| select_all(&event)))} />
+                        aria-describedby={described} {oninput}
+                        onfocus={subject.is_timing().then(|| Callback::from(|event| select_all(&event)))} />
                     { suggestions(field, label, put) }
                 </span>
             }

@@ -37,7 +37,9 @@ pub(super) fn ConsoleFiles() -> Html {
         };
         html! {
             <li key={name.clone()} data-testid="console-file">
-                <button type="button" class="plain" data-testid="take-file" {onclick} title={texts::share::download_hint()}>{ name }</button>
+                <button type="button" class="plain" data-testid="take-file" {onclick} title={texts::share::download_hint()}>
+                    { name }
+                </button>
                 { " " }{ texts::share::bytes(*bytes).text() }
             </li>
         }

@@ -44,7 +44,9 @@ pub(crate) fn Lab() -> Html {
             <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
             if system == SystemKind::Etcd {
                 <Members />
-                <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>{ form(FormSubject::AllOptions) }</Section>
+                <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>
+                    { form(FormSubject::AllOptions) }
+                </Section>
                 <ConsoleFiles />
             }
         </div>

@@ -39,7 +39,11 @@ pub(crate) fn LearnPage() -> Html {
 fn own_progress(store: &Store, progress: &Rc<Progress>) -> Html {
     let resume = |work: &Work| {
         let command = AssignmentCommand::Resume(Rc::new(work.clone()));
-        html! { <button type="button" data-testid="begun-assignment" onclick={store.on_click(command)}>{ format!("{} ({})", work.title(), work.student()) }</button> }
+        html! {
+            <button type="button" data-testid="begun-assignment" onclick={store.on_click(command)}>
+                { format!("{} ({})", work.title(), work.student()) }
+            </button>
+        }
     };
     html! {
         <Tile title={texts::learn::progress()} note={texts::learn::progress_note()}>

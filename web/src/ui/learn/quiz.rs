@@ -38,7 +38,8 @@ pub(crate) fn QuizPanel(props: &QuizPanelProps) -> Html {
     let remember = answer.filter(|answer| !answer.is_right);
     html! {
         <section class="scene" data-testid="quiz" data-number={(present + 1).to_string()} data-questions={quiz.questions.len().to_string()}
-            data-lesson={asked.lesson.name} data-step={(asked.step + 1).to_string()} data-state={format!("{state:?}")} ref={place} tabindex="-1">
+            data-lesson={asked.lesson.name} data-step={(asked.step + 1).to_string()} data-state={format!("{state:?}")} ref={place}
+            tabindex="-1">
             <header class="steps">
                 <p>{ phrase!(texts::quiz::Number, number = present + 1, questions = quiz.questions.len()).text() }</p>
                 <span>{ scene.played.title.to_string() }</span>

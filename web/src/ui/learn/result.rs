@@ -34,10 +34,16 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
     };
     html! {
         <section class="tile quiz-result" data-testid="quiz-result" data-right={right.to_string()} data-wrong={wrong.len().to_string()}>
-            <h3><small>{ words::learn::quiz(*kind) }</small>{ " " }{ phrase!(texts::quiz::Result, right, answers = answers.len()).text() }</h3>
+            <h3>
+                <small>{ words::learn::quiz(*kind) }</small>
+                { " " }
+                { phrase!(texts::quiz::Result, right, answers = answers.len()).text() }
+            </h3>
             <p>{ if wrong.is_empty() { texts::quiz::all_right().to_owned() } else { texts::quiz::mistakes(wrong.len()).text() } }</p>
             <ul class="path-items">{ for wrong.iter().enumerate().filter(is_first).map(mistake) }</ul>
-            <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(LearnCommand::DismissQuiz)}>{ texts::quiz::close() }</button>
+            <button type="button" class="primary" data-testid="quiz-close" onclick={store.on_click(LearnCommand::DismissQuiz)}>
+                { texts::quiz::close() }
+            </button>
         </section>
     }
 }

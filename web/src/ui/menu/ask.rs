@@ -129,7 +129,8 @@ pub(super) fn Ask(props: &AskProps) -> Html {
             }
             if let Some(note) = &offer.note { <p data-testid="ask-note">{ phrase_html(note) }</p> }
             if offer.is_down {
-                <Button test_id="ask-restart" label={texts::menu::restart()} onclick={finish(store.on_click(SessionCommand::ToggleNode(node)))} />
+                <Button test_id="ask-restart" label={texts::menu::restart()}
+                    onclick={finish(store.on_click(SessionCommand::ToggleNode(node)))} />
             }
             <>{ button(KeyRequest::Read, "ask-read") }</>
             <>{ button(KeyRequest::ReadOwnCopy, "ask-own") }</>
@@ -182,7 +183,8 @@ fn Write(props: &WriteProps) -> Html {
     });
     html! {
         <form>
-            <input type="text" data-testid="ask-value" placeholder={(*fresh).clone()} aria-label={texts::ask::input()} aria-invalid={problem.is_some().to_string()}
+            <input type="text" data-testid="ask-value" placeholder={(*fresh).clone()} aria-label={texts::ask::input()}
+                aria-invalid={problem.is_some().to_string()}
                 autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" oninput={move |_| clear.set(None)} />
             <button type="submit" class="primary" data-testid="ask-write" {onclick}>{ texts::lecture::write_it() }</button>
             <small class={problem.is_some().then_some("problem")} role="status" data-testid="ask-status">

@@ -29,7 +29,11 @@ pub(crate) fn message_card(
         <div class="message-contents" data-testid="message-contents">
             <p><strong>{ name }</strong>{ " " }<span>{ format!("{} → {}", packet.from, packet.to) }</span></p>
             if !fields.is_empty() {
-                <dl>{ for fields.into_iter().map(|(field, value)| html! { <div key={field}><dt>{ field }</dt><dd>{ value }</dd></div> }) }</dl>
+                <dl>
+                    { for fields.into_iter().map(|(field, value)| html! {
+                        <div key={field}><dt>{ field }</dt><dd>{ value }</dd></div>
+                    }) }
+                </dl>
             }
         </div>
     }

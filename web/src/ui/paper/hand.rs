@@ -92,8 +92,12 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
             <div class="hand-fields">{ for inputs }</div>
             <div class="hand-buttons">
                 <button type="submit" class="primary" data-testid="hand-deliver">{ paper::deliver() }</button>
-                <button type="button" data-testid="hand-time-out" disabled={!can_time_out} onclick={time_out}>{ paper::time_out(to).text() }</button>
-                <button type="button" data-testid="hand-close" onclick={cancel.reform(|_: MouseEvent| ())}>{ texts::common::close() }</button>
+                <button type="button" data-testid="hand-time-out" disabled={!can_time_out} onclick={time_out}>
+                    { paper::time_out(to).text() }
+                </button>
+                <button type="button" data-testid="hand-close" onclick={cancel.reform(|_: MouseEvent| ())}>
+                    { texts::common::close() }
+                </button>
             </div>
             if let Some((_, text)) = &*problem {
                 <p class="wrong" role="alert" id="hand-wrong" data-testid="hand-wrong">{ text }</p>

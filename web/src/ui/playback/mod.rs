@@ -65,7 +65,9 @@ pub(crate) fn Playback() -> Html {
         _ => !view.playing,
     });
     html! {
-        <section class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))} aria-label={texts::playback::label()}>
+        <section
+            class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))}
+            aria-label={texts::playback::label()}>
             <Conflict />
             <Story />
             <Buttons />
@@ -76,7 +78,9 @@ pub(crate) fn Playback() -> Html {
             </div>
             if has_status && !is_open { <Status /> }
             <Place />
-            <button type="button" class="drawer-toggle" data-testid="drawer-toggle" aria-expanded={is_open.to_string()} {onclick}>{ texts::panel::drawer() }</button>
+            <button type="button" class="drawer-toggle" data-testid="drawer-toggle" aria-expanded={is_open.to_string()} {onclick}>
+                { texts::panel::drawer() }
+            </button>
         </section>
     }
 }
@@ -138,10 +142,12 @@ fn Pace() -> Html {
             <label class="pace" title={texts::playback::pace()}>
                 <span aria-hidden="true">{ texts::playback::slow() }</span>
                 <input type="range" min="0" max={last.to_string()} step="1" data-testid="speed" data-speed={speed.name()}
-                    value={speed.place().min(last).to_string()} aria-label={texts::playback::pace()} aria-valuetext={words::playback::speed_name(speed)} {oninput} />
+                    value={speed.place().min(last).to_string()} aria-label={texts::playback::pace()}
+                    aria-valuetext={words::playback::speed_name(speed)} {oninput} />
                 <span aria-hidden="true">{ texts::playback::fast() }</span>
             </label>
-            <Button test_id="full-speed" title={texts::playback::full_speed_hint()} label={texts::playback::full_speed()} onclick={full_speed} />
+            <Button test_id="full-speed" title={texts::playback::full_speed_hint()} label={texts::playback::full_speed()}
+                onclick={full_speed} />
             <RoutineSwitch />
         </Dropdown>
     }
@@ -164,7 +170,8 @@ fn Place() -> Html {
     let chosen = branches.iter().position(|branch| branch.id == active);
     let switch = (branches.len() > 1).then(|| {
         html! {
-            <Select test_id="branch" label={texts::playback::branch()} options={names.collect::<Vec<_>>()} selected={chosen} on_select={on_choose} />
+            <Select test_id="branch" label={texts::playback::branch()} options={names.collect::<Vec<_>>()} selected={chosen}
+                on_select={on_choose} />
         }
     });
     let end = if busy {
@@ -172,7 +179,8 @@ fn Place() -> Html {
     } else if !live && !has_scene {
         // A scene has its own way to the newest moment.
         html! {
-            <Button test_id="to-live" title={texts::playback::go_to_newest()} label={texts::playback::newest()} onclick={store.on_click(SessionCommand::ToLive)} />
+            <Button test_id="to-live" title={texts::playback::go_to_newest()} label={texts::playback::newest()}
+                onclick={store.on_click(SessionCommand::ToLive)} />
         }
     } else {
         html! {}
@@ -200,10 +208,17 @@ pub(crate) fn TimeTools() -> Html {
     html! {
         <div class="time-tools">
             <Button test_id="to-start" label={texts::playback::go_to_start()} onclick={to_start} />
-            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()], html! { <GoTo on_done={&done} /> }) }
-            { tool(["until", "until-dialog", time_dialogs::run_until(), time_dialogs::run_until_hint(), time_dialogs::run_until_title()], html! { <RunUntil on_done={&done} /> }) }
+            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()], html! {
+                <GoTo on_done={&done} />
+            }) }
+            { tool(["until", "until-dialog", time_dialogs::run_until(), time_dialogs::run_until_hint(),
+                    time_dialogs::run_until_title()], html! {
+                <RunUntil on_done={&done} />
+            }) }
             if has_branches {
-                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], html! { <BranchList on_done={&done} /> }) }
+                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], html! {
+                    <BranchList on_done={&done} />
+                }) }
             }
         </div>
     }
@@ -213,7 +228,11 @@ pub(crate) fn TimeTools() -> Html {
 pub(crate) fn RoutineSwitch() -> Html {
     let shows_all = use_view(|view| view.shows_all);
     let onclick = use_store().on_click(SessionCommand::ToggleRoutineMessages);
-    html! { <button type="button" data-testid="show-messages" aria-pressed={shows_all.to_string()} {onclick}>{ texts::playback::routine() }</button> }
+    html! {
+        <button type="button" data-testid="show-messages" aria-pressed={shows_all.to_string()} {onclick}>
+            { texts::playback::routine() }
+        </button>
+    }
 }
 
 fn icon(d: &'static str) -> Html {

@@ -160,8 +160,11 @@ fn chart(
         let x = scale.x(*from) + GAP_PX / 2.0;
         html! {
             <g class="gap">
-                <rect x={px(x - GAP_PX / 2.0 + 2.0)} y={px(NUMBERS_PX - 4.0)} width={px(GAP_PX - 4.0)} height={px(end_y - NUMBERS_PX + 6.0)} />
-                <text x={px(x)} y={px(end_y + AXIS_PX - 5.0)} text-anchor="middle">{ texts::playback::seconds(texts::numbers::decimal((to - from) as f64 / 1e6, 1)).text() }</text>
+                <rect x={px(x - GAP_PX / 2.0 + 2.0)} y={px(NUMBERS_PX - 4.0)} width={px(GAP_PX - 4.0)}
+                    height={px(end_y - NUMBERS_PX + 6.0)} />
+                <text x={px(x)} y={px(end_y + AXIS_PX - 5.0)} text-anchor="middle">
+                    { texts::playback::seconds(texts::numbers::decimal((to - from) as f64 / 1e6, 1)).text() }
+                </text>
             </g>
         }
     });
@@ -210,7 +213,8 @@ fn lane(node: usize, spans: &[TimelineSpan], y: f64, scale: &Scale<'_>) -> Html 
             NodeState::Down | NodeState::Removed => "crashed",
         };
         html! {
-            <rect key={span.since} class={classes!("span", class)} x={px(from)} y={px(y - BAR_PX / 2.0)} width={px((to - from).max(0.0))} height={px(BAR_PX)} />
+            <rect key={span.since} class={classes!("span", class)} x={px(from)} y={px(y - BAR_PX / 2.0)}
+                width={px((to - from).max(0.0))} height={px(BAR_PX)} />
         }
     });
     html! {

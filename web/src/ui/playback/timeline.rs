@@ -146,7 +146,9 @@ pub(super) fn Timeline() -> Html {
                         <g data-testid="ribbon">{ ribbon(&past, end, (y, BAR_PX), x) }</g>
                         // The part after the shown moment.
                         <rect class="pale" x={px(head)} y={px(y - BAR_PX / 2.0)} width={px((x(end) - head).max(0.0))} height={px(BAR_PX)} />
-                        <g class="playhead" transform={format!("translate({head:.1} {y:.1})")}><path d="M0-10V8" /><circle cy="-11" r="4.5" /></g>
+                        <g class="playhead" transform={format!("translate({head:.1} {y:.1})")}>
+                            <path d="M0-10V8" /><circle cy="-11" r="4.5" />
+                        </g>
                         { drawn }
                     </g>
                 </svg>

@@ -165,7 +165,10 @@ impl Controls<'_> {
                       edited: Vec<u64>| {
             html! {
                 <button type="button" {class} data-testid={format!("log-{name}")} aria-label={label.clone()} title={label}
-                    aria-disabled={(edited == log).to_string()} onclick={self.enter.reform(move |_| Some(Value::Log(edited.clone())))}>{ face }</button>
+                    aria-disabled={(edited == log).to_string()}
+                    onclick={self.enter.reform(move |_| Some(Value::Log(edited.clone())))}>
+                    { face }
+                </button>
             }
         };
         let append = |term: u64| {

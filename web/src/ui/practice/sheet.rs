@@ -128,7 +128,8 @@ pub(crate) fn SheetMaker() -> Html {
         html! {
             <label class="field">
                 <span>{ label }</span>
-                <input type="text" inputmode="numeric" autocomplete="off" data-testid={test_id} value={value.to_owned()} oninput={change(Box::new(set))} />
+                <input type="text" inputmode="numeric" autocomplete="off" data-testid={test_id} value={value.to_owned()}
+                    oninput={change(Box::new(set))} />
             </label>
         }
     };
@@ -165,7 +166,9 @@ pub(crate) fn SheetMaker() -> Html {
             if let Ok(valid) = &order {
                 <p>{ practice::same_sheet() }{ " " }<code data-testid="sheet-command">{ valid.command() }</code></p>
             }
-            <button type="button" class="primary" data-testid="print-sheet" disabled={!problem.is_empty()} {onclick}>{ texts::handout::print() }</button>
+            <button type="button" class="primary" data-testid="print-sheet" disabled={!problem.is_empty()} {onclick}>
+                { texts::handout::print() }
+            </button>
             if let Some((order, times)) = (*printed).clone() { <Printer {order} {times} /> }
         </div>
     }

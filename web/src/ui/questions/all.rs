@@ -104,7 +104,11 @@ pub(crate) fn KeyedQuestions() -> Html {
     let futures = use_view(|view| view.throttled.futures.clone());
     let about_futures = futures.iter().map(|offer| {
         let (name, key) = name_and_key(offer);
-        html! { <button {key} type="button" data-testid={format!("what-if-{name}")} data-key-of={key}><kbd>{ key }</kbd>{ words::futures::offer(offer) }</button> }
+        html! {
+            <button {key} type="button" data-testid={format!("what-if-{name}")} data-key-of={key}>
+                <kbd>{ key }</kbd>{ words::futures::offer(offer) }
+            </button>
+        }
     });
     html! {
         <>

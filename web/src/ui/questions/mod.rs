@@ -45,7 +45,12 @@ pub(crate) fn Questions(props: &QuestionsProps) -> Html {
     });
     let about_futures = futures.iter().map(|offer| {
         let (name, _) = name_and_key(offer);
-        html! { <button key={name} type="button" class="futures-link" data-testid={format!("futures-{name}")} onclick={store.on_click(offer.clone())}>{ words::futures::offer(offer) }</button> }
+        html! {
+            <button key={name} type="button" class="futures-link" data-testid={format!("futures-{name}")}
+                onclick={store.on_click(offer.clone())}>
+                { words::futures::offer(offer) }
+            </button>
+        }
     });
     if offered.is_empty() && futures.is_empty() {
         return html! { <div class="no-offers">{ props.children.clone() }</div> };
@@ -61,7 +66,9 @@ pub(crate) fn Questions(props: &QuestionsProps) -> Html {
     let button = |question: &WhatIf| {
         html! {
             <button key={question.name()} type="button" data-testid={format!("offer-{}", question.name())}
-                onclick={store.on_click(SessionCommand::Arrange(Arrangement::Question(*question)))}>{ words::questions::label(*question, system) }</button>
+                onclick={store.on_click(SessionCommand::Arrange(Arrangement::Question(*question)))}>
+                { words::questions::label(*question, system) }
+            </button>
         }
     };
     html! {

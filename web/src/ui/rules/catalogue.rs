@@ -169,7 +169,8 @@ impl Lists {
             }
         };
         html! {
-            <li class={classes!("rule", is_changed.then_some("changed"))} data-testid={is_changed.then_some("changed-rule")} data-rule={rule.map(Rule::id)}>
+            <li class={classes!("rule", is_changed.then_some("changed"))} data-testid={is_changed.then_some("changed-rule")}
+                data-rule={rule.map(Rule::id)}>
                 <i aria-hidden="true">{ if is_changed { "✎" } else { "·" } }</i>
                 <span>
                     if is_changed { <span class="unseen">{ raft_rules::broken() }{ " " }</span><s>{ text }</s> } else { { text } }

@@ -35,7 +35,8 @@ impl DecidingRule {
         let check = reasoning.check(reasoning.deciding?)?;
         // The short text of the rule about terms does not mention the majority, which is the point of this stop.
         let commits = view.picture != Picture::Logs
-            && matches!(view.stop().map(|stop| &stop.highlights[0]), Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
+            && matches!(view.stop().map(|stop| &stop.highlights[0]),
+                Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
         Some(Self {
             rule: if commits { Rule::Majority } else { check.rule },
             values: fitting_values(check),

@@ -37,7 +37,9 @@ pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Ht
         None if insight.shows_table => html! {
             <p class="rules-empty">
                 { paper::loaded() }
-                { for view.frame.nodes.iter().map(|node| html! { <code>{ format!("{}: {}", node.node, on_disk(node).join(", ")) }</code> }) }
+                { for view.frame.nodes.iter().map(|node| html! {
+                    <code>{ format!("{}: {}", node.node, on_disk(node).join(", ")) }</code>
+                }) }
             </p>
         },
         None => html! { <p class="rules-empty">{ raft_rules::no_step() }</p> },

@@ -74,8 +74,10 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     let body = use_fitted_text();
     let rules = use_rules_on_request();
     html! {
-        <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene" data-step={(pause.step + 1).to_string()}
-            data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()} data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
+        <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene"
+            data-step={(pause.step + 1).to_string()}
+            data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()}
+            data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
             <header class="steps">
                 <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
                 if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> }
@@ -115,7 +117,10 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
     let line = last.line.lines().next().unwrap_or_default();
     html! {
         <details class="ran">
-            <summary><code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code><span>{ texts::scenes::commands(part.entries.len()).text() }</span></summary>
+            <summary>
+                <code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code>
+                <span>{ texts::scenes::commands(part.entries.len()).text() }</span>
+            </summary>
             { for part.entries.iter().map(command) }
         </details>
     }
@@ -197,7 +202,8 @@ fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) 
                     disabled={is_at_start && scene.arrived}>{ texts::scenes::back() }</button>
             }
             if needs_guess {
-                <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()} onclick={store.on_click(SessionCommand::NextPause)} />
+                <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}
+                    onclick={store.on_click(SessionCommand::NextPause)} />
             }
             if !(needs_guess && is_bare) {
                 <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}

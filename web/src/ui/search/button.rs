@@ -17,7 +17,11 @@ pub(crate) fn search_key() -> &'static str {
 }
 
 pub(super) fn magnifier() -> Html {
-    html! { <svg class="magnifier" viewBox="0 0 16 16" aria-hidden="true"><circle cx="6.5" cy="6.5" r="5" /><path d="M10.2 10.2 15 15" /></svg> }
+    html! {
+        <svg class="magnifier" viewBox="0 0 16 16" aria-hidden="true">
+            <circle cx="6.5" cy="6.5" r="5" /><path d="M10.2 10.2 15 15" />
+        </svg>
+    }
 }
 
 #[component]

@@ -177,7 +177,8 @@ impl Handlers {
             .map(words::search::unavailable)
             .or(starts_over.then(search::new_cluster));
         html! {
-            <li role="option" id={format!("search-row-{place}")} aria-selected={is_selected.to_string()} aria-disabled={obstacle.map(|_| "true")}
+            <li role="option" id={format!("search-row-{place}")} aria-selected={is_selected.to_string()}
+                aria-disabled={obstacle.map(|_| "true")}
                 data-testid={if is_selected { SELECTED } else { "search-row" }} data-address={row.address().map(str::to_owned)}
                 onmousedown={|event: MouseEvent| event.prevent_default()} onclick={self.on(move |own, _| own.choose(place))}>
                 { row.content(caveat) }
@@ -222,7 +223,8 @@ fn Combobox(props: &ComboboxProps) -> Html {
                     placeholder={search::placeholder()} maxlength={MAX_SEARCH_CHARS.to_string()}
                     autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go"
                     oninput={handlers.on(|own, _| own.find(None))} onkeydown={handlers.on(|own, event| own.press(&event))} />
-                <Button test_id="search-close" label={texts::common::close()} onclick={handlers.store.on_click(SessionCommand::Search(None))} />
+                <Button test_id="search-close" label={texts::common::close()}
+                    onclick={handlers.store.on_click(SessionCommand::Search(None))} />
             </div>
             <div class="search-status">
                 <p role="status" data-testid="search-status">{ told }</p>

@@ -62,14 +62,17 @@ pub(crate) fn Sessions(props: &SessionsProps) -> Html {
         }
     });
     html! {
-        <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::sessions::title()} test_id="sessions-dialog" manual={ManualPage::Sessions}>
+        <Dialog open={props.open} on_close={props.on_close.clone()} title={texts::sessions::title()} test_id="sessions-dialog"
+            manual={ManualPage::Sessions}>
             <div class="ask-row">
                 { save(&actions) }
                 { import(&actions) }
             </div>
             { message_line(message.as_ref(), &actions) }
             { sessions(&list, &actions, renaming.as_ref()) }
-            <p class="note">{ phrase!(texts::sessions::Note, named = MAX_NAMED, mebibytes = MAX_BYTES / (1024 * 1024), unnamed = MAX_UNNAMED).text() }</p>
+            <p class="note">
+                { phrase!(texts::sessions::Note, named = MAX_NAMED, mebibytes = MAX_BYTES / (1024 * 1024), unnamed = MAX_UNNAMED).text() }
+            </p>
         </Dialog>
     }
 }
@@ -95,10 +98,13 @@ fn save(actions: &SessionActions) -> Html {
         <>
             <label class="wide">
                 <span>{ texts::sessions::name() }</span>
-                <input type="text" data-testid={NAME} placeholder={texts::sessions::name_example()} title={texts::sessions::name_hint()} autofocus=true
+                <input type="text" data-testid={NAME} placeholder={texts::sessions::name_example()}
+                    title={texts::sessions::name_hint()} autofocus=true
                     maxlength={MAX_SESSION_NAME_CHARS.to_string()} autocomplete="off" {onkeydown} />
             </label>
-            <button type="button" class="primary" data-testid="session-save" title={texts::sessions::save_hint()} {onclick}>{ texts::sessions::save() }</button>
+            <button type="button" class="primary" data-testid="session-save" title={texts::sessions::save_hint()} {onclick}>
+                { texts::sessions::save() }
+            </button>
         </>
     }
 }
@@ -109,7 +115,8 @@ fn import(actions: &SessionActions) -> Html {
         actions.import(&name, text.map_err(StorageError::Unreadable));
     });
     html! {
-        <FileButton test_id="session-import" input_test_id="session-file" title={texts::sessions::import_hint()} label={texts::sessions::import()}
+        <FileButton test_id="session-import" input_test_id="session-file" title={texts::sessions::import_hint()}
+            label={texts::sessions::import()}
             accept=".json,.txt,application/json" on_file={OnFile::Text(on_text)} />
     }
 }
@@ -131,7 +138,11 @@ fn message_line(message: Option<&SessionMessage>, actions: &SessionActions) -> H
     };
     let has_failed = matches!(message, Some(SessionMessage::Failed(_)));
     let text = message.map(|message| {
-        html! { <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>{ words::sessions::message(message, when).text() }</p> }
+        html! {
+            <p data-testid="session-told" class={classes!(has_failed.then_some("problem"))}>
+                { words::sessions::message(message, when).text() }
+            </p>
+        }
     });
     html! { <div class="session-message" role="status">{ text }{ button }</div> }
 }
@@ -141,7 +152,11 @@ fn sessions(list: &ListState, actions: &SessionActions, renaming: Option<&String
     let SessionList { sessions, damaged } = match list {
         ListState::Loading => return html! {},
         ListState::Failed(error) => {
-            return html! { <p class="session-message problem" role="alert" data-testid="sessions-problem">{ words::sessions::error(error).text() }</p> };
+            return html! {
+                <p class="session-message problem" role="alert" data-testid="sessions-problem">
+                    { words::sessions::error(error).text() }
+                </p>
+            };
         }
         ListState::Loaded(list) => &**list,
     };

@@ -37,7 +37,8 @@ pub(super) fn Links() -> Html {
             <div class="lab-buttons">
                 <CopyButton test_id="copy-link" label={texts::share::copy()} text={address} />
                 <Button test_id="show-qr-code" label={texts::share::qr_code()} onclick={show_code.reform(|_| true)} />
-                <CopyButton test_id="copy-frame" label={texts::share::copy_frame()} title={texts::share::copy_frame_hint()} text={frame_code} />
+                <CopyButton test_id="copy-frame" label={texts::share::copy_frame()} title={texts::share::copy_frame_hint()}
+                    text={frame_code} />
                 <span class="muted">{ texts::share::link_length(chars).text() }</span>
             </div>
             <p class="note" data-testid="link-note">{ note }</p>

@@ -37,7 +37,8 @@ pub(super) fn question(
             .and_then(|votes| votes.get(index))
             .filter(|_| !is_covered);
         html! {
-            <li class={classes!(is_right.then_some("right"))} data-testid={format!("speaker-answer-{}", index + 1)} data-right={is_right.to_string()}
+            <li class={classes!(is_right.then_some("right"))} data-testid={format!("speaker-answer-{}", index + 1)}
+                data-right={is_right.to_string()}
                 data-votes={count.map(ToString::to_string)}>
                 <b class="letter">{ letter(index) }</b>
                 <div>
@@ -54,7 +55,9 @@ pub(super) fn question(
         <section class="asked">
             <header>
                 <h3>{ text }</h3>
-                if let Some((class, _)) = class.filter(|_| votes.is_some()) { <p>{ phrase_html(&phrase!(texts::class::Answered, answered = cast, phones = class.phones)) }</p> }
+                if let Some((class, _)) = class.filter(|_| votes.is_some()) {
+                    <p>{ phrase_html(&phrase!(texts::class::Answered, answered = cast, phones = class.phones)) }</p>
+                }
             </header>
             <ol>{ for answers.into_iter().enumerate().map(answer) }</ol>
             if is_covered { { uncover() } }
@@ -126,7 +129,9 @@ impl Next {
         };
         html! {
             <footer class="next">
-                <button type="button" class="primary" data-testid="speaker-next" data-key-of="ArrowRight"><kbd>{ "→" }</kbd>{ label.text() }</button>
+                <button type="button" class="primary" data-testid="speaker-next" data-key-of="ArrowRight">
+                    <kbd>{ "→" }</kbd>{ label.text() }
+                </button>
                 <p data-testid="speaker-note">{ for note.as_ref().map(phrase_html) }</p>
             </footer>
         }

@@ -76,7 +76,9 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
                 <figcaption>{ if is_presenting { speaker::on_projector() } else { speaker::not_presenting() } }</figcaption>
             </figure>
             <Prompted />
-            if lists_questions { <div class="desk-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div> }
+            if lists_questions {
+                <div class="desk-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
+            }
             <nav class="desk-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
                 if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
@@ -144,7 +146,10 @@ fn Clock(props: &ClockProps) -> Html {
     html! {
         <button type="button" class="clock" data-testid="speaker-clock" data-key-of={CLOCK} title={speaker::restart_clock()}>
             if let Some(state) = punctuality {
-                <span class={classes!("punctuality", matches!(state, Punctuality::Behind(_)).then_some("behind"))} data-testid="punctuality">{ words::plan::punctuality(state) }</span>
+                <span class={classes!("punctuality", matches!(state, Punctuality::Behind(_)).then_some("behind"))}
+                    data-testid="punctuality">
+                    { words::plan::punctuality(state) }
+                </span>
             }
             <b>{ format!("{}:{:02}", seconds / 60, seconds % 60) }</b>{ " " }{ total.unwrap_or_else(|| speaker::since_start().to_owned()) }
         </button>

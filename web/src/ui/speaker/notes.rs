@@ -55,7 +55,9 @@ pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
     };
     html! {
         <>
-            <header class="lesson"><h1>{ scene.played.title.to_string() }</h1><span aria-hidden="true">{ for (0..steps.len()).map(mark) }</span></header>
+            <header class="lesson">
+                <h1>{ scene.played.title.to_string() }</h1><span aria-hidden="true">{ for (0..steps.len()).map(mark) }</span>
+            </header>
             <section class="say" data-testid="speaker-notes" data-step={(pause.step + 1).to_string()} tabindex="0">
                 <h2>{ text_html(&step.heading) }</h2>
                 <OwnNotes />

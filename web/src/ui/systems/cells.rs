@@ -110,7 +110,8 @@ fn picture(system: SystemKind, step: &LaneStep) -> Html {
         }
     };
     html! {
-        <svg class="lane-picture" viewBox={format!("0 0 {} {}", px(width), px(HEIGHT))} font-size={px(FONT)} role="img" aria-label={spoken(system, step)}>
+        <svg class="lane-picture" viewBox={format!("0 0 {} {}", px(width), px(HEIGHT))} font-size={px(FONT)} role="img"
+            aria-label={spoken(system, step)}>
             { hatch() }
             { for linked.map(link) }
             { for step.nodes.iter().enumerate().map(node) }

@@ -92,7 +92,8 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
         }
     };
     html! {
-        <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side" data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
+        <main ref={main} class={classes!("side-by-side", is_presenting.then_some("projected"))} data-testid="side-by-side"
+            data-done={played.is_done.to_string()} data-covered={is_covered.to_string()}>
             <h2>{ question.map(text_html) }</h2>
             if let Some(class) = class.as_ref().filter(|_| is_voting) {
                 <p class="asked">{ systems_question(class, &systems) }</p>
@@ -102,13 +103,18 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
             <section class="card scroller" ref={card}>
                 <table>
                     <thead><tr><td />{ for (1..).zip(&columns).map(head) }</tr></thead>
-                    <tbody>{ for played.lanes.iter().map(|lane| html! { <Row key={lane.system as u8} lane={PtrEq(Rc::clone(lane))} columns={columns.clone()} /> }) }</tbody>
+                    <tbody>
+                        { for played.lanes.iter().map(|lane| html! {
+                            <Row key={lane.system as u8} lane={PtrEq(Rc::clone(lane))} columns={columns.clone()} />
+                        }) }
+                    </tbody>
                 </table>
                 if !played.is_done && played.error.is_none() { <p class="plays" role="status">{ texts::side_by_side::computing() }</p> }
                 if let Some(error) = &played.error { <p class="plays" role="alert">{ error }</p> }
             </section>
             if let Some(class) = class {
-                <SystemsVote {class} source={source.clone()} topic={question.cloned()} {systems} is_covered={*is_covered} on_next={uncover.clone()} {on_cover} />
+                <SystemsVote {class} source={source.clone()} topic={question.cloned()} {systems} is_covered={*is_covered}
+                    on_next={uncover.clone()} {on_cover} />
             }
             if is_presenting {
                 <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
@@ -245,7 +251,9 @@ fn Row(props: &RowProps) -> Html {
             <th scope="row">
                 <strong>{ lane.system.name() }</strong>
                 <small>{ words::systems::kind(lane.system) }</small>
-                <button type="button" class="plain" data-testid={format!("go-on-{}", lane.system.id())} onclick={go_on(last)}>{ texts::side_by_side::open_run() }</button>
+                <button type="button" class="plain" data-testid={format!("go-on-{}", lane.system.id())} onclick={go_on(last)}>
+                    { texts::side_by_side::open_run() }
+                </button>
             </th>
             { for cells.map(|((index, step), column)| cell(lane.system, step, column, go_on(index))) }
         </tr>
@@ -280,7 +288,9 @@ fn Others(props: &OthersProps) -> Html {
     html! {
         <footer class="card">
             { for props.notes.iter().map(|note| html! { <p>{ text_html(note) }</p> }) }
-            <nav aria-label={texts::side_by_side::other_questions()}><span>{ texts::side_by_side::other_questions() }</span>{ for others.map(button) }</nav>
+            <nav aria-label={texts::side_by_side::other_questions()}>
+                <span>{ texts::side_by_side::other_questions() }</span>{ for others.map(button) }
+            </nav>
         </footer>
     }
 }

@@ -166,7 +166,9 @@ pub(crate) fn CatalogTable() -> Html {
                     <thead>
                         <tr>
                             <th class="key" scope="col">{ texts::panel::key() }</th>
-                            <th class="value" scope="col">{ if hides_values { texts::real_cluster::hidden_value() } else { texts::panel::value() } }</th>
+                            <th class="value" scope="col">
+                                { if hides_values { texts::real_cluster::hidden_value() } else { texts::panel::value() } }
+                            </th>
                             { for node_keys.iter().map(|node| head(node.node, node.state)) }
                         </tr>
                     </thead>
@@ -268,20 +270,29 @@ fn cell(node: &NodeKeys, newest: &Version) -> Html {
                 None => shortened(&kv.value, MAX_OLD_CHARS),
             };
             html! {
-                <td {key} class={classes!("at", "behind", down)} {title} data-node={number} data-mod={kv.mod_revision.to_string()}>{ value }</td>
+                <td {key} class={classes!("at", "behind", down)} {title} data-node={number}
+                    data-mod={kv.mod_revision.to_string()}>
+                    { value }
+                </td>
             }
         }
         Some(kv) => html! {
-            <td {key} class={classes!("number", "at", down)} data-node={number} data-mod={kv.mod_revision.to_string()}>{ kv.mod_revision }</td>
+            <td {key} class={classes!("number", "at", down)} data-node={number} data-mod={kv.mod_revision.to_string()}>
+                { kv.mod_revision }
+            </td>
         },
         None if node.revision == 0 => {
             html! { <td {key} data-node={number} /> }
         }
         None if node.revision >= at => html! {
-            <td {key} class={classes!("number", "at", "behind", down)} data-node={number} title={texts::panel::deleted_hint()}>{ texts::panel::deleted() }</td>
+            <td {key} class={classes!("number", "at", "behind", down)} data-node={number} title={texts::panel::deleted_hint()}>
+                { texts::panel::deleted() }
+            </td>
         },
         None => html! {
-            <td {key} class={classes!("number", "at", "behind", down)} data-node={number} title={texts::panel::missing_hint()}>{ texts::panel::missing() }</td>
+            <td {key} class={classes!("number", "at", "behind", down)} data-node={number} title={texts::panel::missing_hint()}>
+                { texts::panel::missing() }
+            </td>
         },
     }
 }

@@ -78,7 +78,10 @@ fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
                 </table>
             </div>
             if let Some(held) = held { { value(&held, true) } }
-            <p class="note">{ texts::history::newest_first(node).text() }if history.is_truncated { { texts::common::sentence_gap() }{ texts::history::older_are_gone() } }</p>
+            <p class="note">
+                { texts::history::newest_first(node).text() }
+                if history.is_truncated { { texts::common::sentence_gap() }{ texts::history::older_are_gone() } }
+            </p>
         </>
     }
 }
@@ -125,7 +128,9 @@ fn row(store: &Store, version: &KeyVersion, index: usize, on_leave: &Callback<()
             <td class="value">{ value }</td>
             <td>{ having.join(" ") }</td>
             <td class="number">
-                <button type="button" class="plain" data-testid="history-go" onclick={go} title={texts::history::go_there_hint()}>{ words::playback::time(*at) }</button>
+                <button type="button" class="plain" data-testid="history-go" onclick={go} title={texts::history::go_there_hint()}>
+                    { words::playback::time(*at) }
+                </button>
             </td>
         </tr>
     }

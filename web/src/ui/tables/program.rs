@@ -30,9 +30,15 @@ pub(crate) fn ProgramOutput() -> Html {
         let onclick = store.on_click(SessionCommand::GoTo(line.event.0 + 1));
         let is_mistake = is_mistake(&line.text);
         html! {
-            <li key={line.first.0.to_string()} class={is_mistake.then_some("mistake")} data-testid={is_mistake.then_some("program-mistake")}>
-                <button type="button" {onclick}><b>{ line.node.to_string() }</b><time>{ seconds(line.at, 6) }</time><code>{ &line.text }</code>
-                    if line.count > 1 { <small title={texts::panel::printed_times_hint()}>{ texts::panel::printed_times(line.count).text() }</small> }
+            <li key={line.first.0.to_string()} class={is_mistake.then_some("mistake")}
+                data-testid={is_mistake.then_some("program-mistake")}>
+                <button type="button" {onclick}>
+                    <b>{ line.node.to_string() }</b><time>{ seconds(line.at, 6) }</time><code>{ &line.text }</code>
+                    if line.count > 1 {
+                        <small title={texts::panel::printed_times_hint()}>
+                            { texts::panel::printed_times(line.count).text() }
+                        </small>
+                    }
                 </button>
             </li>
         }
@@ -40,7 +46,8 @@ pub(crate) fn ProgramOutput() -> Html {
     html! {
         <section class="program-output" data-testid="program-output">
             <h3>{ texts::panel::standard_error() }
-                <input type="search" data-testid="hide-lines" placeholder={texts::panel::hide_lines()} aria-label={texts::panel::hide_lines()}
+                <input type="search" data-testid="hide-lines" placeholder={texts::panel::hide_lines()}
+                    aria-label={texts::panel::hide_lines()}
                     value={(*hidden).clone()} oninput={on_hide} />
             </h3>
             if lines.is_empty() {

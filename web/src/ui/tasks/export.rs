@@ -101,7 +101,8 @@ pub(super) fn FillGradebook(props: &FillGradebookProps) -> Html {
     html! {
         <div class="roster" data-testid="gradebook">
             <div class="lab-buttons">
-                <FileButton test_id="open-gradebook" input_test_id="gradebook-file" label={homework::fill_gradebook()} accept=".csv,.tsv,.txt,text/csv" {on_file} />
+                <FileButton test_id="open-gradebook" input_test_id="gradebook-file" label={homework::fill_gradebook()}
+                    accept=".csv,.tsv,.txt,text/csv" {on_file} />
                 if state.is_none() { <span>{ homework::gradebook_note() }</span> }
                 <>{ opened.map(|book| column_menu(book, &state)) }</>
             </div>
@@ -136,7 +137,13 @@ fn column_menu(opened: &Opened, state: &UseStateHandle<State>) -> Html {
         // Another column may have another maximum.
         book.out_of.clear();
     });
-    html! { <label>{ homework::column() }{ " " }<Select key={Rc::as_ptr(&opened.export).addr()} test_id="gradebook-column" {options} {selected} {on_select} /></label> }
+    html! {
+        <label>
+            { homework::column() }
+            { " " }
+            <Select key={Rc::as_ptr(&opened.export).addr()} test_id="gradebook-column" {options} {selected} {on_select} />
+        </label>
+    }
 }
 
 /// The choices of scaling and of zeros.
@@ -159,7 +166,10 @@ fn controls(opened: &Opened, filled: Option<&Filled>, state: &UseStateHandle<Sta
             </label>
             // The fragment holds the place, so the field is not rebuilt and keeps the focus when the offer goes.
             <>{ offer }</>
-            <label><input type="checkbox" data-testid="gradebook-zeros" checked={opened.zero_missing} {onchange} />{ homework::zero_missing() }</label>
+            <label>
+                <input type="checkbox" data-testid="gradebook-zeros" checked={opened.zero_missing} {onchange} />
+                { homework::zero_missing() }
+            </label>
         </div>
     }
 }

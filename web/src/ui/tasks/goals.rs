@@ -28,7 +28,10 @@ pub(super) fn goals(store: &Store, task: &TaskView) -> Html {
         html! {
             <li key={index} data-testid={format!("goal-{}", index + 1)} data-holds={state.holds.to_string()}>
                 if let Some(moment) = since {
-                    <button type="button" title={texts::tasks::to_beginning()} onclick={store.on_click(SessionCommand::ShowMoment(moment))}>{ content }</button>
+                    <button type="button" title={texts::tasks::to_beginning()}
+                        onclick={store.on_click(SessionCommand::ShowMoment(moment))}>
+                        { content }
+                    </button>
                 } else {
                     <div>{ content }</div>
                 }

@@ -40,7 +40,8 @@ pub(crate) fn Homework() -> Html {
             <p>{ texts::homework::note() }</p>
             <RosterInput {on_roster}>
                 <label>{ texts::homework::task() }{ " " }{ task_menu((*own_task).clone(), &task) }</label>
-                <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()} accept=".md,text/markdown" on_file={open_task} />
+                <FileButton test_id="open-own-task" input_test_id="task-file" label={texts::homework::open_task()}
+                    accept=".md,text/markdown" on_file={open_task} />
             </RosterInput>
             if let Some(error) = *problem {
                 <p class="problem" role="alert">{ dated::notice(&Notice::UnreadableFile(error)).text() }</p>

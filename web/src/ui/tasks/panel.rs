@@ -90,7 +90,11 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                 } else {
                     if task.is_too_long { <p class="problem" role="alert">{ texts::tasks::too_long() }</p> }
                     <div aria-live="polite">{ for prepared.hints[..hints].iter().map(hint) }</div>
-                    if !forbidden.is_empty() { <p class="task-remark" data-testid="forbidden">{ texts::tasks::forbidden(texts::list(forbidden)).text() }</p> }
+                    if !forbidden.is_empty() {
+                        <p class="task-remark" data-testid="forbidden">
+                            { texts::tasks::forbidden(texts::list(forbidden)).text() }
+                        </p>
+                    }
                 }
                 { attempts(&store, &task.attempts) }
                 { rules }
@@ -108,7 +112,10 @@ pub(crate) fn TaskPanel(props: &TaskProps) -> Html {
                     if task.solved.is_none() {
                         { hint_button(&store, hints, all_hints, task.item().is_some() && task.variant.is_none()) }
                     } else if work.is_some() {
-                        <button type="button" class="primary" data-testid="back-to-assignment" onclick={store.on_click(LearnCommand::LeaveTask)}>{ texts::assignment::back() }</button>
+                        <button type="button" class="primary" data-testid="back-to-assignment"
+                            onclick={store.on_click(LearnCommand::LeaveTask)}>
+                            { texts::assignment::back() }
+                        </button>
                     }
                 </div>
             }
@@ -178,7 +185,10 @@ fn attempts(store: &Store, attempts: &[EarlierAttempt]) -> Html {
         html! {
             <li key={attempt.branch.0}>
                 <span title={deeds.clone()}>{ deeds }</span>
-                <button type="button" class="plain" data-testid="attempt" onclick={store.on_click(SessionCommand::SwitchBranch(attempt.branch))}>{ texts::tasks::go_back() }</button>
+                <button type="button" class="plain" data-testid="attempt"
+                    onclick={store.on_click(SessionCommand::SwitchBranch(attempt.branch))}>
+                    { texts::tasks::go_back() }
+                </button>
             </li>
         }
     };

@@ -243,7 +243,8 @@ fn corrections(form: &Form, state: &State) -> Html {
         });
         html! {
             <label>{ label }
-                <input {value} {oninput} onchange={form.callback(|this, _| this.check())} placeholder={texts::roster::automatic()} data-testid={test_id} />
+                <input {value} {oninput} onchange={form.callback(|this, _| this.check())} placeholder={texts::roster::automatic()}
+                    data-testid={test_id} />
             </label>
         }
     };
@@ -273,7 +274,8 @@ fn corrections(form: &Form, state: &State) -> Html {
                 { field("link-columns", texts::roster::link_columns(), chosen.link_columns.clone(), |it, text| it.link_columns = text) }
                 if !state.files.is_empty() {
                     <label>{ texts::roster::encoding() }
-                        <Select key={Rc::as_ptr(&state.files).addr()} test_id="roster-encoding" {options} selected={encodings().position(|name| name == state.encoding)} {on_select} />
+                        <Select key={Rc::as_ptr(&state.files).addr()} test_id="roster-encoding" {options}
+                            selected={encodings().position(|name| name == state.encoding)} {on_select} />
                     </label>
                 }
             </div>

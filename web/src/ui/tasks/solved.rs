@@ -26,7 +26,8 @@ pub(super) fn why(store: &Store, task: &TaskView, solved: &Solved) -> Html {
                 <h3>{ texts::tasks::why() }</h3>
                 { paragraphs(&solved.why) }
             </section>
-            <button type="button" class="decisive" data-testid="decisive" data-event={moment.events.to_string()} onclick={store.on_click(SessionCommand::ShowMoment(moment))}>
+            <button type="button" class="decisive" data-testid="decisive" data-event={moment.events.to_string()}
+                onclick={store.on_click(SessionCommand::ShowMoment(moment))}>
                 <span>{ texts::tasks::decisive() }</span>
                 <small>{ texts::tasks::at(numbers::seconds(moment.at, 3)).text() }</small>
             </button>
@@ -52,7 +53,10 @@ pub(super) fn SolvedButtons(props: &TaskProps) -> Html {
                         { words::learn::next(next) }{ " " }<small>{ words::lessons::title(next) }</small>
                     </button>
                 } else {
-                    <button type="button" class="primary" data-testid="task-next" onclick={store.on_click(SessionCommand::Go(Destination::Learn))}>{ texts::learn::to_path() }</button>
+                    <button type="button" class="primary" data-testid="task-next"
+                        onclick={store.on_click(SessionCommand::Go(Destination::Learn))}>
+                        { texts::learn::to_path() }
+                    </button>
                 }
             </div>
             <Dialog open={*hands_in} on_close={show.reform(|()| false)} title={texts::tasks::hand_in()} test_id="hand-in-dialog">

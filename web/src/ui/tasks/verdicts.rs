@@ -15,7 +15,9 @@ pub(super) fn summary(marking: &Marking) -> Html {
     html! {
         <>
             <strong>{ phrase!(homework::Summary, links = rows.len(), solved, open, copies, errors).text() }</strong>
-            <br />{ marking.title().map(|title| phrase_html(&phrase!(homework::JudgedBy, task = Piece::Strong(title.to_owned()), origin = marking.origin()))) }
+            <br />
+            { marking.title().map(|title| phrase_html(&phrase!(homework::JudgedBy,
+                task = Piece::Strong(title.to_owned()), origin = marking.origin()))) }
             { " " }{ homework::credit_note() }
         </>
     }

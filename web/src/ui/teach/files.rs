@@ -60,7 +60,9 @@ pub(super) fn tile(store: &Store) -> Html {
                 if browser::has_manual() {
                     { labelled_manual_link(kind.manual, teach::format()) }
                 } else {
-                    <DialogButton test_ids={["show-format", kind.name]} label={teach::format()}><pre class="format" tabindex="0">{ kind.format }</pre></DialogButton>
+                    <DialogButton test_ids={["show-format", kind.name]} label={teach::format()}>
+                        <pre class="format" tabindex="0">{ kind.format }</pre>
+                    </DialogButton>
                 }
             </div>
         }

@@ -30,10 +30,16 @@ pub(crate) fn TeachPage() -> Html {
             <Tile title={texts::plan::lectures()} note={texts::plan::lectures_note()}>{ for built_in_lectures().map(row) }</Tile>
             <voting::Voting />
             <Tile title={teach::homework()} note={teach::homework_note()} manual={ManualPage::Homework}>
-                <DialogButton test_ids={["check-homework", "homework-dialog"]} label={texts::homework::title()} manual={ManualPage::HandIns}><Homework /></DialogButton>
+                <DialogButton test_ids={["check-homework", "homework-dialog"]} label={texts::homework::title()}
+                    manual={ManualPage::HandIns}>
+                    <Homework />
+                </DialogButton>
             </Tile>
             <Tile title={teach::sheets()} note={teach::sheets_note()}>
-                <DialogButton test_ids={["practice-sheet", "sheet-dialog"]} label={texts::practice::sheet()} manual={ManualPage::Practice}><SheetMaker /></DialogButton>
+                <DialogButton test_ids={["practice-sheet", "sheet-dialog"]} label={texts::practice::sheet()}
+                    manual={ManualPage::Practice}>
+                    <SheetMaker />
+                </DialogButton>
             </Tile>
             { files::tile(&store) }
         </Hub>

@@ -148,7 +148,9 @@ pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -
             <div class="picture" tabindex="0" role="img" aria-label={sequence::label()} data-testid="timing-diagram">
                 <svg class="sequence" width={px(width)} height={px(height)}>{ for below.into_iter().chain(above) }</svg>
             </div>
-            <ul class="table-legend sequence" aria-hidden="true">{ for tones.map(|(tone, name)| html! { <li class={classes!("arrow", tone)}>{ name }</li> }) }</ul>
+            <ul class="table-legend sequence" aria-hidden="true">
+                { for tones.map(|(tone, name)| html! { <li class={classes!("arrow", tone)}>{ name }</li> }) }
+            </ul>
         </>
     }
 }
@@ -172,7 +174,8 @@ fn arrow(flight: &Flight, columns: &Columns) -> Html {
         None => (32.0, "loss", "m-5 0h10m-5 -5v10"),
     };
     html! {
-        <g class={classes!("arrow", tone)} transform={format!("translate({x} {}) rotate({:.2})", y(packet.from), rise.atan2(run).to_degrees())}>
+        <g class={classes!("arrow", tone)}
+            transform={format!("translate({x} {}) rotate({:.2})", y(packet.from), rise.atan2(run).to_degrees())}>
             { path("shaft".into(), format!("M0 0H{length:.1}")) }
             { path(class.into(), format!("M{length:.1} 0{end}")) }
         </g>

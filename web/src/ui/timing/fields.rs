@@ -38,7 +38,11 @@ pub(super) fn fields(store: &Store, timing: &Timing) -> Html {
                 changed.map_or_else(|_| format!("{before}; {clause}"), |read| read.to_string()),
             )
         });
-        html! { <label>{ label }<input data-testid={test_id} inputmode="decimal" autocomplete="off" {value} {placeholder} {onchange} /></label> }
+        html! {
+            <label>
+                { label }<input data-testid={test_id} inputmode="decimal" autocomplete="off" {value} {placeholder} {onchange} />
+            </label>
+        }
     };
     let nodes: Vec<NodeId> = timing.table().nodes().collect();
     let (mut timeouts, mut delays) = (Vec::new(), Vec::new());

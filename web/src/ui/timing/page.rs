@@ -66,7 +66,8 @@ pub(crate) fn TimingPage(props: &TimingProps) -> Html {
     html! {
         <Hub name="timing" headline={exam::timing()}>
             <div class="table-text" ref={line}>
-                <textarea data-testid="timing-text" rows={rows.to_string()} value={props.text.to_string()} placeholder={FIRST_TIMING} aria-label={exam::timing_note()}
+                <textarea data-testid="timing-text" rows={rows.to_string()} value={props.text.to_string()}
+                    placeholder={FIRST_TIMING} aria-label={exam::timing_note()}
                     aria-invalid={reply.is_err().to_string()} spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
                 <Dropdown test_id="timing-examples" label={what_if::examples()}>{ examples(&store) }</Dropdown>
             </div>
@@ -107,7 +108,8 @@ fn examples(store: &Store) -> Html {
     ];
     let example = |(number, (name, line)): (usize, (&str, &str))| {
         html! {
-            <button type="button" class="choice" data-testid={format!("timing-example-{number}")} onclick={store.on_click(TableCommand::Time(line.to_owned()))}>
+            <button type="button" class="choice" data-testid={format!("timing-example-{number}")}
+                onclick={store.on_click(TableCommand::Time(line.to_owned()))}>
                 <strong>{ name }</strong><code>{ line }</code>
             </button>
         }
@@ -123,7 +125,8 @@ fn course(store: &Store, timing: &Timing, outcome: &Outcome, names: &Names, room
             { diagram(timing, outcome, rest.first().map_or(u64::MAX, |step| step.event), room) }
             <ol data-testid="timing-steps">{ for shown.iter().map(item) }</ol>
             <div class="table-actions">
-                <Button primary=true test_id="play-timing" label={what_if::play()} onclick={store.on_click(TableCommand::StartTimed(timing.clone()))} />
+                <Button primary=true test_id="play-timing" label={what_if::play()}
+                    onclick={store.on_click(TableCommand::StartTimed(timing.clone()))} />
                 <p>if !rest.is_empty() { { exam::timing_shortened() }{ " " } }{ paragraph(&timing.assumptions()) }</p>
             </div>
         </>

@@ -73,7 +73,8 @@ fn waiting(store: &Store, open: Option<&OpenTrace>) -> Html {
         <>
             <h2>{ headline }</h2>
             { content }
-            <FileButton test_id="open-trace" input_test_id="trace-file" label={teach::open_file()} on_file={OnFile::Unread(store.open_file())} />
+            <FileButton test_id="open-trace" input_test_id="trace-file" label={teach::open_file()}
+                on_file={OnFile::Unread(store.open_file())} />
         </>
     }
 }

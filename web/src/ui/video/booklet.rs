@@ -94,7 +94,10 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
     // The link to any other generated lesson would be too long to scan.
     let has_link = matches!(part.content, Content::Lesson(_) | Content::Experiment(_));
     Ok(Callback::from(move |page: Option<String>| {
-        html! { <Sheet studio={studio.clone()} video={video.clone()} drawing={drawing.clone()} drawn={drawing.total} page={page.filter(|_| has_link)} /> }
+        html! {
+            <Sheet studio={studio.clone()} video={video.clone()} drawing={drawing.clone()} drawn={drawing.total}
+                page={page.filter(|_| has_link)} />
+        }
     }))
 }
 

@@ -65,5 +65,9 @@ fn Printer(props: &StudioProps) -> Html {
     let paper = Callback::from(move |page: Option<String>| {
         html! { <Sheet studio={source.clone()} video={chosen.clone()} drawing={drawing.clone()} {drawn} {page} /> }
     });
-    html! { <PrintForm {paper} {is_ready} {failure}>{ choices(("handout-of", video::show()), subjects.into(), *subject, &subject) }</PrintForm> }
+    html! {
+        <PrintForm {paper} {is_ready} {failure}>
+            { choices(("handout-of", video::show()), subjects.into(), *subject, &subject) }
+        </PrintForm>
+    }
 }

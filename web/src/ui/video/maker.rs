@@ -117,7 +117,8 @@ fn Maker(props: &StudioProps) -> Html {
     html! {
         <div class="video-maker" data-testid="film">
             <h3>{ phrase_html(&title(studio, &chosen)) }</h3>
-            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system_kind()} drawing={drawing.clone()} {drawn} />
+            <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system_kind()}
+                drawing={drawing.clone()} {drawn} />
             <div class="video-choices">
                 { choices(("film-of", video::show()), subjects.into(), *subject, &subject) }
                 { choices(("film-width", video::size()), widths.into(), *width, &width) }
@@ -206,11 +207,18 @@ fn Saving(props: &SavingProps) -> Html {
         .map(|ms| video::remaining(format!("{:.0}", (ms / 1e3).ceil())));
     html! {
         <footer class="video-saving" data-testid="film-saving" data-state={state}>
-            <button type="button" class="primary" data-testid="save-film" onclick={save}><b>{ video::save() }</b>{ " " }{ facts.collect::<Vec<_>>().join(" · ") }</button>
+            <button type="button" class="primary" data-testid="save-film" onclick={save}>
+                <b>{ video::save() }</b>{ " " }{ facts.collect::<Vec<_>>().join(" · ") }
+            </button>
             <div>
                 <p>
                     <b role="status">{ status.text() }</b>
-                    if state == "drawing" { { texts::common::sentence_gap() }{ phrase!(video::Progress, drawn = *drawn, total = drawing.total).text() }{ texts::common::sentence_gap() }{ for remaining.map(|it| it.text()) } }
+                    if state == "drawing" {
+                        { texts::common::sentence_gap() }
+                        { phrase!(video::Progress, drawn = *drawn, total = drawing.total).text() }
+                        { texts::common::sentence_gap() }
+                        { for remaining.map(|it| it.text()) }
+                    }
                 </p>
                 <progress aria-label={video::drawing()} max={drawing.total.to_string()} value={drawn.to_string()} />
             </div>

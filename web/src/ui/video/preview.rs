@@ -64,7 +64,8 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
         let is_present = present.is_some_and(|(last, _)| last == of);
         html! {
             <li key={of}>
-                <button type="button" data-testid="film-step" disabled={picture.is_none()} aria-current={is_present.then_some("step")} {onclick}>
+                <button type="button" data-testid="film-step" disabled={picture.is_none()}
+                    aria-current={is_present.then_some("step")} {onclick}>
                     <Image {picture} />{ words::video::step(*system, name).text() }
                 </button>
             </li>

@@ -56,7 +56,10 @@ pub(super) fn PrintForm(props: &PrintFormProps) -> Html {
                     </label>
                     <p>{ handout::why_address() }</p>
                 }
-                <button type="button" class="primary" data-testid="print-handout" disabled={!is_ready} onclick={|_| browser::print()}>{ handout::print() }</button>
+                <button type="button" class="primary" data-testid="print-handout" disabled={!is_ready}
+                    onclick={|_| browser::print()}>
+                    { handout::print() }
+                </button>
                 <p>{ handout::print_note() }</p>
                 if let Some(error) = &props.failure { <p class="problem" role="alert">{ video::failure(error).text() }</p> }
             </div>

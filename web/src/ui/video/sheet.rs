@@ -264,7 +264,10 @@ fn question(question: &Question) -> Html {
     html! {
         <li class={classes!("asks", question.number.is_none().then_some("wide"))} data-testid="handout-question">
             { question.context.clone() }
-            <h4>{ for question.number.map(|number| html! { <b class="number">{ number }</b> }) }<span>{ phrase_html(&question.text) }</span></h4>
+            <h4>
+                { for question.number.map(|number| html! { <b class="number">{ number }</b> }) }
+                <span>{ phrase_html(&question.text) }</span>
+            </h4>
             <ul>{ for question.answers.iter().map(answer) }</ul>
         </li>
     }

@@ -98,7 +98,9 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             if let Some(title) = heading {
                 <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
-            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>{ for sentence.as_ref().map(phrase_html) }</p>
+            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>
+                { for sentence.as_ref().map(phrase_html) }
+            </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />
         </header>
@@ -127,7 +129,8 @@ fn Broken() -> Html {
         texts::views::broken(name)
     };
     html! {
-        <button type="button" class={classes!("broken", is_past.then_some("earlier"))} data-testid="broken" title={violation.evidence} {onclick}>
+        <button type="button" class={classes!("broken", is_past.then_some("earlier"))} data-testid="broken"
+            title={violation.evidence} {onclick}>
             { label.text() }
         </button>
     }

@@ -47,9 +47,18 @@ pub(super) struct ClientMarksProps {
 #[component]
 pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
     let drawn = use_view(all).into_iter().filter_map(|client| {
-        let stale = client.user.as_ref().and_then(|(_, read)| read.as_ref()).filter(|read| read.newer.is_some());
+        let stale = client
+            .user
+            .as_ref()
+            .and_then(|(_, read)| read.as_ref())
+            .filter(|read| read.newer.is_some());
         if let Some(read) = stale {
-            return Some(stale_label(client.node, read, *props.centers.get(client.node)?, props));
+            return Some(stale_label(
+                client.node,
+                read,
+                *props.centers.get(client.node)?,
+                props,
+            ));
         }
         let status = client.user.map(|(status, _)| status).or(client.workload)?;
         // Without a sign in it, a mark would only be a blot.
@@ -57,8 +66,15 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
             return None;
         }
         let Point { x, y } = *props.centers.get(client.node)?;
-        let transform = format!("translate({x:.1} {y:.1}) scale({:.2})", props.radius / MARKED_RADIUS_PX);
-        Some(html! { <g key={client.node} {transform}>{ bubble(client.node, &status, corner(Point::default(), MARKED_RADIUS_PX), 0.75) }</g> })
+        let transform = format!(
+            "translate({x:.1} {y:.1}) scale({:.2})",
+            props.radius / MARKED_RADIUS_PX
+        );
+        Some(html! {
+            <g key={client.node} {transform}>
+                { bubble(client.node, &status, corner(Point::default(), MARKED_RADIUS_PX), 0.75) }
+            </g>
+        })
     });
     html! { <g class="clients">{ for drawn }</g> }
 }
@@ -206,9 +222,11 @@ pub(super) fn bubble(of: usize, status: &ClientStatus, Point { x, y }: Point, sc
         }
     };
     html! {
-        <g class={classes!("badge", class(status))} data-testid="client" data-node={(of + 1).to_string()} transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
+        <g class={classes!("badge", class(status))} data-testid="client" data-node={(of + 1).to_string()}
+            transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
             <title>{ words::views::client_title(status) }</title>
-            <path class="bubble" transform="scale(-1 1)" d="M-9-9h18a3 3 0 0 1 3 3v12a3 3 0 0 1-3 3H-4l-6 6 1-6a3 3 0 0 1-3-3V-6a3 3 0 0 1 3-3z" />
+            <path class="bubble" transform="scale(-1 1)"
+                d="M-9-9h18a3 3 0 0 1 3 3v12a3 3 0 0 1-3 3H-4l-6 6 1-6a3 3 0 0 1-3-3V-6a3 3 0 0 1 3-3z" />
             { glyph }
         </g>
     }

@@ -180,7 +180,8 @@ impl Grid {
             <g class="snapshot">
                 { cell_rect("block", inset(whole, 4.0)) }
                 <text x={px(f64::midpoint(LEFT + 8.0, last.x))} dy="0.36em" font-size={px(LABEL_FONT)}>{ word }</text>
-                { draw_term(last, &format!("{}{term}", if word.is_none() { "S" } else { "" }), row.configuration_at(index).map(members_label)) }
+                { draw_term(last, &format!("{}{term}", if word.is_none() { "S" } else { "" }),
+                    row.configuration_at(index).map(members_label)) }
             </g>
         })
     }

@@ -154,7 +154,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         <section class="card views" aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <PictureSwitch place={switch} is_offered={has_switch} />
-            <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture" data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
+            <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
+                data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
                 onpointerleave={on_point.reform(|_| None)}>
                 if let Some(experiment) = chart.filter(|_| is_drawn) {
                     <ExperimentChart {experiment} {size} />
@@ -167,7 +168,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
-                    <ClusterPicture layout={layout.clone()} {glides} {names_only} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                    <ClusterPicture layout={layout.clone()} {glides} {names_only} shows_all={props.shows_all}
+                        on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                     <Drag {layout} {picture} {on_order} />
                 }
                 if let Some(open) = *menu {

@@ -93,7 +93,8 @@ pub(super) fn dots(
     let at = (radius * 0.86).max(radius * 0.5 + 9.5);
     let scale = (radius / 36.0).clamp(1.0, 2.0);
     html! {
-        <g class="dots" transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at * towards.0, at * towards.1)} data-testid={format!("more-{}", id.number())}
+        <g class="dots" transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at * towards.0, at * towards.1)}
+            data-testid={format!("more-{}", id.number())}
             aria-hidden="true" {onclick}>
             <circle class="reach" r="13" />
             <circle class="dots-body" r="8.5" />

@@ -76,7 +76,9 @@ fn Still(props: &StillProps) -> Html {
         ..
     } = props.screen;
     html! {
-        <ContextProvider<Store> context={props.store.clone()}><CaptionBar /><BarePicture {kind} {size} {names_only} /></ContextProvider<Store>>
+        <ContextProvider<Store> context={props.store.clone()}>
+            <CaptionBar /><BarePicture {kind} {size} {names_only} />
+        </ContextProvider<Store>>
     }
 }
 

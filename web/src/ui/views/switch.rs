@@ -52,7 +52,8 @@ pub(super) fn PictureSwitch(props: &PictureSwitchProps) -> Html {
                 }
             </div>
             if props.is_offered {
-                <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next} onclick={on_next}>
+                <button type="button" class="next-picture" data-testid="next-picture" aria-label={to_next.clone()} title={to_next}
+                    onclick={on_next}>
                     <svg viewBox="0 0 20 20" width="22" height="22" aria-hidden="true"><path d={outline} /></svg>
                 </button>
             }

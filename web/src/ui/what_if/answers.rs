@@ -55,8 +55,12 @@ pub(crate) fn AnswersPanel() -> Html {
             <p class="note">if has_entries { { what_if::ask_entry() } }</p>
             <div class="class-buttons">
                 <Button test_id="cover-answers" {label} onclick={store.on_click(TableCommand::Cover(covered))} />
-                <button type="button" data-testid="ask-class" disabled={!has_vote} onclick={store.on_click(TableCommand::AskClass)}>{ what_if::ask_class() }</button>
-                <Button test_id="explore-from-table" label={explore::title()} title={explore::from_table()} onclick={store.on_click(search)} />
+                <button type="button" data-testid="ask-class" disabled={!has_vote}
+                    onclick={store.on_click(TableCommand::AskClass)}>
+                    { what_if::ask_class() }
+                </button>
+                <Button test_id="explore-from-table" label={explore::title()} title={explore::from_table()}
+                    onclick={store.on_click(search)} />
                 <PrintButton draft={Rc::clone(&draft)} />
             </div>
         </div>
@@ -99,9 +103,14 @@ fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked
                 }
             </div>
             if !is_shown {
-                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)} onclick={store.on_click(TableCommand::Cover(others))}>{ what_if::reveal() }</button>
+                <button type="button" class="reveal" data-testid={format!("reveal-{}", card.id)}
+                    onclick={store.on_click(TableCommand::Cover(others))}>
+                    { what_if::reveal() }
+                </button>
             } else if card.id == Card::REPAIR {
-                <div class="examples"><Button test_id="play-repair" label={what_if::play()} onclick={store.on_click(TableCommand::PlayRepair)} /></div>
+                <div class="examples">
+                    <Button test_id="play-repair" label={what_if::play()} onclick={store.on_click(TableCommand::PlayRepair)} />
+                </div>
             } else if !card.examples.is_empty() {
                 <div class="examples">{ for (1..).zip(&card.examples).map(example) }</div>
             }

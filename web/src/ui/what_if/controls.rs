@@ -80,13 +80,16 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
         <div class="table-actions">
             if may_tell {
                 <button type="button" class="primary" data-testid="start-table" aria-describedby="table-note"
-                    disabled={obstacle.is_some() || draft.error.is_some()} onclick={store.on_click(TableCommand::Start)}>{ what_if::start() }</button>
+                    disabled={obstacle.is_some() || draft.error.is_some()} onclick={store.on_click(TableCommand::Start)}>
+                    { what_if::start() }
+                </button>
                 if let Some(node) = draft.receiver().filter(|_| obstacle.is_none() && draft.error.is_none()) {
                     <Button test_id="hand-from-table" label={paper::hand()} onclick={store.on_click(TableCommand::Hand(node))} />
                 }
                 <Dropdown test_id="table-variants" label={what_if::variants()}>
                     { check("variant-no-op", what_if::no_op(), variants.no_op(), toggle(Setting::NoOp(!variants.no_op()))) }
-                    { check("variant-fast-back-up", what_if::fast_back_up(), variants.fast_back_up(), toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
+                    { check("variant-fast-back-up", what_if::fast_back_up(), variants.fast_back_up(),
+                        toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
                     { check("variant-one-entry", what_if::one_entry(), is_single, toggle(Setting::MaxEntries((!is_single).then_some(1)))) }
                     { check("variant-manual", what_if::manual(), is_manual, toggle_manual) }
                     <details open={!variants.broken().is_empty()}>
@@ -97,7 +100,10 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
             }
             <button type="button" data-testid="add-row" disabled={draft.table().rows().len() == MAX_ROWS}
                 onclick={store.on_click(TableCommand::Edit(draft.table().with_node_added()))}>{ what_if::add_node() }</button>
-            <button type="button" data-testid="undo-table" disabled={!draft.can_undo()} onclick={store.on_click(TableCommand::Undo)}>{ what_if::undo() }</button>
+            <button type="button" data-testid="undo-table" disabled={!draft.can_undo()}
+                onclick={store.on_click(TableCommand::Undo)}>
+                { what_if::undo() }
+            </button>
             <p id="table-note" data-testid="table-note">{ note }</p>
         </div>
     }

@@ -45,7 +45,9 @@ pub(crate) fn TableEditor(props: &DraftProps) -> Html {
         <div class="table-column">
             <section class={classes!("card", "table-editor", draft.error.is_some().then_some("stale"))}
                 data-testid="table-editor" aria-label={what_if::title()}>
-                <p class="table-headline" data-testid="table-headline" role="status">{ phrase_html(&words::what_if::labelled(draft, &headline)) }</p>
+                <p class="table-headline" data-testid="table-headline" role="status">
+                    { phrase_html(&words::what_if::labelled(draft, &headline)) }
+                </p>
                 <div class="table-text" onfocusin={on_cursor.reform(|_| None)}>
                     { field(&store, draft, &draft.text) }
                     { sources(&store) }

@@ -39,7 +39,8 @@ pub(super) fn field(store: &Store, draft: &TableDraft, text: &str) -> Html {
 pub(super) fn remarks(store: &Store, draft: &TableDraft) -> Html {
     let content = match (&draft.refusal, &draft.error) {
         _ if Timing::is_meant_by(&draft.text) => html! {
-            <Button primary=true test_id="time-table" label={exam::open_timing()} onclick={store.on_click(TableCommand::Time(draft.text.clone()))} />
+            <Button primary=true test_id="time-table" label={exam::open_timing()}
+                onclick={store.on_click(TableCommand::Time(draft.text.clone()))} />
         },
         (Some(refusal), _) => html! { <p class="problem">{ told(refusal.wording()) }</p> },
         (None, Some(error)) => html! {

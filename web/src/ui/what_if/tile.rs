@@ -36,7 +36,9 @@ pub(crate) fn TableTile(props: &DraftProps) -> Html {
             <div class="picture" tabindex="0">{ figure_svg(&figure, 0, None, &figure.to_text()) }</div>
             <div class="table-text">{ field(&store, draft, if is_own { &draft.text } else { "" }) }</div>
             { remarks(&store, draft) }
-            <p data-testid="table-headline" role="status">if focus.is_some() { { phrase_html(&labelled(draft, &headline(&draft.answered, focus))) } }</p>
+            <p data-testid="table-headline" role="status">
+                if focus.is_some() { { phrase_html(&labelled(draft, &headline(&draft.answered, focus))) } }
+            </p>
             <Button test_id="open-table" label={exam::open_table()} onclick={store.on_click(TableCommand::Open)} />
         </Tile>
     }

@@ -108,7 +108,8 @@ impl Tools<'_> {
         html! {
             <label>
                 { what_if::configuration() }
-                <input data-testid="entry-members" placeholder="n1 n2 n3 + n3 n4 n5" pattern={MEMBERS} autocapitalize="off" {value} onchange={if_valid(set)} />
+                <input data-testid="entry-members" placeholder="n1 n2 n3 + n3 n4 n5" pattern={MEMBERS} autocapitalize="off"
+                    {value} onchange={if_valid(set)} />
             </label>
         }
     }
@@ -143,7 +144,8 @@ impl Tools<'_> {
             <details>
                 <summary data-testid="node-more">{ what_if::more() }</summary>
                 <div class="place-tools">
-                    { check("node-candidate", what_if::candidate(), stands, self.edit_row(row, move |row, ()| row.with_candidacy(!stands))) }
+                    { check("node-candidate", what_if::candidate(), stands,
+                        self.edit_row(row, move |row, ()| row.with_candidacy(!stands))) }
                     { check("node-member", what_if::initial_member(), is_member(table, node), toggle_member) }
                     { number("node-snapshot", what_if::snapshot(), Some(row.snapshot()).filter(|index| *index > 0), set_snapshot) }
                     { number("node-applied", "lastApplied", row.applied(), self.edit_row(row, Row::with_applied)) }
@@ -166,15 +168,19 @@ impl Tools<'_> {
         html! {
             <>
                 <b>{ node.to_string() }</b>
-                { check("node-leads", what_if::leads(), row.leads(), self.edit_row(row, |row, ()| { let leads = row.leads(); row.with_leading(!leads) })) }
-                { check("node-down", what_if::down(), row.is_down(), self.edit_row(row, |row, ()| { let is_down = row.is_down(); row.with_down(!is_down) })) }
-                { check("node-unknown", what_if::unknown(), row.log().is_none(), self.edit(|table, cursor, ()| cursor.toggle_unknown(table))) }
+                { check("node-leads", what_if::leads(), row.leads(),
+                    self.edit_row(row, |row, ()| { let leads = row.leads(); row.with_leading(!leads) })) }
+                { check("node-down", what_if::down(), row.is_down(),
+                    self.edit_row(row, |row, ()| { let is_down = row.is_down(); row.with_down(!is_down) })) }
+                { check("node-unknown", what_if::unknown(), row.log().is_none(),
+                    self.edit(|table, cursor, ()| cursor.toggle_unknown(table))) }
                 { number("node-term", "currentTerm", row.term(), self.edit_row(row, Row::with_term)) }
                 { self.vote(row) }
                 { number("node-commit", "commitIndex", row.commit(), self.edit_row(row, Row::with_commit)) }
                 <>{ for followers.map(next_index) }</>
                 { number("first-index", what_if::first_index(), Some(table.first_index()), set_first) }
-                <Button test_id="remove-node" label={what_if::remove_node()} onclick={self.edit(|table, cursor, _| table.without_node(cursor.node))} />
+                <Button test_id="remove-node" label={what_if::remove_node()}
+                    onclick={self.edit(|table, cursor, _| table.without_node(cursor.node))} />
                 { self.more(row) }
             </>
         }

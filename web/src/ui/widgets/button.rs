@@ -19,7 +19,8 @@ pub(crate) struct ButtonProps {
 #[component]
 pub(crate) fn Button(props: &ButtonProps) -> Html {
     html! {
-        <button type="button" class={props.primary.then_some("primary")} data-testid={props.test_id} title={props.title} onclick={props.onclick.clone()}>
+        <button type="button" class={props.primary.then_some("primary")} data-testid={props.test_id} title={props.title}
+            onclick={props.onclick.clone()}>
             { props.label }
         </button>
     }

@@ -86,7 +86,9 @@ pub(crate) fn DialogButton(props: &DialogButtonProps) -> Html {
     html! {
         <>
             <Button test_id={button} label={props.label} onclick={show.reform(|_| true)} />
-            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog} manual={props.manual}>{ props.children.clone() }</Dialog>
+            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog} manual={props.manual}>
+                { props.children.clone() }
+            </Dialog>
         </>
     }
 }

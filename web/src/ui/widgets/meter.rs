@@ -44,7 +44,8 @@ impl MeterShape {
             let y = (place / self.per_row) as f64 * down;
             html! {
                 <g key={place} class={classes!("pip", (place < tally.count).then_some("on"))}>
-                    <rect x={px(x + GAP_PX / 2.0)} y={px(y + GAP_PX / 2.0)} width={px(across - GAP_PX)} height={px(down - GAP_PX)} rx={px(across / 7.0)} />
+                    <rect x={px(x + GAP_PX / 2.0)} y={px(y + GAP_PX / 2.0)} width={px(across - GAP_PX)} height={px(down - GAP_PX)}
+                        rx={px(across / 7.0)} />
                     if let Some(name) = names.get(place) {
                         <text x={px(x + across / 2.0)} y={px(y + down / 2.0)} dy="0.36em" font-size={px(self.font)}>{ name }</text>
                     }

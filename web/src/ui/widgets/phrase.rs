@@ -20,7 +20,11 @@ pub(crate) fn phrase_html(phrase: &Phrase) -> Html {
 
 /// Renders a command, which wraps between its words rather than at the hyphens of a flag.
 pub(crate) fn words_html(command: &str) -> Html {
-    let words = command.split(' ').enumerate().map(|(at, word)| html! { <>{ (at > 0).then_some(" ") }<span class="unbroken">{ word }</span></> });
+    let words = command.split(' ').enumerate().map(|(at, word)| {
+        html! {
+            <>{ (at > 0).then_some(" ") }<span class="unbroken">{ word }</span></>
+        }
+    });
     words.collect()
 }
 

@@ -19,7 +19,8 @@ pub(crate) fn Cycle() -> Html {
         html! {
             <li key={place}>
                 <button type="button" onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))}>
-                    <span>{ phrase_html(&phrase!(workloads::Transaction, place = transaction(place), node = *node)) }</span><code>{ steps }</code>
+                    <span>{ phrase_html(&phrase!(workloads::Transaction, place = transaction(place), node = *node)) }</span>
+                    <code>{ steps }</code>
                 </button>
                 <p data-testid="dependency">{ phrase_html(&dependency(*why, place, (place + 1) % count)) }</p>
             </li>

@@ -51,7 +51,11 @@ pub(crate) fn TestFigures() -> Html {
         workloads::figures_so_far()
     };
     if figures.broadcasts.is_empty() {
-        return html! { <section class="test-figures" data-testid="figures"><h3>{ title }</h3>{ row(figures, Figure::Messages, None) }</section> };
+        return html! {
+            <section class="test-figures" data-testid="figures">
+                <h3>{ title }</h3>{ row(figures, Figure::Messages, None) }
+            </section>
+        };
     }
     let (_, limits) = LIMITS[*challenge];
     let options = LIMITS
@@ -70,16 +74,21 @@ pub(crate) fn TestFigures() -> Html {
     html! {
         <section class="test-figures" data-testid="figures" data-finished={figures.is_finished.to_string()}>
             <h3>{ title }
-                <Select test_id="limits" label={workloads::limits()} {options} selected={Some(*challenge)} on_select={Callback::from(move |index| set.set(index))} />
+                <Select test_id="limits" label={workloads::limits()} {options} selected={Some(*challenge)}
+                    on_select={Callback::from(move |index| set.set(index))} />
             </h3>
             { for Figure::ALL.into_iter().zip(limits).map(|(figure, limit)| row(figures, figure, Some(limit))) }
             <p>{ workloads::method() }</p>
             if let Some(busy) = busy { <p class="busy" data-testid="busy">{ busy.text() }</p> }
             { chart(&store, &figures.broadcasts, limits[2]) }
             if figures.news > 0 {
-                <p class="news"><span>{ workloads::news(grouped(figures.news)).text() }</span><span>{ workloads::repetitions(grouped(figures.repetitions)).text() }</span></p>
+                <p class="news">
+                    <span>{ workloads::news(grouped(figures.news)).text() }</span>
+                    <span>{ workloads::repetitions(grouped(figures.repetitions)).text() }</span>
+                </p>
                 <svg class="news" height="8" aria-hidden="true">
-                    <rect width="100%" height="8" /><rect width={percent(figures.news as f64 / (figures.news + figures.repetitions) as f64)} height="8" />
+                    <rect width="100%" height="8" />
+                    <rect width={percent(figures.news as f64 / (figures.news + figures.repetitions) as f64)} height="8" />
                 </svg>
             }
             { tried(figures, limits) }

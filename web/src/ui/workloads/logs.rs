@@ -96,7 +96,8 @@ impl Excerpt {
             let here = self.positions.iter().filter(|(_, position)| *position == offset);
             let clients: Vec<String> = here.map(|(client, _)| format!("c{}", client.0)).collect();
             html! {
-                <li key={*offset} class={classes!(is_wrong.then_some("wrong"), is_committed.then_some("committed"))} data-testid={is_wrong.then_some("wrong-offset")}>
+                <li key={*offset} class={classes!(is_wrong.then_some("wrong"), is_committed.then_some("committed"))}
+                    data-testid={is_wrong.then_some("wrong-offset")}>
                     <small>{ offset }</small>{ for all.iter().map(message) }
                     if is_committed { <em>{ workloads::committed() }</em> }
                     if !clients.is_empty() { <small data-testid="consumers">{ workloads::consumers(clients.join(" ")).text() }</small> }

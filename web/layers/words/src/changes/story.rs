@@ -309,11 +309,21 @@ impl Told<'_> {
     }
 
     fn has_sent_snapshot(&self, to: NodeId) -> bool {
-        self.events.iter().any(|event| matches!(event, EventKind::Sent { packet, .. } if packet.kind == MessageKind::Snapshot && packet.to == to))
+        self.events.iter().any(|event| match event {
+            EventKind::Sent { packet, .. } => {
+                packet.kind == MessageKind::Snapshot && packet.to == to
+            }
+            _ => false,
+        })
     }
 
     fn has_snapshot_arrived(&self, to: NodeId) -> bool {
-        self.events.iter().any(|event| matches!(event, EventKind::Delivered { packet, .. } if packet.kind == MessageKind::Snapshot && packet.to == to))
+        self.events.iter().any(|event| match event {
+            EventKind::Delivered { packet, .. } => {
+                packet.kind == MessageKind::Snapshot && packet.to == to
+            }
+            _ => false,
+        })
     }
 
     /// `None` if the node has won, which is told among the results.

@@ -27,14 +27,16 @@ pub(super) fn card(
         let onclick = asking.onclick(node.node, (!content.keys.are_services).then_some(&row.key));
         html! {
             <g key={place} class="card-row" {onclick} transform={format!("translate({inset:.1} {top:.1})")}>
-                <Value value={value.clone()} font={row.font} width={inner} height={bottom - top} tag_font={layout.measures.small.min(row.font * 0.6).max(layout.measures.least)} />
+                <Value value={value.clone()} font={row.font} width={inner} height={bottom - top}
+                    tag_font={layout.measures.small.min(row.font * 0.6).max(layout.measures.least)} />
                 if place > 0 { <path class="card-line" d={format!("M0 0H{}", px(inner))} /> }
             </g>
         }
     });
     let clip = format!("card-{}", node.node.number());
     html! {
-        <g class={classes!("askable", asking.is_open(node.node, None).then_some("asked"))} data-testid={format!("catalog-{}", node.node.number())}>
+        <g class={classes!("askable", asking.is_open(node.node, None).then_some("asked"))}
+            data-testid={format!("catalog-{}", node.node.number())}>
             <clipPath id={clip.clone()}><rect x={px(inset)} width={px(inner)} height={px(height)} rx="8" /></clipPath>
             <rect class="card-paper" onclick={asking.onclick(node.node, None)} x={px(inset)} width={px(inner)} height={px(height)} rx="8" />
             <g clip-path={format!("url(#{clip})")}>{ for rows }</g>

@@ -89,7 +89,8 @@ fn draw_box(
     );
     let is_old = read.as_ref().is_some_and(|read| read.newer.is_some());
     Some(html! {
-        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client" data-node={(client.node + 1).to_string()}>
+        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
+            data-node={(client.node + 1).to_string()}>
             <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
             <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
             { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }

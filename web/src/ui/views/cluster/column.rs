@@ -113,7 +113,8 @@ fn column(
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
     let log = log(props, node, column.width, marked);
     html! {
-        <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))} data-column={node.node.number().to_string()}
+        <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))}
+            data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
             <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
             <g transform={format!("translate(0 {:.1})", row.log)}>
@@ -216,7 +217,11 @@ fn draw_cell(
     };
     let (entry, text, has_term, committed, synced, doomed) = match cell {
         Cell::Missing => {
-            return html! { <g {key} class="gap" data-index={key.to_string()}><path d={format!("M{x:.1} {:.1}h{width:.1}", height - 1.0)} /></g> };
+            return html! {
+                <g {key} class="gap" data-index={key.to_string()}>
+                    <path d={format!("M{x:.1} {:.1}h{width:.1}", height - 1.0)} />
+                </g>
+            };
         }
         Cell::Compacted => {
             return html! { <g {key} class="chip" data-index={key.to_string()}>{ rect("box") }</g> };
@@ -232,7 +237,10 @@ fn draw_cell(
             );
             let sheet = |place: f64| {
                 let x = px(x - 2.0 * place);
-                html! { <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px((height - 6.0 * place).max(0.0))} rx="5" /> }
+                html! {
+                    <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px((height - 6.0 * place).max(0.0))}
+                        rx="5" />
+                }
             };
             return html! {
                 <g {key} {class} data-index={key.to_string()}>

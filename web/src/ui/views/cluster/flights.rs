@@ -139,9 +139,11 @@ fn arrived(
         Area::around(beside, width + 4.0, height + 4.0),
         font * LONGEST_REACH_EM,
     )?;
-    Some(
-        html! { <g class="arrived" data-testid="arrived" transform={format!("translate({x:.1} {y:.1})")}>{ pill(saying, packet, font) }</g> },
-    )
+    Some(html! {
+        <g class="arrived" data-testid="arrived" transform={format!("translate({x:.1} {y:.1})")}>
+            { pill(saying, packet, font) }
+        </g>
+    })
 }
 
 /// The place of each message. One whose word has no room becomes a mere shape, and one whose shape has none is left out.

@@ -137,8 +137,10 @@ pub(in crate::ui::views) fn Mesh(props: &MeshProps) -> Html {
         });
         let font = (radius * 0.55).max(11.0);
         Some(html! {
-            <g key={id.number()} class={classes!("mesh-node", class)} transform={format!("translate({x:.1} {y:.1})")} role="button" tabindex="0"
-                data-testid={format!("mesh-{id}")} data-state={class} aria-label={name.text()} {onkeydown} onclick={store.on_click(SessionCommand::ToggleNode(id))}>
+            <g key={id.number()} class={classes!("mesh-node", class)} transform={format!("translate({x:.1} {y:.1})")}
+                role="button" tabindex="0"
+                data-testid={format!("mesh-{id}")} data-state={class} aria-label={name.text()} {onkeydown}
+                onclick={store.on_click(SessionCommand::ToggleNode(id))}>
                 <title>{ name.text() }</title>
                 <circle r={px(radius)} />
                 <text class="name" dy={if below.is_empty() { "0.35em" } else { "0" }} font-size={px(font)}>{ id.to_string() }</text>
@@ -161,7 +163,8 @@ pub(in crate::ui::views) fn Mesh(props: &MeshProps) -> Html {
 
 fn service((service, Point { x, y }): (&Service, &Point)) -> Html {
     html! {
-        <g key={service.name()} class="mesh-service" transform={format!("translate({x:.1} {y:.1})")} data-testid={format!("service-{}", service.name())}>
+        <g key={service.name()} class="mesh-service" transform={format!("translate({x:.1} {y:.1})")}
+            data-testid={format!("service-{}", service.name())}>
             <rect x="-45" y="-22" width="90" height="44" rx="10" /><text dy="0.35em">{ service.name() }</text>
         </g>
     }
@@ -180,7 +183,8 @@ fn links(frame: &Frame, places: &Places, measured: Option<&Measured>) -> Html {
         let is_cut = frame.links.get(low, high).cut || frame.links.get(high, low).cut;
         let class = classes!("mesh-link", (!is_near).then_some("other"), is_cut.then_some("cut"));
         let width = load.map_or(2.0, |messages| (messages * 4.0).clamp(1.0, 12.0));
-        let is_numbered = is_near && (to.x - from.x).hypot(to.y - from.y) > 2.0 * places.radius + NUMBER_PX && measured.is_some_and(|known| known.links.len() <= MAX_NUMBERED);
+        let has_room = (to.x - from.x).hypot(to.y - from.y) > 2.0 * places.radius + NUMBER_PX;
+        let is_numbered = is_near && has_room && measured.is_some_and(|known| known.links.len() <= MAX_NUMBERED);
         (is_plain || load.is_some()).then(|| html! {
             <g key={format!("{low}-{high}")} {class}>
                 <line x1={px(from.x)} y1={px(from.y)} x2={px(to.x)} y2={px(to.y)} stroke-width={px(width)} />

@@ -97,7 +97,8 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         onmore,
     } = NodeControls::new(&store, id, at, open_menu);
     html! {
-        <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))} tabindex="0" role="button"
+        <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))}
+            tabindex="0" role="button"
             transform={format!("translate({:.1} {:.1})", center.x, center.y)}
             aria-label={spoken(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
             data-testid={format!("node-{}", id.number())} data-role={look.state_name()}

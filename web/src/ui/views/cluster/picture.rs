@@ -97,7 +97,8 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     };
     html! {
         <>
-        <svg class={classes!(glides.then_some("glides"), is_asking.then_some("open-question"), (!has_roles).then_some("without-roles"))} width={px(width)} height={px(height)}
+        <svg class={classes!(glides.then_some("glides"), is_asking.then_some("open-question"), (!has_roles).then_some("without-roles"))}
+            width={px(width)} height={px(height)}
             viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
             aria-label={texts::views::cluster_view()}>
             { hatch() }
@@ -107,14 +108,16 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
             if let Some(report) = real.clone() {
                 <Vitals layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
             } else {
-                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)} on_entry={on_entry.clone()} asking={asking.clone()} />
+                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)}
+                    on_entry={on_entry.clone()} asking={asking.clone()} />
                 <Ends layout={Rc::clone(layout)} />
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
                 if has_roles { <Fronts layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} /> }
             }
             if has_roles { <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g> }
             <g>{ each(&|node, lift| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only} catalog={content.spoken(node)} open_menu={open_menu.clone()} />
+                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only}
+                    catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
             // Messages follow after the nodes in the order of the Tab key.
             <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}

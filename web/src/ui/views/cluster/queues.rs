@@ -32,7 +32,8 @@ pub(super) fn draw(
         column.width,
     )?;
     Some(html! {
-        <g key={format!("queue-{node}")} class="queue" data-testid={format!("queue-{node}")} transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
+        <g key={format!("queue-{node}")} class="queue" data-testid={format!("queue-{node}")}
+            transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
             <title>{ phrase!(texts::flights::Waiting, node, messages = count).text() }</title>
             { stack(count) }
         </g>

@@ -58,14 +58,16 @@ pub(super) fn Vitals(props: &VitalsProps) -> Html {
         let fact = |(line, (name, known)): (usize, (&'static str, Option<Fact>))| {
             let Fact { text, is_bad } = known?;
             Some(html! {
-                <g key={name} class={is_bad.then_some("bad")} transform={format!("translate({:.1} {:.1})", place.width / 2.0, start + height * line as f64 + large)}>
+                <g key={name} class={is_bad.then_some("bad")}
+                    transform={format!("translate({:.1} {:.1})", place.width / 2.0, start + height * line as f64 + large)}>
                     <text class="value" font-size={px(large)}>{ text }</text>
                     <text dy="1.3em" font-size={px(small)}>{ name }</text>
                 </g>
             })
         };
         Some(html! {
-            <g key={node.number()} class={classes!("column", "vitals", state_class(*states.get(index)?))} transform={format!("translate({:.1} 0)", place.x)}>
+            <g key={node.number()} class={classes!("column", "vitals", state_class(*states.get(index)?))}
+                transform={format!("translate({:.1} 0)", place.x)}>
                 <rect class="column-body" y={px(top)} width={px(place.width)} height={px(end - top)} rx="14" />
                 <g>{ for facts.into_iter().enumerate().filter_map(fact) }</g>
             </g>

@@ -229,7 +229,8 @@ fn draw_card(card: &Card, area: Area, font: f64, (is_compared, is_slim): (bool, 
     html! {
         <g class={classes!("message-card", is_refusal.then_some("refusal"))} data-testid="message-card" role="img"
             aria-label={card.spoken()} font-size={px(font)}>
-            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px((font * 0.7).min(area.height * 0.25))} />
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)}
+                rx={px((font * 0.7).min(area.height * 0.25))} />
             <text class="start" x={px(area.x + PADDING_EM * font)} y={line(0.21)} dy="0.36em">
                 <tspan class="title" font-size={px(font * 1.1)}>{ *name }</tspan>
                 <tspan class="route" dx={px(font * SPACE_EM * 0.8)}>{ card.route() }</tspan>

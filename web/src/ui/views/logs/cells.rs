@@ -22,7 +22,11 @@ use super::sheet::Sheet;
 pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
     if sheet.is_blank() {
         let font = sheet.heights.small.min(sheet.log_font);
-        return html! { <text class="blank start" x={px(sheet.log_left)} dy="0.36em" font-size={px(font)}>{ texts::views::no_entries() }</text> };
+        return html! {
+            <text class="blank start" x={px(sheet.log_left)} dy="0.36em" font-size={px(font)}>
+                { texts::views::no_entries() }
+            </text>
+        };
     }
     let cells = sheet.columns.iter().filter_map(|column| {
         let newest = node.entry(column.last.min(node.last_index()));
@@ -165,7 +169,10 @@ fn cell(
         Some(value) => html! {
             <>
                 <text class="number start" x={px(area.x + PADDING_EM * font)} dy="0.36em">{ id.term }</text>
-                <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))} x={px(area.x + value_start_em(entry) * font)} dy="0.36em">{ &value }</text>
+                <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))}
+                    x={px(area.x + value_start_em(entry) * font)} dy="0.36em">
+                    { &value }
+                </text>
             </>
         },
     };
@@ -322,7 +329,10 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
             <g data-mark={name} data-index={index.to_string()} data-x={px(x)}>
                 { shape }
                 if is_folded {
-                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(cell * 0.55)} dy="0.75em" font-size={px(font)}>{ index }</text>
+                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(cell * 0.55)} dy="0.75em"
+                        font-size={px(font)}>
+                        { index }
+                    </text>
                 }
             </g>
         }

@@ -67,11 +67,15 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
         Some(html! {
             <g class={classes!("side", if voters.is_majority { "yes" } else { "no" })} data-side={members.join(" ")}>
                 <title>{ crate::words::views::side_majority(voters.is_majority) }</title>
-                <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)} height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
+                <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)}
+                    height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
                 <text x={px(heights.margin + width / 2.0)} y={px(f64::midpoint(top, bottom))} dy="0.36em"
-                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>{ SIDE_SIGNS.chars().nth(side).unwrap_or('?') }</text>
+                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>
+                    { SIDE_SIGNS.chars().nth(side).unwrap_or('?') }
+                </text>
                 if first > 0 {
-                    <path class="cut-line" d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
+                    <path class="cut-line"
+                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
                 }
             </g>
         })

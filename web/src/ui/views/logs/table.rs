@@ -128,7 +128,9 @@ fn header(sheet: &Sheet) -> Html {
             <g>{ for headings }</g>
             <>{ catalog_headings(sheet) }</>
             if heights.has_tall_header && title_fits && sheet.broken_rules.is_empty() {
-                <text class="start" x={px(sheet.log_left + sheet.log_font * 0.2)} y={upper.clone()} dy="0.36em">{ texts::logs_view::log_index() }</text>
+                <text class="start" x={px(sheet.log_left + sheet.log_font * 0.2)} y={upper.clone()} dy="0.36em">
+                    { texts::logs_view::log_index() }
+                </text>
             }
         </g>
     }
@@ -210,12 +212,18 @@ fn modified(sheet: &Sheet) -> Option<Html> {
 fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> Html {
     let Placed { field, left, width } = placed;
     let text = html! {
-        <text data-field={field.name()} x={px(left + width / 2.0)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>{ field.text(node) }</text>
+        <text data-field={field.name()} x={px(left + width / 2.0)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>
+            { field.text(node) }
+        </text>
     };
     let (key, of_key) = match field {
         Field::Selector | Field::HiddenKeys => return html! { <g /> },
         Field::Role(..) => {
-            return html! { <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>{ field.text(node) }</text> };
+            return html! {
+                <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>
+                    { field.text(node) }
+                </text>
+            };
         }
         Field::Catalog(key, of_key) => (Some(&key[..]), of_key),
         _ => return text,

@@ -178,7 +178,8 @@ pub(super) fn chip(term: u64, at: Point, height: f64, least_font: f64) -> Html {
     let font = (height * 0.68).max(least_font) * (2.0 / text.len() as f64).min(1.0);
     html! {
         <g class={classes!("term-chip", format!("term-{}", term % 8))}>
-            <rect class="box" x={px(at.x - width / 2.0)} y={px(at.y - height / 2.0)} width={px(width)} height={px(height)} rx={px(height * 0.2)} />
+            <rect class="box" x={px(at.x - width / 2.0)} y={px(at.y - height / 2.0)} width={px(width)} height={px(height)}
+                rx={px(height * 0.2)} />
             <text x={px(at.x)} y={px(at.y)} dy="0.36em" font-size={px(font)}>{ text }</text>
         </g>
     }

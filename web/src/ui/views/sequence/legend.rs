@@ -52,7 +52,10 @@ pub(super) fn Legend(LayerProps { drawing, sheet }: &LayerProps) -> Html {
     let notice = modified(&use_view(View::modifications), sheet).map(|text| {
         ends[0] += (text_em(&text) * 1.1 + GAP_EM) * font;
         html! {
-            <text class="modified" x={px(start)} y={px(sheet.bottom + sheet.em * 1.2)} dy="0.36em" font-size={px(font)} data-testid="modified">{ text }</text>
+            <text class="modified" x={px(start)} y={px(sheet.bottom + sheet.em * 1.2)} dy="0.36em" font-size={px(font)}
+                data-testid="modified">
+                { text }
+            </text>
         }
     });
     let placed = entries(drawing, voice, system)

@@ -69,7 +69,9 @@ impl OverviewSheet<'_> {
         // The first finding lies on top.
         parts.extend(findings.iter().rev().map(|found| self.pin(found)));
         html! {
-            <svg class="sequence" width={px(self.width)} height={px(self.bottom() + BOTTOM)} aria-hidden="true">{ Html::from_iter(parts) }</svg>
+            <svg class="sequence" width={px(self.width)} height={px(self.bottom() + BOTTOM)} aria-hidden="true">
+                { Html::from_iter(parts) }
+            </svg>
         }
     }
 

@@ -153,7 +153,8 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     };
     let plot = flow.draw(usable.as_ref(), hands.borrow().selected, &controls);
     html! {
-        <svg class="sequence" width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
+        <svg class="sequence" width={px(size.width)} height={px(size.height)}
+            viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
             font-size={px(sheet.em)} stroke-width={px(sheet.em * 0.115)} role="group" aria-label={texts::sequence::label()}
             data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
             onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>

@@ -181,5 +181,9 @@ fn arrow(arrow: &Arrow, current: f64, pitch: f64) -> Html {
         Tone::Other => "other",
     };
     let is_current = start == current || end == Some(current);
-    html! { <g class={classes!("arrow", tone, is_current.then_some("current"))}>{ shape(Point::new(x(start), from + edge), tip, fate, EM) }</g> }
+    html! {
+        <g class={classes!("arrow", tone, is_current.then_some("current"))}>
+            { shape(Point::new(x(start), from + edge), tip, fate, EM) }
+        </g>
+    }
 }

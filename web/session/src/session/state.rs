@@ -16,9 +16,9 @@ use glassraft_world::{Action, Setup, SetupError};
 use crate::model::Notice;
 
 use super::caches::Caches;
+use super::coursework::Lesson;
 use super::findings::Findings;
 use super::futures_state::FuturesState;
-use super::lesson::Lesson;
 use super::origin::Origin;
 use super::picture::Picture;
 use super::playback::Playback;

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::{Advance, PageView, QuizAnswer};
-use crate::session::lesson::Lesson;
+use crate::session::coursework::Lesson;
 use crate::session::view::View;
 use crate::storage::store_advance;
 

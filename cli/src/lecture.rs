@@ -15,7 +15,7 @@ use crate::class::{self, Class, Listen, PHONES_PORT};
 use crate::{input, lecture_file, list, page, server};
 
 /// The scene that is played by default.
-const DEFAULT_SCENE: &str = "minority-cannot-write";
+const DEFAULT_LESSON: &str = "minority-cannot-write";
 
 const DESCRIPTION: &str = "\
 Opens a lesson or a lecture in the app, together with a QR code that students scan with their phones. At each question, the class \
@@ -34,7 +34,7 @@ pub(crate) fn command() -> Command {
                 .value_name("LESSON")
                 .value_hint(ValueHint::AnyPath)
                 .help(format!(
-                    "Present this built-in lesson or lecture, or this Markdown file. The default is {DEFAULT_SCENE}."
+                    "Present this built-in lesson or lecture, or this Markdown file. The default is {DEFAULT_LESSON}."
                 )),
             option("listen", "ADDRESS")
                 .value_parser(parsed::<IpAddr>)
@@ -70,7 +70,7 @@ pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         port: value(matches, "port"),
     };
     let opens = !matches.get_flag("no-open");
-    let fragment = fragment(scene.as_deref().unwrap_or(DEFAULT_SCENE))?;
+    let fragment = fragment(scene.as_deref().unwrap_or(DEFAULT_LESSON))?;
     server::run(async move || {
         let class = Class::new(listen);
         class::admit_phones(&class)?;

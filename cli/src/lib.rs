@@ -20,6 +20,7 @@ mod input;
 mod interrupt;
 mod lecture;
 mod lecture_file;
+mod lesson;
 mod link;
 mod list;
 mod live;
@@ -38,7 +39,6 @@ mod record;
 mod roster;
 mod run;
 mod save;
-mod scene;
 mod search;
 mod server;
 mod soak;
@@ -66,7 +66,7 @@ type Subcommand = (fn() -> Command, fn(&ArgMatches) -> anyhow::Result<ExitCode>)
 const COMMANDS: [Subcommand; 23] = [
     (exec::command, exec::exec),
     (run::command, run::run),
-    (scene::command, scene::scene),
+    (lesson::command, lesson::scene),
     (task::command, task::task),
     (logs::command, logs::logs),
     (timing::command, timing::timing),

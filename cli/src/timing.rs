@@ -4,7 +4,7 @@ use std::process::ExitCode;
 
 use anyhow::{anyhow, bail, ensure};
 use clap::{Arg, ArgMatches, Command};
-use glassraft_lessons::timing::{End, Names, Outcome, Reading, Timing, ms};
+use glassraft_lessons::timing::{End, Names, Outcome, ParsedTiming, Timing, ms};
 use serde_json::{Value, json};
 
 use crate::arguments::{
@@ -46,8 +46,8 @@ pub(crate) fn timing(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         "QUESTION is missing; give one such as `timeouts 160 190 240; delay 15'"
     );
     let (question, names) = match Timing::read(&text).map_err(|reason| anyhow!("{reason}"))? {
-        Reading::Clear(question, names) => (question, names),
-        Reading::Ambiguous(all) => {
+        ParsedTiming::Clear(question, names) => (question, names),
+        ParsedTiming::Ambiguous(all) => {
             let readings = all.join("\n  ");
             let Some(listed) = Timing::as_listed(&text) else {
                 bail!(

@@ -4,7 +4,7 @@ use std::num::NonZero;
 use std::thread;
 use std::time::Instant;
 
-use glassraft_explore::{Bounds, Budget, Job, Question, Search};
+use glassraft_explore::{Bounds, Budget, Job, Search, SearchProblem};
 use glassraft_raft::RuleChanges;
 use glassraft_tests::plain_search::{Reactions, plain_search};
 
@@ -30,9 +30,9 @@ fn in_threads(jobs: &mut [Job<'_>]) {
 
 /// The seconds and the bytes of a complete search of unchanged Raft.
 fn explore(bounds: Bounds, threads: usize) -> (f64, u64) {
-    let question = Question {
+    let question = SearchProblem {
         bounds,
-        ..Question::new(None, RuleChanges::default(), None)
+        ..SearchProblem::new(None, RuleChanges::default(), None)
     };
     let mut search = Search::new(&question, Budget::default()).expect("the bounds are valid");
     let seconds = measure(&format!("explore, threads: {threads}"), || {

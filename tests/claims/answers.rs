@@ -4,7 +4,7 @@ use glassraft_lessons::questions::WhatIf;
 use glassraft_world::SystemKind;
 
 use crate::session::Store;
-use crate::ui::headline;
+use crate::ui::current_caption;
 use crate::words::write_story::{heading, line};
 
 use super::conclude;
@@ -109,7 +109,7 @@ fn the_steps_after_each_question_are_true_and_make_its_point() {
             for _ in 0..MAX_STEPS {
                 let view = store.view();
                 let (caption, story) = (
-                    headline(&view).expect(&at).text(),
+                    current_caption(&view).expect(&at).text(),
                     &view.throttled.insight.story,
                 );
                 let title = story.as_ref().map(|shown| heading(&shown.topic).text());

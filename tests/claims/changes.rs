@@ -174,7 +174,7 @@ fn sentences_under_changed_rules_are_true() {
     let mut findings = Findings::default();
     let mut check = |run: Run, name: String| {
         let end = run.now();
-        check_run(run, &[end], Scope::Headline, &name, &mut findings);
+        check_run(run, &[end], Scope::Caption, &name, &mut findings);
     };
     let all = RuleChange::ALL;
     for story in all.iter().filter_map(|change| HarmStory::of(*change)) {

@@ -13,7 +13,7 @@ use rand_pcg::Pcg64;
 
 use crate::session::{Store, View};
 use crate::ui::views::still::SCREENS;
-use crate::ui::{headline, views::meter_of};
+use crate::ui::{current_caption, views::meter_of};
 use crate::words::raft::{Rule, explain_stop};
 use crate::words::systems::first_key;
 
@@ -235,7 +235,7 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
                 fault,
                 format!(
                     "{at}: {fault} in “{}”",
-                    headline(&view).unwrap_or_default().text()
+                    current_caption(&view).unwrap_or_default().text()
                 ),
             );
         }

@@ -14,13 +14,13 @@ use glassraft_world::{EventId, EventKind};
 use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
 
-use crate::session::{SceneView, Store};
+use crate::session::{LessonView, Store};
 use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS};
 
 use super::marks;
 
 /// The texts that a student reads at the current pause.
-fn texts(scene: &SceneView) -> Vec<&Text> {
+fn texts(scene: &LessonView) -> Vec<&Text> {
     let pause = scene.pauses[scene.current];
     let step = &scene.played.steps[pause.step];
     let mut texts = Vec::new();

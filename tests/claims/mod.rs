@@ -65,7 +65,7 @@ use glassraft_run::Run;
 use glassraft_sample::sample;
 use glassraft_world::{Setup, SystemKind};
 
-use played::{Findings, Scope, check_run, check_runs, check_scenes};
+use played::{Findings, Scope, check_lessons, check_run, check_runs};
 
 /// Checks the sentences of a sample of 40 random runs of a system, and the pictures of the first `drawn` of those runs.
 fn check(system: SystemKind, drawn: u64) {
@@ -141,7 +141,7 @@ fn sentences_and_pictures_of_the_papers_raft_are_true() {
     let mut findings = check_runs(SystemKind::Raft, seeds(8), &Vec::from_iter(seeds(3)));
     for seed in seeds(8) {
         let (run, name) = (tables::run(seed), format!("table {seed}"));
-        let scope = [Scope::HeadlineAndPicture, Scope::Headline][usize::from(seed % 3 > 0)];
+        let scope = [Scope::CaptionAndPicture, Scope::Caption][usize::from(seed % 3 > 0)];
         let end = run.now();
         check_run(run, &[0, end], scope, &name, &mut findings);
     }
@@ -153,7 +153,7 @@ fn sentences_and_pictures_of_the_whole_paper_are_true() {
     let mut findings = Findings::default();
     for (name, run) in whole_paper::runs(sampled_seeds(2, 0..20)) {
         let end = run.now();
-        check_run(run, &[end], Scope::HeadlineAndPicture, &name, &mut findings);
+        check_run(run, &[end], Scope::CaptionAndPicture, &name, &mut findings);
     }
     conclude("The whole paper", findings);
 }
@@ -164,7 +164,7 @@ fn sentences_about_programs_are_true() {
     for seed in seeds(40) {
         let (run, name) = (programs::run(seed), format!("seed {seed}"));
         let end = run.now();
-        check_run(run, &[end], Scope::Headline, &name, &mut findings);
+        check_run(run, &[end], Scope::Caption, &name, &mut findings);
     }
     conclude("Programs", findings);
 }
@@ -175,7 +175,7 @@ fn sentences_about_kubernetes_are_true() {
     for seed in seeds(20) {
         let (run, name) = (kubernetes::run(seed), format!("seed {seed}"));
         let end = run.now();
-        check_run(run, &[end], Scope::Headline, &name, &mut findings);
+        check_run(run, &[end], Scope::Caption, &name, &mut findings);
     }
     let unsaid: Vec<&str> = sentences::ABOUT_KUBERNETES
         .iter()
@@ -215,14 +215,14 @@ fn sentences_and_pictures_of_new_clusters_are_true() {
             console.run().now(),
         );
         run.advance(end);
-        check_run(run, &[end], Scope::HeadlineAndPicture, lines, &mut findings);
+        check_run(run, &[end], Scope::CaptionAndPicture, lines, &mut findings);
     }
     conclude("New clusters", findings);
 }
 
 #[test]
 fn sentences_and_pictures_of_scenes_are_true() {
-    conclude("Scenes", check_scenes());
+    conclude("Scenes", check_lessons());
 }
 
 /// A student looks longest at the moment of the solution.
@@ -235,7 +235,7 @@ fn sentences_and_pictures_of_solved_tasks_are_true() {
             .expect("the solution solves the task");
         let solved = solution.judge.solved().map(|solved| solved.moment.at);
         let looks = [solved.expect("it was checked"), solution.run.now()];
-        let scope = Scope::HeadlineAndPicture;
+        let scope = Scope::CaptionAndPicture;
         check_run(solution.run, &looks, scope, built_in.name, &mut findings);
     }
     conclude("Tasks", findings);

@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 use glassraft_base::Micros;
 use glassraft_explanation::narration::Sentence;
-use glassraft_explanation::stop::{Highlight, Reading};
+use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
 use glassraft_raft::Order;
 use glassraft_run::Run;
@@ -15,7 +15,7 @@ use glassraft_world::{Action, EventId, SystemKind, Workload};
 use crate::session::Store;
 use crate::texts::Voice;
 use crate::ui::views::still::{self, SCREENS, Screen};
-use crate::ui::{headline, stop_caption};
+use crate::ui::{current_caption, stop_caption};
 use crate::words;
 
 use super::lectures::lecture;
@@ -26,20 +26,20 @@ use super::sentences::check;
 /// The number of events after which a random run ends.
 const EVENTS: u64 = 5_000;
 
-/// How long clients are silent at the end of a random run, in µs. Then the headline says how the cluster is.
+/// How long clients are silent at the end of a random run, in µs. Then the caption says how the cluster is.
 const SILENCE_US: Micros = 5_000_000;
 
 /// How many sentences of each kind are checked in a run.
 const SENTENCES_PER_KIND: usize = 4;
 
-/// Only every fourth picture is checked, because drawing one takes much longer than reading a headline.
+/// Only every fourth picture is checked, because drawing one takes much longer than reading a caption.
 const MOMENTS_PER_PICTURE: usize = 4;
 
 /// What is checked of the view.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Scope {
-    Headline,
-    HeadlineAndPicture,
+    Caption,
+    CaptionAndPicture,
 }
 
 /// What the runs have shown.
@@ -62,9 +62,9 @@ pub(super) fn check_runs(
     let mut findings = Findings::default();
     for seed in seeds {
         let scope = if drawn.contains(&seed) {
-            Scope::HeadlineAndPicture
+            Scope::CaptionAndPicture
         } else {
-            Scope::Headline
+            Scope::Caption
         };
         let options = SoakOptions::of_system(system, EVENTS);
         let recording = soak(seed, options).recording;
@@ -88,7 +88,7 @@ pub(super) fn check_runs(
 }
 
 /// Plays all scenes, and checks the view at each pause.
-pub(super) fn check_scenes() -> Findings {
+pub(super) fn check_lessons() -> Findings {
     let mut findings = Findings::default();
     for scene in built_in_scenes() {
         let parsed = Scene::parse(scene.source).expect("the scene is valid");
@@ -121,8 +121,8 @@ pub(super) fn check_run(
     let store = Store::still(run);
     // The pictures take turns on the screens.
     let screen_of = |picture: usize| match scope {
-        Scope::Headline => None,
-        Scope::HeadlineAndPicture => Some(SCREENS[picture % SCREENS.len()]),
+        Scope::Caption => None,
+        Scope::CaptionAndPicture => Some(SCREENS[picture % SCREENS.len()]),
     };
     for (place, look) in looks.iter().enumerate() {
         store.show_time(*look);
@@ -158,7 +158,7 @@ fn voices(system: SystemKind) -> &'static [Voice] {
     }
 }
 
-/// Checks the shown moment in each voice: its headline, and its picture on each of these screens.
+/// Checks the shown moment in each voice: its caption, and its picture on each of these screens.
 pub(super) fn check_shown(
     store: &Store,
     screens: &[Screen],
@@ -168,17 +168,17 @@ pub(super) fn check_shown(
     for voice in voices(store.view().setup.system_kind()) {
         store.show_in(*voice);
         let at = format!("{moment}, {}", voice.name());
-        check_headline(store, &at, findings);
+        check_caption(store, &at, findings);
         for screen in screens {
             check_picture(store, *screen, &at, findings);
         }
     }
 }
 
-/// Checks the headline, and the narrator's sentence too if the caption of a stop has taken its place.
-fn check_headline(store: &Store, at: &str, findings: &mut Findings) {
+/// Checks the caption, and the narrator's sentence too if the caption of a stop has taken its place.
+fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     let view = store.view();
-    let Some(text) = headline(&view).map(|phrase| phrase.text()) else {
+    let Some(text) = current_caption(&view).map(|phrase| phrase.text()) else {
         return;
     };
     let caption = view.throttled.caption.as_ref();
@@ -205,7 +205,7 @@ fn check_headline(store: &Store, at: &str, findings: &mut Findings) {
                 let heard = |id: &u64| {
                     store
                         .query(|session| {
-                            Reading::of(session.run().trace(), EventId(*id), &view.frame)
+                            ReadResult::of(session.run().trace(), EventId(*id), &view.frame)
                         })
                         .is_some_and(|read| read.node == reading.node)
                 };

@@ -9,7 +9,7 @@ use glassraft_sample::sample_with;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::{headline, views::meter_of};
+use crate::ui::{current_caption, views::meter_of};
 
 use super::played::{Findings, check_shown};
 use super::{conclude, sampled_seeds};
@@ -69,7 +69,7 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
                 .trace()
                 .trigger(EventId(stop.frame.events - 1))
         });
-        let caption = headline(stop).expect(&case).text();
+        let caption = current_caption(stop).expect(&case).text();
         assert!(
             trigger == *id && caption.starts_with(&format!("{from}'s")),
             "{case}: {caption}"
@@ -83,7 +83,7 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
     for stop in stops.iter().rev() {
         let events = stop.frame.events;
         let meter = meter_of(stop, leader.node)
-            .unwrap_or_else(|| panic!("{case}: no meter at {:?}", headline(stop)));
+            .unwrap_or_else(|| panic!("{case}: no meter at {:?}", current_caption(stop)));
         let known = all
             .iter()
             .filter(|(id, _)| id.0 < events)
@@ -95,8 +95,8 @@ fn check_write(system: SystemKind, nodes: u8, seed: u64) {
         );
         let back = store.view();
         assert_eq!(
-            (back.frame.events, headline(&back)),
-            (events, headline(stop)),
+            (back.frame.events, current_caption(&back)),
+            (events, current_caption(stop)),
             "{case}"
         );
         store.step_still(false);

@@ -11,7 +11,7 @@ use crate::model::{Answered, Asked, Figure, Ring, TableDraft, TableTopic};
 use crate::session::Store;
 use crate::texts::Phrase;
 use crate::words::what_if::{
-    Story, beside_row, cards, example_lesson, examples, headline, repair_lesson, vote_lesson,
+    StoryPanels, beside_row, cards, example_lesson, examples, headline, repair_lesson, vote_lesson,
     vote_topics,
 };
 
@@ -189,7 +189,7 @@ fn each_headline_holds_and_its_storyboard_ends_as_it_says() {
                 format!("{table}: {asked:?}"),
             );
             let example = answered.example(asked);
-            let story = example.map(|it| Story::of(answered, asked, &it));
+            let story = example.map(|it| StoryPanels::of(answered, asked, &it));
             let end = story
                 .as_ref()
                 .and_then(|it| it.panels.last())
@@ -318,7 +318,7 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
                     .map_while(|index| node.entry(index));
                 entries.map(LogEntry::term).collect()
             });
-            let end = Story::of(answered, asked, &example).panels.pop();
+            let end = StoryPanels::of(answered, asked, &example).panels.pop();
             assert_eq!(
                 end.map(|panel| logs_in(&panel.figure)),
                 Some(logs.collect()),
@@ -391,7 +391,7 @@ fn a_node_that_is_down_restarts_before_it_is_elected() {
     let asked = Asked::Survival(answered.cells().last().expect("it has entries"));
     let example = answered.example(asked).expect("n1 can win");
     let beginning = "This begins with a restart of n1. n1 wins";
-    let story = Story::of(&answered, asked, &example);
+    let story = StoryPanels::of(&answered, asked, &example);
     assert!(story.panels[0].caption.text().starts_with(beginning));
     assert!(example_lesson(&answered, asked, &example).contains(beginning));
 }

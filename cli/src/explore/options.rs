@@ -2,7 +2,7 @@
 
 use anyhow::{Context as _, ensure};
 use clap::{ArgMatches, Command};
-use glassraft_explore::{Bounds, Budget, Goal, Question};
+use glassraft_explore::{Bounds, Budget, Goal, SearchProblem};
 use glassraft_lessons::search::BOUNDS;
 use glassraft_logs::Reading;
 use glassraft_raft::RuleChanges;
@@ -25,7 +25,7 @@ The exit status is 0 if there is no violation, 1 if the printed run has one, 2 i
 search ran out of memory or states. Reaching a goal is not a violation in itself.";
 
 pub(super) struct Options {
-    pub(super) question: Question,
+    pub(super) question: SearchProblem,
     /// How the table was read.
     pub(super) remarks: Vec<String>,
     pub(super) budget: Budget,
@@ -88,7 +88,8 @@ impl Options {
             .map(|text| Goal::read(&text))
             .transpose()
             .context("--goal")?;
-        let mut question = Question::new(reading.map(Reading::into_table), changes(matches)?, goal);
+        let mut question =
+            SearchProblem::new(reading.map(Reading::into_table), changes(matches)?, goal);
         for bound in BOUNDS {
             if let Some(given) = value(matches, bound.name) {
                 (bound.set)(&mut question.bounds, given);

@@ -2,7 +2,7 @@
 
 use glassraft_base::{NodeId, Wording};
 use glassraft_lessons::what_if::{
-    Answered, Asked, Chance, Commit, Course, Pace, Prospect, Reach, Repaired, Report, Survivors,
+    Answered, Asked, Chance, Commit, Pace, Prospect, Reach, RepairKind, Repaired, Report, Survivors,
 };
 use glassraft_logs::{Cell, Fate, Names, Reading, Row, Table, Violation, configuration_text};
 
@@ -252,9 +252,9 @@ fn repair(repaired: &Repaired) -> String {
     let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
     let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
     match &repaired.course {
-        Course::Snapshot(story) => story.to_string(),
-        Course::Accepts => format!("{node} accepts {accepted} and ends with {log}."),
-        Course::BacksUp | Course::BacksUpAlike => format!(
+        RepairKind::Snapshot(story) => story.to_string(),
+        RepairKind::Accepts => format!("{node} accepts {accepted} and ends with {log}."),
+        RepairKind::BacksUp | RepairKind::BacksUpAlike => format!(
             "{node} refuses {}, accepts {accepted} and ends with {log}. Its nextIndex goes {}, or {} with the fast back-up.",
             listed(&Vec::from_iter(plain.refused().iter().map(entry))),
             plain.next_indexes(),

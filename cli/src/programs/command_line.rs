@@ -65,7 +65,7 @@ pub(crate) fn quoted(path: &str) -> String {
 }
 
 /// What precedes the reason why a file is no scene. Without quotes, a part of the command is taken for the file.
-pub(crate) fn no_scene(command: &str, file: &str) -> String {
+pub(crate) fn no_lesson(command: &str, file: &str) -> String {
     // A built-in scene is no file.
     let is_scene = file.ends_with(".md") || !Path::new(file).exists();
     if command.contains(' ') || is_scene {

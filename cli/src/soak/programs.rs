@@ -19,7 +19,7 @@ use glassraft_world::{Exercise, SystemKind};
 use crate::built_in::{self, Kind, Names};
 use crate::interrupt::{self, INTERRUPTED};
 use crate::output::Output;
-use crate::programs::{CANNOT_TELL, Processes, RunReport, TRIES, Trials, no_scene};
+use crate::programs::{CANNOT_TELL, Processes, RunReport, TRIES, Trials, no_lesson};
 use crate::{input, save};
 
 use super::plan_options::Plans;
@@ -83,7 +83,7 @@ pub(super) fn soak(options: ProgramSoak) -> anyhow::Result<ExitCode> {
                     .map_err(|error| Names::EXERCISES.explain(&file, error))?,
             };
             Scene::parse_on(&source, Some(SystemKind::Maelstrom))
-                .with_context(|| no_scene(&options.program, &name))?;
+                .with_context(|| no_lesson(&options.program, &name))?;
             search.repeat(
                 &name,
                 &source,

@@ -38,7 +38,9 @@ pub use client_program::is_misunderstood;
 pub use complete::complete;
 pub use entries::{ConsoleEntry, EntryId, OutputLimits};
 pub use etcdctl::parse_duration_us;
-pub use lab::condition::{ConditionContext, Course, Past, Progress, limited_figures, rate_failure};
+pub use lab::condition::{
+    ConditionContext, Objective, Past, Progress, limited_figures, rate_failure,
+};
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
 pub use lab::{
     NOT_CERTAIN, command_name, ends_with_client, is_client_line, is_valid_line, parse_actions,

@@ -22,7 +22,7 @@ mod summary;
 mod trace;
 mod verdict;
 
-pub use moment::{NodeState, Role, Standing};
+pub use moment::{LaneState, NodeState, Role};
 pub use observation::{Observation, Sign};
 pub use observe::counted;
 pub use read::{FieldNames, MAX_TRACE_BYTES, ReadError, Reader, is_trace};

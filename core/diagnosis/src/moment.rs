@@ -42,7 +42,7 @@ pub struct NodeState {
 
 /// The part of a [`NodeState`] that a sequence diagram shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Standing {
+pub struct LaneState {
     pub is_down: bool,
     pub role: Role,
     pub term: Option<Term>,
@@ -78,7 +78,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn standing(&self, number: usize) -> Standing {
+    fn standing(&self, number: usize) -> LaneState {
         let node = &self.judge.nodes[number];
         let term = node
             .saved_term
@@ -89,7 +89,7 @@ impl<'a> Replay<'a> {
             Some(_) => Role::Candidate,
             None => Role::Follower,
         };
-        Standing {
+        LaneState {
             is_down: !node.is_up,
             role,
             term,
@@ -100,7 +100,7 @@ impl<'a> Replay<'a> {
 impl Test {
     /// How the nodes stand after each of these ascending lines. This takes as long as one [`Self::moment`].
     #[must_use]
-    pub fn standings(&self, lines: &[u32]) -> Vec<Vec<Standing>> {
+    pub fn standings(&self, lines: &[u32]) -> Vec<Vec<LaneState>> {
         let (mut replay, mut events) = (Replay::new(self), self.events.iter().peekable());
         let after = |line: &u32| {
             while let Some(event) = events.next_if(|next| next.line <= *line) {
@@ -112,7 +112,7 @@ impl Test {
     }
 
     /// Each event, and how its node stands after it.
-    pub fn course(&self) -> impl Iterator<Item = (&Event, Standing)> {
+    pub fn course(&self) -> impl Iterator<Item = (&Event, LaneState)> {
         let mut replay = Replay::new(self);
         self.events.iter().map(move |event| {
             replay.take(event);
@@ -128,7 +128,7 @@ impl Test {
             replay.take(event);
         }
         let state = |(number, node): (usize, &Node)| {
-            let Standing {
+            let LaneState {
                 is_down,
                 role,
                 term,

@@ -69,7 +69,7 @@ pub(crate) enum VotePlace {
 
 /// One way to understand what a trace does not name.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Reading {
+pub(crate) struct Interpretation {
     /// The place of currentTerm.
     pub(crate) term: Option<usize>,
     pub(crate) vote: VotePlace,
@@ -101,7 +101,7 @@ pub(crate) struct Givens {
 #[derive(Debug, Default)]
 pub(crate) struct Layout {
     /// Every reading that fits the trace, beginning with the likeliest.
-    pub(crate) readings: Vec<Reading>,
+    pub(crate) readings: Vec<Interpretation>,
     /// What `--field` calls each place of a number.
     pub(crate) names: Vec<String>,
     /// The places of the likeliest reading, which are shown but not relied on.

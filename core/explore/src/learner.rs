@@ -10,7 +10,7 @@ use crate::error::ExploreError;
 use crate::goal::Goal;
 use crate::model::{Address, Gap, Model, Outlook, Transition};
 use crate::past::{Deeds, Past};
-use crate::question::{Bounds, Question};
+use crate::question::{Bounds, SearchProblem};
 use crate::start::earlier_messages;
 use crate::state::{Cluster, cluster_of};
 use crate::symmetry::{Id, NONE, Symmetry, id};
@@ -39,7 +39,7 @@ pub(crate) struct Learner {
 }
 
 impl Learner {
-    pub(crate) fn new(question: &Question) -> Result<Self, ExploreError> {
+    pub(crate) fn new(question: &SearchProblem) -> Result<Self, ExploreError> {
         let table = question.start()?;
         let mut stepper = Stepper::new(&table, question.changes)?;
         let starts: Vec<Reaction> = table.nodes().map(|node| stepper.start(node).1).collect();

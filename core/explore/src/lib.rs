@@ -47,6 +47,6 @@ pub use glassraft_raft::NodeState;
 pub use goal::Goal;
 pub use job::Job;
 pub use outcome::{Ending, Outcome, Progress, Way};
-pub use question::{Bounds, Budget, Question};
+pub use question::{Bounds, Budget, SearchProblem};
 pub use reach::{needs_reconfiguration, needs_snapshot, unseen, untimed};
 pub use search::Search;

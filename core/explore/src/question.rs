@@ -229,7 +229,7 @@ impl Default for Budget {
 
 /// What to search for, and where.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Question {
+pub struct SearchProblem {
     /// The state at the start; `None` for new nodes.
     pub table: Option<Table>,
     /// The rules that the nodes get wrong.
@@ -240,7 +240,7 @@ pub struct Question {
     pub bounds: Bounds,
 }
 
-impl Question {
+impl SearchProblem {
     /// A question with the usual bounds, raised to the terms and indexes that its goal names.
     #[must_use]
     pub fn new(table: Option<Table>, changes: RuleChanges, goal: Option<Goal>) -> Self {

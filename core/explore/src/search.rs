@@ -11,7 +11,7 @@ use crate::error::ExploreError;
 use crate::job::{Found, Job, Successor, Target};
 use crate::learner::Learner;
 use crate::outcome::{Ending, Outcome, Progress, Way};
-use crate::question::{Budget, Question};
+use crate::question::{Budget, SearchProblem};
 use crate::reach::{unseen, untimed};
 use crate::seen::Seen;
 use crate::state::{Cluster, Delayed, MAX_INPUTS, State};
@@ -52,7 +52,7 @@ impl Search {
     ///
     /// # Errors
     /// The table is impossible, or the bounds or the goal do not fit it.
-    pub fn new(question: &Question, budget: Budget) -> Result<Self, ExploreError> {
+    pub fn new(question: &SearchProblem, budget: Budget) -> Result<Self, ExploreError> {
         let mut search = Self {
             learner: Learner::new(question)?,
             changes: question.changes,

@@ -11,7 +11,7 @@ mod safety;
 mod tally;
 mod trial;
 
-pub use question::{Question, Write};
+pub use question::{FuturesQuestion, Write};
 pub use safety::Safety;
 pub use tally::{Future, Group, Outcome, tally};
 pub use trial::{FUTURES, Futures};

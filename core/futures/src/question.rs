@@ -1,14 +1,14 @@
 //! What can be asked about the futures of a moment.
 
 use glassraft_base::{Micros, NodeId, RequestId, Role};
-use glassraft_explanation::story::{Deed, Story, Topic};
+use glassraft_explanation::story::{Story, StoryEvent, Topic};
 use glassraft_run::{Frame, NodeState, Run};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{EventKind, NodeEvent, SystemKind};
 
 /// A question that each future answers.
 #[derive(Clone, Debug, PartialEq)]
-pub enum Question {
+pub enum FuturesQuestion {
     /// Whether a write survives if the leader crashes now.
     Survival(Box<Write>),
     /// Which node is elected next.
@@ -31,7 +31,7 @@ pub struct Write {
     pub(super) began_at: Micros,
 }
 
-impl Question {
+impl FuturesQuestion {
     /// The questions that fit a frame of a run, and the story that is told there.
     #[must_use]
     pub fn offered(run: &Run, frame: &Frame, story: Option<&Story>) -> Vec<Self> {
@@ -74,12 +74,13 @@ impl Write {
         let Topic::Write(subject, _) = &story.topic else {
             return None;
         };
-        let has = |fits: fn(&Deed) -> bool| story.lines.iter().any(|line| fits(&line.deed));
+        let has =
+            |fits: fn(&StoryEvent) -> bool| story.lines.iter().any(|line| fits(&line.story_event));
         let first = run.trace().get(story.start)?;
         let appended = story.lines.iter().find_map(|line| {
-            match (&line.deed, &run.trace().get(line.event)?.kind) {
+            match (&line.story_event, &run.trace().get(line.event)?.kind) {
                 (
-                    Deed::Appended(index),
+                    StoryEvent::Appended(index),
                     EventKind::Node {
                         node,
                         event: NodeEvent::Appended { entries },
@@ -91,19 +92,19 @@ impl Write {
                 _ => None,
             }
         });
-        let is_answered = has(|deed| {
+        let is_answered = has(|story_event| {
             matches!(
-                deed,
-                Deed::Responded | Deed::AppliedAndResponded | Deed::Failed(_)
+                story_event,
+                StoryEvent::Responded | StoryEvent::AppliedAndResponded | StoryEvent::Failed(_)
             )
         });
-        if has(|deed| matches!(deed, Deed::Superseded | Deed::Refused))
+        if has(|story_event| matches!(story_event, StoryEvent::Superseded | StoryEvent::Refused))
             || appended.is_none() && is_answered
         {
             return None;
         }
         let (author, entry) = appended.unzip();
-        let is_committed = has(Deed::is_decision);
+        let is_committed = has(StoryEvent::is_decision);
         // If a partition has left two leaders, an open write depends on the one that has appended it.
         let own_leader = author
             .and_then(|node| frame.node(node))

@@ -6,7 +6,7 @@ use glassraft_run::{Frame, Run};
 use glassraft_world::{Action, EventKind, NodeEvent, Reseed, Setup, Simulation};
 
 use super::fate::Fate;
-use super::question::Question;
+use super::question::FuturesQuestion;
 use super::tally::{Future, Outcome};
 
 /// The size of a sample of futures.
@@ -20,7 +20,7 @@ const MAX_STEPS: u32 = 20_000;
 
 /// The ways in which a run can continue from one moment.
 pub struct Futures {
-    question: Question,
+    question: FuturesQuestion,
     world: Box<dyn Simulation>,
     frame: Frame,
     setup: Setup,
@@ -29,7 +29,7 @@ pub struct Futures {
 impl Futures {
     /// The futures of the newest moment of a run; `None` if the question cannot be asked there.
     #[must_use]
-    pub fn new(run: &Run, question: Question) -> Option<Self> {
+    pub fn new(run: &Run, question: FuturesQuestion) -> Option<Self> {
         let futures = Self {
             question,
             world: run.fork_world()?,

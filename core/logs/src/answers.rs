@@ -5,9 +5,9 @@ use glassraft_base::{Wording, wording};
 use crate::candidate::{self, Candidate};
 use crate::committable::{self, Committable};
 use crate::consistency;
-use crate::deed::{Deed, Held};
 use crate::example::Example;
 use crate::history::{self, Effort, Possibility};
+use crate::history_step::{Held, HistoryStep};
 use crate::origins;
 use crate::rank::before;
 use crate::row::Row;
@@ -48,17 +48,17 @@ impl Answers {
         Self::decide(table, effort, &|_, _| true)
     }
 
-    /// Answers, and says yes only if `replay` confirms it. That function plays deeds on new nodes, and returns what they
+    /// Answers, and says yes only if `replay` confirms it. That function plays steps on new nodes, and returns what they
     /// then hold.
     #[doc(hidden)]
     #[must_use]
     pub fn replayed(
         table: &Table,
         effort: Effort,
-        replay: impl Fn(&[Deed]) -> Option<Vec<Held>>,
+        replay: impl Fn(&[HistoryStep]) -> Option<Vec<Held>>,
     ) -> Self {
         Self::decide(table, effort, &|state, example| {
-            replay(&example.deeds()).is_some_and(|nodes| state.is_met_by(&nodes))
+            replay(&example.history_steps()).is_some_and(|nodes| state.is_met_by(&nodes))
         })
     }
 

@@ -3,7 +3,7 @@
 use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
 
-use crate::deed::{Deed, Held, Passage, Sentence};
+use crate::history_step::{Held, HistoryStep, Passage, Sentence};
 use crate::membership::{Membership, quorums};
 use crate::rank::{length, rank};
 use crate::table::{Table, node};
@@ -18,7 +18,7 @@ pub struct Example {
 }
 
 impl Example {
-    /// Unless the story has been narrated deed by deed, the rounds supply its passages.
+    /// Unless the story has been narrated step by step, the rounds supply its passages.
     pub(crate) fn new(start: Table, rounds: Vec<Round>, mut passages: Vec<Passage>) -> Self {
         let is_told_by_rounds = passages.is_empty();
         if is_told_by_rounds {
@@ -55,7 +55,7 @@ impl Example {
     }
 
     /// Whether each passage is the election, the appending or the replication of a round. Rounds leave out failed
-    /// elections, commit indexes and restarts, so the history of a table with settings is told deed by deed instead, as
+    /// elections, commit indexes and restarts, so the history of a table with settings is told step by step instead, as
     /// is every example with configurations or snapshots.
     #[doc(hidden)]
     #[must_use]
@@ -64,8 +64,11 @@ impl Example {
     }
 
     /// All that happens in a history.
-    pub(crate) fn deeds(&self) -> Vec<Deed> {
-        let all = self.passages.iter().flat_map(|passage| &passage.deeds);
+    pub(crate) fn history_steps(&self) -> Vec<HistoryStep> {
+        let all = self
+            .passages
+            .iter()
+            .flat_map(|passage| &passage.history_steps);
         all.cloned().collect()
     }
 }
@@ -135,7 +138,7 @@ impl Round {
     /// A passage for each part of the round in which something happens. `previous` led the round before.
     fn passages(&self, start: &Table, previous: Option<NodeId>) -> Vec<Passage> {
         let (leader, term, count) = (self.leader, self.term, self.appends);
-        let passage = |deeds, sentence, logs: &[Vec<u64>]| {
+        let passage = |history_steps, sentence, logs: &[Vec<u64>]| {
             let nodes = logs.iter().enumerate().map(|(row, log)| Held {
                 log: log.clone(),
                 leads: row == leader.index(),
@@ -145,14 +148,14 @@ impl Round {
             Passage {
                 term,
                 leader: Some(leader),
-                deeds,
+                history_steps,
                 sentences: vec![sentence],
                 nodes: nodes.collect(),
             }
         };
         let deposed = previous.filter(|old| !self.voters.contains(old));
-        let mut election = Vec::from_iter(deposed.map(Deed::Restart));
-        election.push(Deed::Stand {
+        let mut election = Vec::from_iter(deposed.map(HistoryStep::Restart));
+        election.push(HistoryStep::Stand {
             node: leader,
             term,
             asks: self.voters.clone(),
@@ -160,13 +163,13 @@ impl Round {
         });
         let mut all = vec![passage(election, self.election(), &self.logs_before)];
         let own = &self.logs_after[leader.index()];
-        let append = Deed::Append {
+        let append = HistoryStep::Append {
             leader,
             count: length(count),
         };
         if count == 0 {
-            // Only a leader can play this deed, so it still proves that the election was won.
-            all[0].deeds.push(append);
+            // Only a leader can play this step, so it still proves that the election was won.
+            all[0].history_steps.push(append);
         } else {
             let mut appended = passage(
                 vec![append],
@@ -177,17 +180,20 @@ impl Round {
             all.push(appended);
         }
         if !self.copies.is_empty() {
-            let deeds = self.copies.iter().map(|&(to, last)| Deed::Replicate {
-                leader,
-                to,
-                through: length(last),
-                is_answered: true,
-            });
+            let history_steps = self
+                .copies
+                .iter()
+                .map(|&(to, last)| HistoryStep::Replicate {
+                    leader,
+                    to,
+                    through: length(last),
+                    is_answered: true,
+                });
             let sentence = Sentence::Replicates {
                 copies: self.copies.clone(),
                 last: own.len() as u64,
             };
-            all.push(passage(deeds.collect(), sentence, &self.logs_after));
+            all.push(passage(history_steps.collect(), sentence, &self.logs_after));
         }
         all
     }

@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 
-use crate::deed::Held;
+use crate::history_step::Held;
 use crate::membership::Membership;
 use crate::rank::{length, rank};
 use crate::row::Row;

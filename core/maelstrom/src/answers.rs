@@ -53,7 +53,7 @@ const TOO_EARLY: &str = "a final read lacks an update, but the nodes had not had
 
 /// What a client waits for.
 #[derive(Clone, Debug, PartialEq)]
-enum Question {
+enum PendingRequest {
     Echo(String),
     Identifier,
     Broadcast(String),
@@ -64,7 +64,7 @@ enum Question {
     Other,
 }
 
-impl Question {
+impl PendingRequest {
     /// `None` for a request that these checks ignore.
     fn of(asked: &Asked) -> Option<Self> {
         match Self::parse(&asked.body) {
@@ -189,14 +189,14 @@ impl AnswerChecker {
             Some(None) => self.has_unknown_offers = true,
             None => {}
         }
-        let Some(question) = Question::of(asked) else {
+        let Some(question) = PendingRequest::of(asked) else {
             return;
         };
         self.judged.extend(question.promise());
         match question {
-            Question::Insert(_) => self.has_elements = true,
-            Question::Add(delta) => self.counter.begin(delta),
-            Question::Other => self.unclear += 1,
+            PendingRequest::Insert(_) => self.has_elements = true,
+            PendingRequest::Add(delta) => self.counter.begin(delta),
+            PendingRequest::Other => self.unclear += 1,
             _ => {}
         }
     }
@@ -208,12 +208,12 @@ impl AnswerChecker {
         {
             *count = count.saturating_sub(1);
         }
-        let Some(question) = Question::of(asked) else {
+        let Some(question) = PendingRequest::of(asked) else {
             return;
         };
         match (&question, answer.outcome) {
-            (Question::Add(delta), Outcome::Refused) => self.counter.undo(*delta),
-            (Question::Add(delta), Outcome::Unknown) => {
+            (PendingRequest::Add(delta), Outcome::Refused) => self.counter.undo(*delta),
+            (PendingRequest::Add(delta), Outcome::Unknown) => {
                 let is_known = self.counter.leave_open(*delta);
                 if !is_known {
                     self.give_up(
@@ -222,18 +222,18 @@ impl AnswerChecker {
                     );
                 }
             }
-            (Question::Other, Outcome::Refused) => self.unclear -= 1,
+            (PendingRequest::Other, Outcome::Refused) => self.unclear -= 1,
             _ => {}
         }
         if answer.outcome != Outcome::Done {
             return;
         }
-        let is_judged =
-            question != Question::Other && (question != Question::Read || self.unclear == 0);
+        let is_judged = question != PendingRequest::Other
+            && (question != PendingRequest::Read || self.unclear == 0);
         self.answers += u64::from(is_judged);
         let outlived = self.crashed_at.is_none_or(|crashed| crashed < asked.at);
         match question {
-            Question::Echo(text) if text != answer.text => {
+            PendingRequest::Echo(text) if text != answer.text => {
                 let evidence = format!(
                     "{} replied {} instead of {}",
                     asked.node,
@@ -242,23 +242,28 @@ impl AnswerChecker {
                 );
                 reporter.violation(Promise::SameEcho, evidence);
             }
-            Question::Identifier => self.check_identifier(answer.text, reporter),
-            Question::Broadcast(number) | Question::Insert(number) => {
+            PendingRequest::Identifier => self.check_identifier(answer.text, reporter),
+            PendingRequest::Broadcast(number) | PendingRequest::Insert(number) => {
                 if self.numbers.len() == MAX_REMEMBERED {
                     self.reach_limit(self.list_promise());
                 } else if outlived {
                     self.numbers.push((number, answer.at, reporter.event));
                 }
             }
-            Question::Add(_) if self.counter.confirmations() == MAX_REMEMBERED => {
+            PendingRequest::Add(_) if self.counter.confirmations() == MAX_REMEMBERED => {
                 self.reach_limit(Promise::ExactCounter);
             }
-            Question::Add(delta) if outlived => self.counter.confirm(delta, answer.at),
-            Question::Read if self.unclear == 0 => self.check_read(asked, answer.text, reporter),
-            Question::Read if asked.is_of_workload => {
+            PendingRequest::Add(delta) if outlived => self.counter.confirm(delta, answer.at),
+            PendingRequest::Read if self.unclear == 0 => {
+                self.check_read(asked, answer.text, reporter);
+            }
+            PendingRequest::Read if asked.is_of_workload => {
                 self.give_up_reads("a request of an unknown type may have changed the data");
             }
-            Question::Echo(_) | Question::Add(_) | Question::Read | Question::Other => {}
+            PendingRequest::Echo(_)
+            | PendingRequest::Add(_)
+            | PendingRequest::Read
+            | PendingRequest::Other => {}
         }
     }
 

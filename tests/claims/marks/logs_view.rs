@@ -9,7 +9,7 @@ use regex::Regex;
 use scraper::ElementRef;
 
 use crate::claims::named::is_configuration;
-use crate::session::SceneView;
+use crate::session::LessonView;
 
 use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::logs::names;
@@ -192,7 +192,7 @@ fn check_log(
     columns: &[Column],
 ) -> Result<(), String> {
     let lesson = rendered.view.throttled.scene.as_ref();
-    let is_asking = lesson.is_some_and(SceneView::waits_for_answer);
+    let is_asking = lesson.is_some_and(LessonView::waits_for_answer);
     let mut chips = inside(row, ".chip:not(.deleted)").into_iter();
     for column in columns {
         let held: Vec<&LogEntry> = column

@@ -8,7 +8,7 @@
 //! - `checks`: when a node makes each check, and in which order;
 //! - `changed`: what is said where a rule is changed;
 //! - `values`: the comparisons and changes beside the rules;
-//! - `sentences` and `notes`: the claims of the headline, and of the line about the paper;
+//! - `sentences` and `notes`: the claims of the caption, and of the line about the paper;
 //! - `fields`: the fields of messages;
 //! - `held`: when the messages were made that a stalled leader holds back;
 //! - `runs`: runs that reach the rare rules.
@@ -36,14 +36,14 @@ use glassraft_sample::sample_with;
 use glassraft_world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;
-use crate::ui::headline;
+use crate::ui::current_caption;
 use crate::words::keyed;
 use crate::words::raft::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
 use super::{sampled_seeds, seeds, tables, whole_paper};
 use facts::{Facts, History};
 
-/// A headline has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
+/// A caption has two lines. Large indexes and long lists of voters may make a sentence a little longer than usual.
 const MAX_SENTENCE_CHARS: usize = 120;
 
 #[derive(Default)]
@@ -368,7 +368,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         let view = store.view();
         let step = view.throttled.step.clone()?;
         let plain = explain(&step, &view.setup).sentence;
-        let is_told = headline(&view)
+        let is_told = current_caption(&view)
             == Some(if view.names_keys() {
                 keyed::step(plain, &step)
             } else {
@@ -392,7 +392,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         assert!(
             is_told != says_more || !has_run,
             "event {end}: {:?}",
-            headline(&view)
+            current_caption(&view)
         );
     }
     let sentences = store.sentences();

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_experiments::Sample;
 use glassraft_explanation::story::Stories;
-use glassraft_futures::{Futures, Group, Outcome, Question, Safety, tally};
+use glassraft_futures::{Futures, FuturesQuestion, Group, Outcome, Safety, tally};
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::text::line;
@@ -38,7 +38,8 @@ fn write(lab: &mut Lab, node: u8) {
 fn ask(run: &Run, size: u32) -> (Vec<Group>, Option<Safety>) {
     let (mut stories, events) = (Stories::new(run), run.trace().len());
     stories.read(run, events);
-    let question = Question::offered(run, run.frame(), stories.at(events).as_ref()).remove(0);
+    let question =
+        FuturesQuestion::offered(run, run.frame(), stories.at(events).as_ref()).remove(0);
     let points = stories.survival().near(events);
     let safety = question.write().map(|it| Safety::of(it, run, &points));
     let futures = Futures::new(run, question.clone()).expect("it was offered");

@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_explanation::stop::{
     Count, Highlight, Meter, Stop, Verdict, acknowledged, next_stop, previous_stop,
 };
-use glassraft_explanation::story::{Ahead, Deed, Stories, Story, Topic};
+use glassraft_explanation::story::{Ahead, Stories, Story, StoryEvent, Topic};
 use glassraft_lessons::advance::begin_write;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Run, StepKind, systems};
@@ -27,8 +27,11 @@ fn story_at(run: &Run, events: u64) -> Story {
     stories.at(events).expect("something has happened")
 }
 
-fn doers(story: &Story, deed: &Deed) -> Vec<NodeId> {
-    let lines = story.lines.iter().filter(|line| line.deed == *deed);
+fn doers(story: &Story, story_event: &StoryEvent) -> Vec<NodeId> {
+    let lines = story
+        .lines
+        .iter()
+        .filter(|line| line.story_event == *story_event);
     lines.flat_map(|line| line.nodes.clone()).collect()
 }
 
@@ -66,12 +69,17 @@ fn a_crash_does_not_rewrite_a_finished_write() {
     let finished = lab.run.trace().len();
     let write = story_at(&lab.run, finished);
     assert!(
-        matches!(write.lines[0].deed, Deed::Appended(_)) && write.ahead.is_empty(),
+        matches!(write.lines[0].story_event, StoryEvent::Appended(_)) && write.ahead.is_empty(),
         "{write:?}"
     );
-    assert_eq!(doers(&write, &Deed::AppliedAndResponded), [leader]);
+    assert_eq!(doers(&write, &StoryEvent::AppliedAndResponded), [leader]);
     assert_eq!(
-        [Deed::Acknowledged, Deed::Decided, Deed::Learned].map(|deed| doers(&write, &deed).len()),
+        [
+            StoryEvent::Acknowledged,
+            StoryEvent::Decided,
+            StoryEvent::Learned
+        ]
+        .map(|story_event| doers(&write, &story_event).len()),
         [3, 1, 4]
     );
     lab.crash(leader);
@@ -86,7 +94,7 @@ fn a_crash_does_not_rewrite_a_finished_write() {
     });
     let voters: Vec<NodeId> = deciding.collect();
     assert_eq!(voters.len(), 1);
-    assert_eq!(doers(&election, &Deed::Elected(lab.leader())), voters);
+    assert_eq!(doers(&election, &StoryEvent::Elected(lab.leader())), voters);
 }
 
 /// The entry is already on its way when its leader crashes.
@@ -103,11 +111,11 @@ fn a_later_leader_commits_an_interrupted_write() {
         lab.run.frame().leader().unwrap(),
     );
     assert_eq!(story.lines[0].nodes, [leader]);
-    for deed in [
-        Deed::Succeeded { has_entry: true },
-        Deed::CommittedWith(next.term),
+    for story_event in [
+        StoryEvent::Succeeded { has_entry: true },
+        StoryEvent::CommittedWith(next.term),
     ] {
-        assert_eq!(doers(&story, &deed), [next.node], "{story:?}");
+        assert_eq!(doers(&story, &story_event), [next.node], "{story:?}");
     }
 }
 
@@ -129,8 +137,12 @@ fn a_retry_continues_the_story_of_its_write() {
     lab.crash(leader);
     lab.run_for(8_000_000);
     let story = story_at(&lab.run, u64::MAX);
-    assert_eq!(doers(&story, &Deed::Appended(1)), [leader], "{story:?}");
-    assert_eq!(doers(&story, &Deed::Retried(2)), [lab.leader()]);
+    assert_eq!(
+        doers(&story, &StoryEvent::Appended(1)),
+        [leader],
+        "{story:?}"
+    );
+    assert_eq!(doers(&story, &StoryEvent::Retried(2)), [lab.leader()]);
 }
 
 /// The story returns to the lost write when the network heals, although another write has come in between.
@@ -146,10 +158,20 @@ fn the_write_of_an_isolated_leader_is_overwritten() {
     lab.type_line(leader, "heal");
     lab.run_for(8_000_000);
     let story = story_at(&lab.run, u64::MAX);
-    assert_eq!(doers(&story, &Deed::CutOff(leader)).len(), 4, "{story:?}");
-    assert_eq!(doers(&story, &Deed::Superseded), [next]);
-    assert_eq!(doers(&story, &Deed::Overwritten), [leader]);
-    assert!(story.ahead.is_empty() && !story.lines.iter().any(|line| line.deed.is_decision()));
+    assert_eq!(
+        doers(&story, &StoryEvent::CutOff(leader)).len(),
+        4,
+        "{story:?}"
+    );
+    assert_eq!(doers(&story, &StoryEvent::Superseded), [next]);
+    assert_eq!(doers(&story, &StoryEvent::Overwritten), [leader]);
+    assert!(
+        story.ahead.is_empty()
+            && !story
+                .lines
+                .iter()
+                .any(|line| line.story_event.is_decision())
+    );
 }
 
 /// With PreVote, a follower that was cut off returns without an election, so none is still to come.
@@ -181,7 +203,10 @@ fn a_write_begins_at_a_running_leader() {
     lab.type_line(leader, &format!("partition {leader} | rest"));
     lab.type_line(leader, &format!("partition {leader} {paused} | rest"));
     assert_eq!(
-        doers(&story_at(&lab.run, u64::MAX), &Deed::Reconnected(leader)),
+        doers(
+            &story_at(&lab.run, u64::MAX),
+            &StoryEvent::Reconnected(leader)
+        ),
         [paused]
     );
 }
@@ -195,7 +220,7 @@ fn the_leaders_own_disk_can_decide() {
         let last = counts(&mut lab, "etcdctl put k dune").pop().unwrap();
         assert_eq!((last.from, last.verdict), (leader, Verdict::Commits(None)));
         assert_eq!(
-            doers(&story_at(&lab.run, u64::MAX), &Deed::DecidedByDisk),
+            doers(&story_at(&lab.run, u64::MAX), &StoryEvent::DecidedByDisk),
             [leader]
         );
     }
@@ -248,8 +273,13 @@ fn other_systems_have_stories_of_their_own() {
         lab.run_for(10_000_000);
         assert_eq!(counts(&mut lab, line), []);
         let story = story_at(&lab.run, u64::MAX);
-        let found = [Deed::Executed, Deed::Stored, Deed::Committed, Deed::Learned]
-            .map(|deed| doers(&story, &deed).len());
+        let found = [
+            StoryEvent::Executed,
+            StoryEvent::Stored,
+            StoryEvent::Committed,
+            StoryEvent::Learned,
+        ]
+        .map(|story_event| doers(&story, &story_event).len());
         assert_eq!(found, expected, "{story:?}");
         // Redis responds before any replica has the command, so none may join the first line.
         assert_eq!(story.lines[0].nodes, [lab.leader()]);
@@ -304,8 +334,12 @@ fn a_story_is_continued_after_another_has_begun() {
     assert_eq!(stories.continued(&begun, events), Some(finished));
 }
 
-fn deeds(story: &Story) -> Vec<Deed> {
-    story.lines.iter().map(|line| line.deed.clone()).collect()
+fn story_events(story: &Story) -> Vec<StoryEvent> {
+    story
+        .lines
+        .iter()
+        .map(|line| line.story_event.clone())
+        .collect()
 }
 
 /// Replies to earlier heartbeats are under way, but the two that count are those of the only followers that hear of the read.
@@ -328,13 +362,13 @@ fn only_replies_to_later_heartbeats_confirm_a_read() {
         }
         lab.type_line(leader, read);
         let story = story_at(&lab.run, u64::MAX);
-        let mut confirming = [Deed::Confirmed, Deed::Convinced]
-            .map(|deed| doers(&story, &deed))
+        let mut confirming = [StoryEvent::Confirmed, StoryEvent::Convinced]
+            .map(|story_event| doers(&story, &story_event))
             .concat();
         confirming.sort_unstable();
         assert_eq!(confirming, followers[..2], "{story:?}");
         assert!(
-            matches!(deeds(&story).last(), Some(Deed::Found(reading)) if reading.newer.is_none()),
+            matches!(story_events(&story).last(), Some(StoryEvent::Found(reading)) if reading.newer.is_none()),
             "{story:?}"
         );
     }
@@ -361,14 +395,17 @@ fn a_recovery_interrupts_a_write() {
     assert_eq!(others[0], write);
     let recovery = stories.continued(&told.unwrap(), u64::MAX).unwrap();
     assert_eq!(recovery.topic, Topic::Recovery(node));
-    for deed in [
-        Deed::Restarted(1),
-        Deed::Rejected(6),
-        Deed::BackedUp(2),
-        Deed::Received(2..=7),
-        Deed::CaughtUp,
+    for story_event in [
+        StoryEvent::Restarted(1),
+        StoryEvent::Rejected(6),
+        StoryEvent::BackedUp(2),
+        StoryEvent::Received(2..=7),
+        StoryEvent::CaughtUp,
     ] {
-        assert!(deeds(&recovery).contains(&deed), "{deed:?} in {recovery:?}");
+        assert!(
+            story_events(&recovery).contains(&story_event),
+            "{story_event:?} in {recovery:?}"
+        );
     }
 }
 

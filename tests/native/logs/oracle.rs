@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{NodeId, Role};
-use glassraft_explore::{Bounds, Budget, Ending, Question, Search};
+use glassraft_explore::{Bounds, Budget, Ending, Search, SearchProblem};
 use glassraft_lessons::scene::{Beat, Story, replayed_answers};
 use glassraft_logs::{Answers, Effort, Possibility, Row, Table};
 use glassraft_raft::RuleChanges;
@@ -46,13 +46,13 @@ fn canonical(nodes: [&Node; 3]) -> [Node; 3] {
 }
 
 fn reached(terms: u64, entries: u64) -> BTreeSet<[Node; 3]> {
-    let question = Question {
+    let question = SearchProblem {
         bounds: Bounds {
             terms,
             entries,
             ..Bounds::default()
         },
-        ..Question::new(None, RuleChanges::default(), None)
+        ..SearchProblem::new(None, RuleChanges::default(), None)
     };
     let mut search = Search::new(&question, Budget::default()).unwrap();
     assert_eq!(search.finish().ending, Ending::Exhausted);

@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_lessons::scene::{Beat, Story};
-use glassraft_lessons::what_if::{Answered, Asked, Chance, Course, Pace, Reach, Report};
+use glassraft_lessons::what_if::{Answered, Asked, Chance, Pace, Reach, RepairKind, Report};
 use glassraft_logs::{Cell, Fate, Passage, Sentence};
 
 use super::{logs_of, table};
@@ -69,10 +69,10 @@ fn the_report_claims_no_more_than_is_known() {
 #[test]
 fn a_repair_tells_whether_the_fast_back_up_or_a_snapshot_matters() {
     let repairs = report("1144 1222 11 114 ?; n1 leads; first index 3").repairs;
-    assert_eq!(repairs[0].course, Course::BacksUp);
-    assert_eq!(repairs[2].course, Course::BacksUpAlike);
+    assert_eq!(repairs[0].course, RepairKind::BacksUp);
+    assert_eq!(repairs[2].course, RepairKind::BacksUpAlike);
     let behind = report("snapshot(5,2)3 11222 11; n1 leads").repairs.pop();
-    assert!(matches!(behind.unwrap().course, Course::Snapshot(_)));
+    assert!(matches!(behind.unwrap().course, RepairKind::Snapshot(_)));
 }
 
 #[test]

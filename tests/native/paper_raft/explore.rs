@@ -1,7 +1,7 @@
 //! The exhaustive search: what it finds, and that real runs agree.
 
 use glassraft_explore::{
-    Bounds, Budget, Ending, Goal, Job, Outcome, Question, Search, Way, unseen,
+    Bounds, Budget, Ending, Goal, Job, Outcome, Search, SearchProblem, Way, unseen,
 };
 use glassraft_lessons::harm::{Harm, PlayedScript, Script};
 use glassraft_lessons::search::{around_known_run, question_about};
@@ -11,8 +11,8 @@ use glassraft_sample::{is_full, sample, seed, shuffled};
 use glassraft_world::promises::Promise;
 
 /// A question in which an empty text stands for no table, no change or no goal.
-fn question(table: &str, changes: &str, goal: &str) -> Question {
-    Question::new(
+fn question(table: &str, changes: &str, goal: &str) -> SearchProblem {
+    SearchProblem::new(
         (!table.is_empty()).then(|| table.parse().unwrap()),
         changes
             .split_terminator(',')
@@ -22,7 +22,7 @@ fn question(table: &str, changes: &str, goal: &str) -> Question {
     )
 }
 
-fn answer(question: &Question) -> Outcome {
+fn answer(question: &SearchProblem) -> Outcome {
     Search::new(question, Budget::default()).unwrap().finish()
 }
 
@@ -233,7 +233,7 @@ fn correct_nodes_violate_nothing_from_a_table() {
             terms: table.highest_term().max(1),
             ..Bounds::default()
         };
-        let asked = Question {
+        let asked = SearchProblem {
             table: Some(table),
             bounds,
             ..question("", "", "")
@@ -501,7 +501,7 @@ fn bad_questions_are_explained() {
         let error = Goal::read(goal).unwrap_err().to_string();
         assert!(error.contains(reason), "{goal}: {error}");
     }
-    let within = |table, nodes, terms, entries, messages| Question {
+    let within = |table, nodes, terms, entries, messages| SearchProblem {
         bounds: Bounds {
             nodes,
             terms,

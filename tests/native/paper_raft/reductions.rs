@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::NodeId;
-use glassraft_explore::{Bounds, Budget, Goal, Question, Search};
+use glassraft_explore::{Bounds, Budget, Goal, Search, SearchProblem};
 use glassraft_logs::Table;
 use glassraft_raft::{Envelope, Input, NodeState, RuleChange, RuleChanges, Stepper};
 use glassraft_sample::{is_full, report, sample, seed, shuffled};
@@ -31,7 +31,7 @@ fn widened(bounds: Bounds, changes: RuleChanges) -> Bounds {
         reconfigurations,
         snapshots,
         ..
-    } = Question::new(None, changes, None).bounds;
+    } = SearchProblem::new(None, changes, None).bounds;
     Bounds {
         reconfigurations,
         snapshots,
@@ -52,9 +52,9 @@ fn compare([nodes, terms, entries, messages]: [u8; 4], changes: RuleChanges, rea
 
 fn compare_within(bounds: Bounds, changes: RuleChanges, reactions: Reactions) {
     // With a goal that never holds, the search goes on after a violation.
-    let question = Question {
+    let question = SearchProblem {
         bounds,
-        ..Question::new(None, changes, Goal::read("term < 0").ok())
+        ..SearchProblem::new(None, changes, Goal::read("term < 0").ok())
     };
     let mut search = Search::new(&question, Budget::default()).unwrap();
     assert!(search.finish().is_complete());

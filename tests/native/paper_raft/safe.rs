@@ -4,7 +4,7 @@ use std::cell::LazyCell;
 use std::path::Path;
 use std::{env, fs};
 
-use glassraft_explore::{Bounds, Budget, Ending, Question, Search, unseen, untimed};
+use glassraft_explore::{Bounds, Budget, Ending, Search, SearchProblem, unseen, untimed};
 use glassraft_lessons::harm::{Harm, Searched};
 use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_sample::{is_full, report, sample};
@@ -177,7 +177,7 @@ fn two_safe_changes_are_safe_together() {
             reconfigurations,
             snapshots,
             ..
-        } = Question::new(None, pair.into_iter().collect(), None).bounds;
+        } = SearchProblem::new(None, pair.into_iter().collect(), None).bounds;
         if reconfigurations + snapshots > 0 {
             safe_states(
                 &pair,

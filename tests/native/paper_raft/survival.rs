@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::Role;
 use glassraft_explanation::story::Stories;
 use glassraft_explanation::survival::NoReturn;
-use glassraft_explore::{Budget, Goal, Question, Search};
+use glassraft_explore::{Budget, Goal, Search, SearchProblem};
 use glassraft_lessons::harm::{PlayedScript, Script};
 use glassraft_raft::RuleChanges;
 use glassraft_run::{Frame, NodeFrame};
@@ -208,7 +208,7 @@ fn the_search_can_lose_an_entry_exactly_until_its_point() {
     assert!(cases.len() > 1, "seed {}", seed());
     for ((is_certain, _), kind) in cases {
         for (table, goal) in sample(3, shuffled(kind).into_iter().take(60)) {
-            let mut question = Question::new(
+            let mut question = SearchProblem::new(
                 Some(table.parse().unwrap()),
                 RuleChanges::default(),
                 Goal::read(&goal).ok(),

@@ -1,7 +1,7 @@
 //! A question on timing is answered as it was meant, whatever the order of its parts and the names of its nodes.
 
 use glassraft_base::Behaviour;
-use glassraft_lessons::timing::{Outcome, Reading, Timing};
+use glassraft_lessons::timing::{Outcome, ParsedTiming, Timing};
 use glassraft_run::Run;
 use glassraft_tests::chaos::Dice;
 
@@ -166,7 +166,7 @@ fn an_ambiguous_question_offers_readings_that_are_clear() {
         ("timeouts 150 200 300; the leader crashed", 4),
         ("logs 11 11 1; timeouts 150 200; the leader crashed", 3),
     ] {
-        let Ok(Reading::Ambiguous(all)) = Timing::read(line) else {
+        let Ok(ParsedTiming::Ambiguous(all)) = Timing::read(line) else {
             panic!("{line}")
         };
         assert_eq!(all.len(), count, "{all:?}");

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{ManualPage, Notice, PageDialog, PageView, Screen, Tab};
 use crate::session::{
-    LearnCommand, LectureCommand, SceneView, SessionCommand, Store, View, use_store, use_view,
+    LearnCommand, LectureCommand, LessonView, SessionCommand, Store, View, use_store, use_view,
 };
 use crate::texts;
 use crate::ui::assignment::AssignmentPage;
@@ -74,13 +74,13 @@ fn Page() -> Html {
     let _language = use_view(|view| view.language);
     let is_real = use_view(|view| view.report().is_some());
     let screen = use_view(|view| view.screen.clone());
-    let has_scene = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
+    let has_lesson = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
     let has_task = use_view(|view| view.throttled.task.is_some()) && screen.shows_run();
     let is_plain = use_view(|view| {
         view.throttled
             .scene
             .as_ref()
-            .is_some_and(SceneView::is_plain)
+            .is_some_and(LessonView::is_plain)
     });
     let dialog = use_state_eq(|| None::<PageDialog>);
     let store = use_store();
@@ -190,7 +190,7 @@ fn Page() -> Html {
     html! {
         <div class="app" data-testid="app" data-ready="true" data-seed={start.seed.to_string()}
             data-nodes={start.nodes.to_string()} data-density={density_class(if is_network { 1 } else { nodes })}
-            data-scene={has_scene.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
+            data-scene={has_lesson.to_string()} data-task={has_task.to_string()} {ondrop} {ondragover}>
             <InLanguage>{ content }{ outline }{ search }</InLanguage>
             <Blank />
             <Speaker />

@@ -7,8 +7,8 @@ use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::hooks::use_state_eq;
+use crate::ui::lessons::LessonPanel;
 use crate::ui::rules::{RuleLine, RulesPanel};
-use crate::ui::scenes::ScenePanel;
 use crate::ui::tasks::TaskPanel;
 use crate::ui::views::Views;
 use crate::ui::widgets::Button;
@@ -29,7 +29,7 @@ pub(crate) fn Embedded() -> Html {
             <h1 class="unseen">{ texts::header::name() }</h1>
             <Views>if !shows_rules { <RuleLine /> }</Views>
             if let Some(scene) = scene {
-                <section class="card embedded-text scroller" tabindex="0"><ScenePanel {scene} embedded=true /></section>
+                <section class="card embedded-text scroller" tabindex="0"><LessonPanel {scene} embedded=true /></section>
             } else if let Some(task) = task {
                 <section class="card embedded-text scroller" tabindex="0"><TaskPanel {task} /></section>
             } else if shows_rules {
@@ -52,8 +52,8 @@ pub(crate) fn Embedded() -> Html {
 #[component]
 fn Buttons() -> Html {
     let store = use_store();
-    let (playing, has_scene) = use_view(|view| (view.playing, view.throttled.scene.is_some()));
-    let (back, next) = if has_scene {
+    let (playing, has_lesson) = use_view(|view| (view.playing, view.throttled.scene.is_some()));
+    let (back, next) = if has_lesson {
         (SessionCommand::PreviousPause, SessionCommand::NextPause)
     } else {
         (SessionCommand::StepBack, SessionCommand::Step)

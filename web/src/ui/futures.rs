@@ -3,7 +3,7 @@
 use std::iter::repeat_n;
 use std::rc::Rc;
 
-use glassraft_futures::{FUTURES, Group, Outcome, Question};
+use glassraft_futures::{FUTURES, FuturesQuestion, Group, Outcome};
 use yew::prelude::*;
 
 use crate::model::{Forecast, FuturesCommand, PageView};
@@ -15,8 +15,8 @@ use crate::words::futures as words;
 /// The name of an offer for tests, and its key among all questions.
 pub(super) fn name_and_key(offer: &FuturesCommand) -> (&'static str, &'static str) {
     match offer {
-        FuturesCommand::Ask(Question::Survival(_)) => ("survival", "4"),
-        FuturesCommand::Ask(Question::Winner) => ("winner", "5"),
+        FuturesCommand::Ask(FuturesQuestion::Survival(_)) => ("survival", "4"),
+        FuturesCommand::Ask(FuturesQuestion::Winner) => ("winner", "5"),
         _ => ("return", "6"),
     }
 }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::model::{Destination, ManualPage, Notice, PageDialog, PageView, Screen, Theme};
 use crate::session::{
-    ClassCommand, FollowedCluster, LearnCommand, LectureCommand, SceneView, SessionCommand, Store,
+    ClassCommand, FollowedCluster, LearnCommand, LectureCommand, LessonView, SessionCommand, Store,
     View, use_store, use_view,
 };
 use crate::texts::{self, Piece, Voice, phrase};
@@ -38,7 +38,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     } else {
         texts::header::back_to_live_cluster()
     };
-    let has_scene = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
+    let has_lesson = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
     let has_lecture = use_view(|view| view.lecture.plan().is_some());
     let may_vote = use_view(|view| view.class.report().is_some() && view.question().is_none());
     let (voice, theme) = use_view(|view| (view.voice, view.theme));
@@ -54,7 +54,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             }
             <Button test_id="present" title={texts::header::present_hint()} label={texts::header::present()}
                 onclick={store.on_click(SessionCommand::ShowPage(PageView::Presenting))} />
-            if may_vote && (has_scene || has_systems) {
+            if may_vote && (has_lesson || has_systems) {
                 <Button test_id="open-class" title={texts::class::open_hint()} label={texts::class::open()}
                     onclick={store.on_click(ClassCommand::Open)} />
             }
@@ -68,12 +68,12 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
         }
     });
     // A lesson of the course keeps everything but its own buttons in the menu.
-    let is_folded = has_scene && screen == Screen::Run;
+    let is_folded = has_lesson && screen == Screen::Run;
     let is_plain = use_view(|view| {
         view.throttled
             .scene
             .as_ref()
-            .is_some_and(SceneView::is_plain)
+            .is_some_and(LessonView::is_plain)
     }) && is_folded;
     let manual = use_view(manual_page);
     html! {
@@ -109,7 +109,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
             <Dropdown test_id="app-menu" label="☰" title={texts::header::menu()}>
                 if is_folded { { buttons }{ leave } }
                 if is_plain { <SearchButton /> }
-                if has_scene {
+                if has_lesson {
                     <Button test_id="lesson-tools" label={texts::panel::drawer()}
                         onclick={store.on_click(SessionCommand::ToggleDrawer)} />
                 }
@@ -171,7 +171,7 @@ impl Subject {
     fn of(view: &View) -> Option<Self> {
         let (title, test_id) = match &view.screen {
             screen if screen.shows_run() => {
-                return Self::of_task(view).or_else(|| Self::of_scene(view));
+                return Self::of_task(view).or_else(|| Self::of_lesson(view));
             }
             Screen::Table => (texts::what_if::title().to_owned(), "leave-table"),
             Screen::Change(_) | Screen::Changes => {
@@ -183,7 +183,7 @@ impl Subject {
             Screen::Explore(_) => (texts::explore::title().to_owned(), "leave-explore"),
             Screen::Practice(_) => (texts::practice::title().to_owned(), "leave-practice"),
             Screen::Assignment(open) => (open.assignment.title.clone(), "leave-assignment"),
-            Screen::SideBySide(source) => (words::learn::scene_title(source), "close-systems"),
+            Screen::SideBySide(source) => (words::learn::lesson_title(source), "close-systems"),
             _ => return None,
         };
         Some(Self {
@@ -210,7 +210,7 @@ impl Subject {
         })
     }
 
-    fn of_scene(view: &View) -> Option<Self> {
+    fn of_lesson(view: &View) -> Option<Self> {
         let scene = view.throttled.scene.as_ref()?;
         let step = scene.pauses[scene.current].step + 1;
         let asked = view
@@ -234,7 +234,7 @@ impl Subject {
             place: Some(place.text()),
             test_id: "leave-scene",
             label,
-            leave: SessionCommand::LeaveScene,
+            leave: SessionCommand::LeaveLesson,
         })
     }
 }

@@ -54,9 +54,9 @@ fn use_is_asked() -> bool {
 #[component]
 pub(super) fn KeyLine() -> Html {
     let store = use_store();
-    let (playing, has_scene, nodes) = use_view(|view| {
-        let has_scene = view.throttled.scene.is_some();
-        (view.playing, has_scene, view.frame.nodes.len())
+    let (playing, has_lesson, nodes) = use_view(|view| {
+        let has_lesson = view.throttled.scene.is_some();
+        (view.playing, has_lesson, view.frame.nodes.len())
     });
     let (prompt, paused) =
         use_view(|view| (view.lecture.prompt().cloned(), paused_node(&view.frame)));
@@ -67,7 +67,7 @@ pub(super) fn KeyLine() -> Html {
     let is_needed = prompt.is_some()
         || is_improvising
         || part == Some(0)
-        || (!has_scene && !hides_run && (is_fresh || paused.is_some()));
+        || (!has_lesson && !hides_run && (is_fresh || paused.is_some()));
     let is_shown = use_is_asked() || is_needed;
     let cut = use_view(|view| {
         if is_cut(&view.frame) {
@@ -102,14 +102,14 @@ pub(super) fn KeyLine() -> Html {
         Some(Prompt::WhatIf | Prompt::Hand(_)) => close,
         None if hides_run => slide_keys(&store, &store.view()),
         None => {
-            let (go_on, label) = match (has_scene, playing) {
+            let (go_on, label) = match (has_lesson, playing) {
                 (true, _) => (SessionCommand::NextPause, next_label(turn)),
                 (false, true) => (SessionCommand::TogglePlay, texts::playback::pause()),
                 (false, false) => (SessionCommand::TogglePlay, quick_actions::resume()),
             };
             html! {
                 <>
-                    { arrows(has_scene && !(has_left && steps_through)) }
+                    { arrows(has_lesson && !(has_left && steps_through)) }
                     if is_improvising {
                         <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0"
                             title={texts::plan::back()}>
@@ -120,14 +120,14 @@ pub(super) fn KeyLine() -> Html {
                     }
                     { key_button(",", ",", comma) }
                     { key_button("w", "W", quick_actions::write_key()) }
-                    if !has_scene || has_left { { key_button("e", "E", lecture::step_write_key()) } }
-                    if !has_scene { { key_button("t", "T", lecture::type_key()) } }
+                    if !has_lesson || has_left { { key_button("e", "E", lecture::step_write_key()) } }
+                    if !has_lesson { { key_button("t", "T", lecture::type_key()) } }
                     if let Some(node) = paused {
                         { key_button("p", "P", &lecture::wake_key(node).text()) }
                     } else if nodes > 1 && !has_left {
-                        { digits(nodes, has_scene) }
+                        { digits(nodes, has_lesson) }
                     }
-                    if nodes > 1 && (!has_scene || has_left) { { key_button("c", "C", cut) } }
+                    if nodes > 1 && (!has_lesson || has_left) { { key_button("c", "C", cut) } }
                     { key_button("i", "I", lecture::what_if_key()) }
                     if may_start { { key_button("n", "N", lecture::anew_key()) } }
                     if !has_left { { key_button("s", "S", lecture::speaker_key()) } }
@@ -164,9 +164,9 @@ fn arrows(turns_pages: bool) -> Html {
 }
 
 /// The keys that crash and restart nodes. A lesson has no room for a button each.
-fn digits(nodes: usize, has_scene: bool) -> Html {
+fn digits(nodes: usize, has_lesson: bool) -> Html {
     let last = nodes.min(9);
-    if has_scene {
+    if has_lesson {
         return key_hint(&[&format!("1–{last}")], quick_actions::crash_keys());
     }
     let keys = (1..=last).map(|number| number.to_string());

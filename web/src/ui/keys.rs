@@ -15,7 +15,7 @@ use crate::model::{
     Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, next_picture,
 };
 use crate::session::{
-    ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, PlanCommand, SceneView,
+    ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView, PlanCommand,
     SessionCommand, Store, TraceCommand, View, WaitStatus,
 };
 
@@ -224,7 +224,7 @@ fn is_waiting(view: &View) -> bool {
 }
 
 /// The answer that a letter chooses, while the question of a scene is open.
-fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
+fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
     let pause = scene.pauses[scene.current];
     let asked = scene.played.steps[pause.step].question.as_ref();
     let question = asked.filter(|_| scene.waits_for_answer())?;
@@ -237,7 +237,7 @@ fn answer(key: &str, scene: &SceneView) -> Option<SessionCommand> {
 /// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
 /// land there, and so would the keys that go on with the scene.
 fn letters_type(view: &View) -> bool {
-    let asks = |scene: &SceneView| {
+    let asks = |scene: &LessonView| {
         let step = &scene.played.steps[scene.pauses[scene.current].step];
         step.question.is_some() && !scene.left
     };
@@ -245,7 +245,7 @@ fn letters_type(view: &View) -> bool {
 }
 
 /// In a scene, arrows and a slide remote move between its pauses.
-fn scene_key(key: &str, view: &View) -> Option<SessionCommand> {
+fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     let scene = view.throttled.scene.as_ref()?;
     Some(match key {
         "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp" if scene.left && view.steps_through => {
@@ -253,7 +253,7 @@ fn scene_key(key: &str, view: &View) -> Option<SessionCommand> {
         }
         "ArrowRight" | "PageDown" => SessionCommand::NextPause,
         "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
-        "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveScene,
+        "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,
         // A class that votes has these letters for other things.
         _ if view.has_class() => return None,
         _ => return answer(key, scene),
@@ -300,7 +300,7 @@ fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
 /// No key acts on a run that the class cannot see.
 fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
     let asked = view.asks_without_picture() && !view.shows_slide();
-    let guess = asked.then(|| scene_key(key, view)).flatten();
+    let guess = asked.then(|| lesson_key(key, view)).flatten();
     guess.or_else(|| match key {
         " " | "ArrowRight" | "PageDown" => Some(SessionCommand::NextPause),
         "ArrowLeft" | "PageUp" => Some(SessionCommand::PreviousPause),
@@ -350,7 +350,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
     // The answers come first: `B` is one of them.
     let special = futures_key(key, &view)
         .or_else(|| class_key(key, &view))
-        .or_else(|| scene_key(key, &view))
+        .or_else(|| lesson_key(key, &view))
         .or_else(|| write_key(key, store))
         .or_else(|| presenter_key(key, &view));
     if let Some(command) = special {

@@ -6,15 +6,15 @@ use crate::model::PageView;
 use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::{ask_for_value, on_click};
+use crate::ui::caption::step_text;
 use crate::ui::class::{Vote, is_voting};
 use crate::ui::console::NothingFollows;
 use crate::ui::futures::FuturesCount;
-use crate::ui::headline::step_text;
 use crate::ui::key_line::KeyLine;
 use crate::ui::lecture::Prompted;
+use crate::ui::lessons::LessonQuestion;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
-use crate::ui::scenes::SceneQuestion;
 use crate::ui::slide::Slide;
 use crate::ui::undo::UndoButtons;
 use crate::ui::views::{DisplayKind, Views};
@@ -58,7 +58,7 @@ pub(crate) fn Presenting() -> Html {
         if let Some(asked) = scene.clone().filter(|_| is_alone) {
             return html! {
                 <div class="alone">
-                    <SceneQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
+                    <LessonQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
                 </div>
             };
         }
@@ -70,7 +70,7 @@ pub(crate) fn Presenting() -> Html {
                     <NothingFollows />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Views>
-                if let Some(scene) = scene { <SceneQuestion {scene} /> }
+                if let Some(scene) = scene { <LessonQuestion {scene} /> }
                 if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
                 <UndoButtons />
                 <ThinTimeline />

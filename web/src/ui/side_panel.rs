@@ -8,7 +8,7 @@ use crate::ui::drawer::Tool;
 use crate::ui::explain::Explain;
 use crate::ui::explanation::Explanation;
 use crate::ui::learn::QuizPanel;
-use crate::ui::scenes::ScenePanel;
+use crate::ui::lessons::LessonPanel;
 use crate::ui::tasks::TaskPanel;
 use crate::ui::widgets::use_lost_focus;
 
@@ -22,7 +22,7 @@ pub(crate) fn Panel() -> Html {
     let content = match (tool, quiz, scene, task) {
         (Some(tab), ..) => html! { <><Explanation /><Tool {tab} /></> },
         (_, Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
-        (_, _, Some(scene), _) if !has_futures => html! { <ScenePanel {scene} /> },
+        (_, _, Some(scene), _) if !has_futures => html! { <LessonPanel {scene} /> },
         (.., Some(task)) => html! { <TaskPanel {task} /> },
         _ => html! { <><Explanation /><Explain /></> },
     };

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::Item;
 use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Phrase};
-use crate::ui::scenes::text_html;
+use crate::ui::lessons::text_html;
 use crate::ui::widgets::{fits_height, phrase_html, shrink_until, use_fit};
 use crate::words;
 

@@ -197,7 +197,7 @@ impl Flags {
     }
 
     /// What to say about the flags that have no effect.
-    pub(super) fn reservations(&self) -> impl Iterator<Item = String> {
+    pub(super) fn warnings(&self) -> impl Iterator<Item = String> {
         listed(IGNORED)
             .filter(|Flag { name, .. }| self.get(name).is_some())
             .map(|Flag { name, .. }| {

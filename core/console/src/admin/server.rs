@@ -102,11 +102,9 @@ impl Server {
             let unchanged = format!(
                 "{node} is already running, and these flags change nothing; --name chooses another node"
             );
-            return Err(
-                Vec::from_iter([unchanged].into_iter().chain(flags.reservations())).join("\n"),
-            );
+            return Err(Vec::from_iter([unchanged].into_iter().chain(flags.warnings())).join("\n"));
         }
-        flags.reservations().for_each(|text| machines.say(text));
+        flags.warnings().for_each(|text| machines.say(text));
         if flags.number("quota-backend-bytes")? > Some(MAX_QUOTA_BYTES) {
             machines.say("The quota is 1 GiB, which is the most that a simulated member can have.");
         }

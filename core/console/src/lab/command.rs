@@ -6,7 +6,7 @@ use glassraft_run::StepKind;
 use glassraft_world::Action;
 
 use super::arguments::LabError;
-use super::condition::{Condition, Course};
+use super::condition::{Condition, Objective};
 
 /// A parsed command, or the error in its arguments.
 pub(crate) type LabResult = Result<LabCommand, LabError>;
@@ -39,7 +39,7 @@ pub(crate) enum LabCommand {
     },
     /// Lets time pass until a condition holds.
     Until {
-        condition: Course,
+        condition: Objective,
         within_us: Micros,
     },
     /// Fails unless a condition holds now.

@@ -132,7 +132,7 @@ fn expect(context: &CommandContext<'_>, condition: &Condition) -> CommandOutput 
         ..ConditionContext::of(run.frame(), run.frame(), run.now(), checks)
     };
     if condition.holds(state) {
-        let note = concluded.as_ref().and_then(|_| state.reservation());
+        let note = concluded.as_ref().and_then(|_| state.warning());
         return note.map_or_else(CommandOutput::default, |text| {
             CommandOutput::failure(format!("expect: {text}"), 0)
         });

@@ -9,7 +9,7 @@ use glassraft_run::{Run, StepKind, StepMatcher, Trace, text};
 use glassraft_world::EventId;
 
 use super::command::STEP_KINDS;
-use super::condition::Course;
+use super::condition::Objective;
 use super::wait::{ConditionWait, WaitResult};
 
 /// `until`: waits for a condition.
@@ -20,7 +20,7 @@ pub(crate) struct UntilProcess {
 }
 
 impl UntilProcess {
-    pub(crate) fn new(run: &Run, condition: Course, within_us: Micros) -> Self {
+    pub(crate) fn new(run: &Run, condition: Objective, within_us: Micros) -> Self {
         let wait = ConditionWait::new(condition, within_us, run.frame(), run.now());
         Self {
             next_check_at: wait.deadline(),

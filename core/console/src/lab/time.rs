@@ -4,7 +4,7 @@ use glassraft_run::StepKind;
 
 use super::arguments::{Arguments, LabError};
 use super::command::{LabCommand, LabResult, STEP_KINDS};
-use super::condition::Course;
+use super::condition::Objective;
 use super::wait::{parse_until, parse_within};
 
 const MAX_STEPS: u32 = 10_000;
@@ -79,7 +79,7 @@ pub(crate) fn expect(args: &mut Arguments<'_>) -> LabResult {
         args.end()?;
         return Ok(LabCommand::ExpectExit(exit));
     }
-    let course = Course::parse(args)?;
+    let course = Objective::parse(args)?;
     args.end()?;
     let Some(condition) = course.as_plain().cloned() else {
         return Err(LabError::usage(format!(

@@ -13,7 +13,7 @@ use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
 use super::arguments::{Arguments, LabError};
-use super::condition::{Condition, ConditionContext, Course, Past, Progress};
+use super::condition::{Condition, ConditionContext, Objective, Past, Progress};
 
 /// How long `until` and `step` wait without `within`, in µs.
 pub(crate) const DEFAULT_WAIT_US: Micros = 60_000_000;
@@ -21,7 +21,7 @@ pub(crate) const DEFAULT_WAIT_US: Micros = 60_000_000;
 /// A wait for a condition, with a deadline.
 #[derive(Clone, Debug)]
 pub struct ConditionWait {
-    course: Course,
+    course: Objective,
     progress: Progress,
     /// The frame at the start of the wait.
     before: Frame,
@@ -39,7 +39,7 @@ pub enum WaitResult {
 }
 
 impl ConditionWait {
-    pub(crate) fn new(course: Course, within_us: Micros, frame: &Frame, now: Micros) -> Self {
+    pub(crate) fn new(course: Objective, within_us: Micros, frame: &Frame, now: Micros) -> Self {
         Self {
             course,
             progress: Progress::default(),
@@ -153,8 +153,8 @@ impl fmt::Display for ConditionWait {
 }
 
 /// Parses `CONDITION [within TIME]`.
-pub(crate) fn parse_until(args: &mut Arguments<'_>) -> Result<(Course, Micros), LabError> {
-    let course = Course::parse(args)?;
+pub(crate) fn parse_until(args: &mut Arguments<'_>) -> Result<(Objective, Micros), LabError> {
+    let course = Objective::parse(args)?;
     if course.has_prohibition() {
         let message = "`never' and `always' apply to the whole run, so only tasks can use them";
         return Err(LabError::usage(message));

@@ -13,7 +13,7 @@ mod saved_logs;
 mod state;
 mod terms;
 
-use crate::saved::Reading;
+use crate::saved::Interpretation;
 use crate::trace::{Event, Reply, Request, Test, What};
 use crate::verdict::Verdict;
 use node::Handler;
@@ -36,13 +36,13 @@ impl Test {
         judge.verdict
     }
 
-    fn likeliest_reading(&self) -> Reading {
+    fn likeliest_reading(&self) -> Interpretation {
         self.layout.readings.first().copied().unwrap_or_default()
     }
 }
 
 impl<'a> Judge<'a> {
-    fn finished(test: &'a Test, reading: Reading) -> Self {
+    fn finished(test: &'a Test, reading: Interpretation) -> Self {
         let mut judge = Self::new(test, reading);
         for event in &test.events {
             judge.take(event);

@@ -3,12 +3,12 @@
 use glassraft_collections::SortedSet;
 
 use super::state::Judge;
-use crate::saved::{Reading, VotePlace};
+use crate::saved::{Interpretation, VotePlace};
 use crate::verdict::{Departure, Verdict};
 
 impl Judge<'_> {
     /// `judge_by` judges the same test by another reading.
-    pub(super) fn keep_agreed(&mut self, judge_by: impl Fn(Reading) -> Verdict) {
+    pub(super) fn keep_agreed(&mut self, judge_by: impl Fn(Interpretation) -> Verdict) {
         let readings = &self.test.layout.readings;
         let key = |of: &Departure| (of.line, of.node, of.rule);
         let findings = |of: &Verdict| {
@@ -50,9 +50,9 @@ impl Judge<'_> {
     }
 
     /// Names the flags that settle what `common` leaves open.
-    fn explain_doubts(&mut self, common: Reading) {
+    fn explain_doubts(&mut self, common: Interpretation) {
         let layout = &self.test.layout;
-        let flags = |field: &str, value: &dyn Fn(&Reading) -> Option<String>| {
+        let flags = |field: &str, value: &dyn Fn(&Interpretation) -> Option<String>| {
             let values: SortedSet<_> = layout.readings.iter().filter_map(value).collect();
             Vec::from_iter(values.iter().map(|of| format!("`--field {field}={of}'"))).join(" or ")
         };
@@ -62,7 +62,7 @@ impl Judge<'_> {
                  Give its position among the encoded values, as in {choices}."
             )
         };
-        let vote = |reading: &Reading| match reading.vote {
+        let vote = |reading: &Interpretation| match reading.vote {
             VotePlace::At { place, .. } => Some(layout.names[place].clone()),
             _ => None,
         };

@@ -5,7 +5,7 @@ use glassraft_collections::{SortedMap, SortedSet};
 use super::node::Node;
 use crate::entries::{CommandId, EntryId, Index, Term, Tree};
 use crate::rule::Rule;
-use crate::saved::Reading;
+use crate::saved::Interpretation;
 use crate::trace::{Test, What};
 use crate::verdict::{Departure, Property, Verdict, Violation};
 
@@ -77,7 +77,7 @@ pub(super) enum Answer {
 pub(crate) struct Judge<'a> {
     pub(super) test: &'a Test,
     pub(super) scope: Scope,
-    pub(super) reading: Reading,
+    pub(super) reading: Interpretation,
     /// The line and the time of the present event.
     pub(super) line: u32,
     pub(super) at_us: u64,
@@ -110,7 +110,7 @@ pub(crate) struct Judge<'a> {
 }
 
 impl<'a> Judge<'a> {
-    pub(super) fn new(test: &'a Test, reading: Reading) -> Self {
+    pub(super) fn new(test: &'a Test, reading: Interpretation) -> Self {
         let (habits, mut sent_commands, mut places) =
             (&test.habits, SortedMap::new(), SortedSet::new());
         for (id, known) in test.entries.all() {

@@ -9,7 +9,7 @@ mod log;
 mod term;
 mod vote;
 
-use crate::saved::{Givens, Reading, Save, Told, VotePlace};
+use crate::saved::{Givens, Interpretation, Save, Told, VotePlace};
 use crate::trace::Test;
 
 /// Each reading costs a pass through the test. If more fit, the saved term and vote count as not recognised.
@@ -29,7 +29,7 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
             .last_index_offset
             .map_or_else(|| last_index::last_index_offsets(test), |given| vec![given]);
         let with_offset = |offset| {
-            of_saves.iter().map(move |reading| Reading {
+            of_saves.iter().map(move |reading| Interpretation {
                 last_index_offset: Some(offset),
                 ..*reading
             })
@@ -43,7 +43,7 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
 }
 
 /// There is always at least one.
-fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Reading> {
+fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Interpretation> {
     let (acts, places) = (acts::acts(tests), givens.names.len());
     let terms = match givens.term {
         Told::Nothing => term::term_places(tests, &acts, places),
@@ -56,7 +56,7 @@ fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Reading> {
         .filter(|place| givens.vote != Told::At(*place))
     {
         for vote in vote::Votes::new(tests, &acts, places, of_term).places(givens.vote) {
-            let reading = Reading {
+            let reading = Interpretation {
                 term: Some(of_term),
                 vote,
                 last_index_offset: None,
@@ -68,7 +68,7 @@ fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Reading> {
                 readings.push(reading);
             }
             if readings.len() > MAX_READINGS {
-                return vec![Reading::default()];
+                return vec![Interpretation::default()];
             }
         }
     }
@@ -81,14 +81,14 @@ fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Reading> {
             .iter()
             .all(|act| act.vote.is_none_or(|vote| vote as i64 == act.term));
     if readings.is_empty() || may_be_vote {
-        readings.push(Reading::default());
+        readings.push(Interpretation::default());
     }
     readings
 }
 
 /// Whether two readings find the same term and vote in every save.
-fn are_alike(tests: &[Test], one: Reading, other: Reading) -> bool {
-    let read = |reading: Reading, save: &Save| {
+fn are_alike(tests: &[Test], one: Interpretation, other: Interpretation) -> bool {
+    let read = |reading: Interpretation, save: &Save| {
         let vote = match reading.vote {
             VotePlace::At { place, offset } => Ok(save.number(place).map(|number| number - offset)),
             elsewhere => Err(elsewhere),

@@ -1,7 +1,7 @@
 //! Why a test ends without a leader.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling, Weak};
+use super::notes::Strength::{Moderate, Strong, Weak};
 use super::notes::{Notes, counted, duration};
 use super::run::{Nodes, RECENT_US, Run, SECOND, Step, Streak, followed_term};
 use crate::trace::{Call, Event, Reply, Request, Term};
@@ -141,7 +141,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
         let strength = if run.since(first) >= STUCK_US {
             Strong
         } else {
-            Telling
+            Moderate
         };
         let text = "No node sent a single request, so there never was an election.";
         return notes.add(strength, first, causes::NO_ELECTION, text.to_owned());
@@ -240,7 +240,7 @@ fn report_majorities(run: &Run<'_>, mut node: Node, notes: &mut Notes) -> bool {
         counted(count, "term")
     );
     // Without returns, the votes may have been lost on their way.
-    let strength = if run.has_returns { Strong } else { Telling };
+    let strength = if run.has_returns { Strong } else { Moderate };
     notes.add(
         strength.only_if(run.leaderless_us() >= STUCK_US),
         &first,
@@ -336,7 +336,7 @@ fn report_contest(run: &Run<'_>, contest: &Contest, is_explained: bool, notes: &
             };
             // On an unreliable network, labs that pass also contend for many seconds, and a trace may break off then.
             let is_final = run.test.outcome() == Outcome::Failed || run.last_led.is_none();
-            let strength = if is_final { Strong } else { Telling };
+            let strength = if is_final { Strong } else { Moderate };
             notes.add(strength.only_if(is_clear), &first, causes, text);
         }
         _ if is_explained => {}

@@ -3,7 +3,7 @@
 use glassraft_collections::SortedMap;
 
 use super::causes::{self, Causes};
-use super::notes::Strength::{Strong, Telling, Weak};
+use super::notes::Strength::{Moderate, Strong, Weak};
 use super::notes::{Notes, counted, duration};
 use super::run::{MILLISECOND, RECENT_US, Run, SECOND, Streak, between};
 use crate::trace::{Event, Index, Request, What};
@@ -110,7 +110,7 @@ fn report_standstill(lives: &[Life], notes: &mut Notes) {
         );
         // No test of snapshots is over as early as the first one.
         notes.add(
-            Telling.only_if(index < SNAPSHOT_INTERVAL),
+            Moderate.only_if(index < SNAPSHOT_INTERVAL),
             &first,
             causes::DEADLOCK_AFTER_APPLY,
             text,

@@ -1,7 +1,7 @@
 //! Messages that lose fields on their way, and more traffic than a tester allows.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling, Weak};
+use super::notes::Strength::{Moderate, Strong, Weak};
 use super::notes::{Notes, counted, duration};
 use super::run::{MILLISECOND, Run, Step, Streak, between, span};
 use crate::observation::Sign;
@@ -196,7 +196,7 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
                 duration(gap_us)
             );
             notes.add(
-                Telling.only_if(counts_calls && gap_us < TOO_FREQUENT_US),
+                Moderate.only_if(counts_calls && gap_us < TOO_FREQUENT_US),
                 &first,
                 causes::FREQUENT_HEARTBEATS,
                 text,
@@ -212,7 +212,7 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
             first.line, first.node
         );
         notes.add(
-            Telling.only_if(counts_bytes && again > 2 * new),
+            Moderate.only_if(counts_bytes && again > 2 * new),
             &first,
             causes::RESENT_ENTRIES,
             text,

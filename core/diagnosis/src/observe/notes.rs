@@ -12,7 +12,7 @@ pub(super) enum Strength {
     /// Tests that pass do not show it.
     Strong,
     /// The trace itself suggests that the test did not pass, but this is only a possible reason.
-    Telling,
+    Moderate,
     /// It is worth a look only if the test is known to have failed.
     Weak,
 }

@@ -1,7 +1,7 @@
 //! Where an entry gets stuck under a working leader: before it is replicated, committed or applied.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling, Weak};
+use super::notes::Strength::{Moderate, Strong, Weak};
 use super::notes::{Notes, duration};
 use super::run::{Nodes, Run, SECOND, Step, Streak, followed_term, span};
 use crate::trace::{Call, EntryId, Event, Index, Reply, Request, Term, What};
@@ -113,7 +113,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
                          InstallSnapshot. A trace of version 1 does not show whether it had delivered that snapshot.",
                         event.node, event.line
                     );
-                    notes.add(Telling, &event, causes::LATE_SNAPSHOT, text);
+                    notes.add(Moderate, &event, causes::LATE_SNAPSHOT, text);
                 }
                 (node.applied, node.told, node.may_have_snapshot) = (index, None, false);
                 reign.commit(index);

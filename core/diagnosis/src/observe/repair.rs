@@ -1,7 +1,7 @@
 //! What a leader does when a follower rejects its requests.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling};
+use super::notes::Strength::{Moderate, Strong};
 use super::notes::{Notes, duration};
 use super::run::{RECENT_US, Run, SECOND, Step, Streak, followed_term, span};
 use crate::trace::{Call, Event, Index, Request, Term};
@@ -157,7 +157,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
         let strength = if single_steps >= MANY_STEPS {
             Strong
         } else {
-            Telling
+            Moderate
         };
         let is_behind = behind[follower]
             .is_some_and(|of| of.first.line <= steps.last.line && run.since(&of.last) < 2 * SECOND);

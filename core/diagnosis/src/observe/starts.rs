@@ -1,7 +1,7 @@
 //! Nodes that show no sign of life after the tester has started them.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling};
+use super::notes::Strength::{Moderate, Strong};
 use super::notes::{Notes, duration};
 use super::run::{Run, SECOND};
 use crate::trace::{Event, What};
@@ -58,7 +58,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
             last.node, last.line
         );
         notes.add(
-            Telling.only_if(run.last_led.is_none()),
+            Moderate.only_if(run.last_led.is_none()),
             last,
             causes::NOT_STARTED,
             text,

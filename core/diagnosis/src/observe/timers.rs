@@ -1,7 +1,7 @@
 //! Why followers depose a leader that is alive.
 
 use super::causes;
-use super::notes::Strength::{Strong, Telling};
+use super::notes::Strength::{Moderate, Strong};
 use super::notes::{Notes, counted, duration};
 use super::run::{MILLISECOND, Run, Step, Streak, between, followed_term};
 use crate::trace::{Event, Request, Term};
@@ -91,7 +91,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
         }
     }
     // A busy machine deposes a leader now and then, but not most leaders. Even so, many tests pass.
-    let most = if run.has_failed { Strong } else { Telling };
+    let most = if run.has_failed { Strong } else { Moderate };
     let strength = |of: &Elections| most.only_if(of.count >= 3 && of.count * 2 >= reigns);
     let is_notable = |of: &Elections| of.count * 5 >= reigns;
     let share = |of: &Elections| {

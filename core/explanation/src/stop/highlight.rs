@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_world::{Action, EventId, Packet};
 
-use super::reading::Reading;
+use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use crate::narration::{Sentence, Subject, Tally};
 
@@ -43,7 +43,7 @@ pub enum Highlight {
     /// A read gets one step further.
     Read(ReadStep),
     /// The result of a read.
-    Found(Reading),
+    Found(ReadResult),
 
     /// The node appends entries of this leader, perhaps in the place of others.
     Received {

@@ -10,7 +10,7 @@ use glassraft_world::{
 };
 
 use super::instant::{effects, node_event, produced};
-use super::reading::Reading;
+use super::read_result::ReadResult;
 
 /// What a node does for a read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,7 +161,7 @@ impl Input<'_> {
                 is_external,
                 ..
             } => {
-                Reading::key_in(SystemKind::Etcd, self.event).is_some()
+                ReadResult::key_in(SystemKind::Etcd, self.event).is_some()
                     && !self.before.is_background_request(request, *is_external)
                     && !self
                         .effects()

@@ -15,7 +15,7 @@ use super::acknowledgements::beginning_with;
 use super::change::{Change, narrated};
 use super::highlight::{Count, Highlight, MemberFate, Verdict};
 use super::instant::{appended, earlier};
-use super::reading::Reading;
+use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use crate::narration::{Sentence, Subject, last_written};
 
@@ -290,7 +290,7 @@ impl Change<'_> {
                     ..
                 } => Some(
                     output.outcome == Some(Outcome::Done)
-                        && Reading::of(self.trace, *id, self.after).is_none(),
+                        && ReadResult::of(self.trace, *id, self.after).is_none(),
                 ),
                 _ => None,
             })

@@ -3,7 +3,7 @@
 use glassraft_base::NodeId;
 use glassraft_world::{EventId, SystemKind};
 
-use super::deed::{Deed, Line, Topic};
+use super::story_event::{Line, StoryEvent, Topic};
 use crate::stop::ReadStep;
 
 /// What has yet to happen if all goes well.
@@ -41,20 +41,20 @@ pub enum Ahead {
 pub(super) fn is_called_off(lines: &[Line]) -> bool {
     let follows = |node: &NodeId, since: EventId| {
         lines.iter().any(|line| {
-            matches!(line.deed, Deed::Followed(_))
+            matches!(line.story_event, StoryEvent::Followed(_))
                 && line.event > since
                 && line.nodes.contains(node)
         })
     };
     let mut bids = lines
         .iter()
-        .filter(|line| matches!(line.deed, Deed::Polled | Deed::Stood(_)))
+        .filter(|line| matches!(line.story_event, StoryEvent::Polled | StoryEvent::Stood(_)))
         .peekable();
     bids.peek().is_some() && bids.all(|bid| bid.nodes.iter().all(|node| follows(node, bid.event)))
 }
 
-fn lacks(lines: &[Line], is_wanted: impl Fn(&Deed) -> bool) -> bool {
-    !lines.iter().any(|line| is_wanted(&line.deed))
+fn lacks(lines: &[Line], is_wanted: impl Fn(&StoryEvent) -> bool) -> bool {
+    !lines.iter().any(|line| is_wanted(&line.story_event))
 }
 
 /// Empty once the story has ended.
@@ -65,28 +65,36 @@ pub(super) fn ahead(
     has_followers: bool,
 ) -> Vec<Ahead> {
     let has_quorums = system.has_raft_log() || system == SystemKind::ZooKeeper;
-    let is_open = lacks(lines, Deed::is_decision);
+    let is_open = lacks(lines, StoryEvent::is_decision);
     let steps = match topic {
         _ if !has_quorums => Vec::new(),
         Topic::Election => {
-            let last = lines
-                .iter()
-                .rfind(|line| matches!(line.deed, Deed::Stood(_) | Deed::Polled | Deed::Split(_)));
-            let is_quiet = last.is_none_or(|line| matches!(line.deed, Deed::Split(_)));
+            let last = lines.iter().rfind(|line| {
+                matches!(
+                    line.story_event,
+                    StoryEvent::Stood(_) | StoryEvent::Polled | StoryEvent::Split(_)
+                )
+            });
+            let is_quiet = last.is_none_or(|line| matches!(line.story_event, StoryEvent::Split(_)));
             vec![
                 (Ahead::Timeout, is_open && is_quiet),
                 (Ahead::Votes, is_open && !is_called_off(lines)),
             ]
         }
         Topic::Read(_)
-            if lacks(lines, |deed| {
-                matches!(deed, Deed::Found(_) | Deed::Failed(_) | Deed::Responded)
+            if lacks(lines, |story_event| {
+                matches!(
+                    story_event,
+                    StoryEvent::Found(_) | StoryEvent::Failed(_) | StoryEvent::Responded
+                )
             }) =>
         {
-            let is_unconfirmed = lacks(lines, |deed| {
+            let is_unconfirmed = lacks(lines, |story_event| {
                 matches!(
-                    deed,
-                    Deed::Convinced | Deed::Committed | Deed::Read(ReadStep::Grants(..))
+                    story_event,
+                    StoryEvent::Convinced
+                        | StoryEvent::Committed
+                        | StoryEvent::Read(ReadStep::Grants(..))
                 )
             });
             vec![
@@ -95,17 +103,23 @@ pub(super) fn ahead(
             ]
         }
         Topic::Recovery(_)
-            if lacks(lines, |deed| {
-                matches!(deed, Deed::CaughtUp | Deed::Crashed | Deed::Won)
+            if lacks(lines, |story_event| {
+                matches!(
+                    story_event,
+                    StoryEvent::CaughtUp | StoryEvent::Crashed | StoryEvent::Won
+                )
             }) =>
         {
             vec![
                 (
                     Ahead::Contact,
-                    lacks(lines, |deed| {
+                    lacks(lines, |story_event| {
                         !matches!(
-                            deed,
-                            Deed::Restarted(_) | Deed::Lagged | Deed::Stood(_) | Deed::Voted(_)
+                            story_event,
+                            StoryEvent::Restarted(_)
+                                | StoryEvent::Lagged
+                                | StoryEvent::Stood(_)
+                                | StoryEvent::Voted(_)
                         )
                     }),
                 ),
@@ -113,8 +127,8 @@ pub(super) fn ahead(
             ]
         }
         Topic::Write(..) | Topic::Members(_)
-            if lacks(lines, |deed| {
-                matches!(deed, Deed::Superseded | Deed::Refused)
+            if lacks(lines, |story_event| {
+                matches!(story_event, StoryEvent::Superseded | StoryEvent::Refused)
             }) =>
         {
             of_entry(lines, has_followers)
@@ -131,20 +145,22 @@ pub(super) fn ahead(
 fn of_entry(lines: &[Line], has_followers: bool) -> Vec<(Ahead, bool)> {
     let Some(appended) = lines
         .iter()
-        .find(|line| matches!(line.deed, Deed::Appended(_)))
+        .find(|line| matches!(line.story_event, StoryEvent::Appended(_)))
     else {
         return vec![(
             Ahead::Response,
-            lacks(lines, |deed| {
-                matches!(deed, Deed::Responded | Deed::Failed(_))
+            lacks(lines, |story_event| {
+                matches!(story_event, StoryEvent::Responded | StoryEvent::Failed(_))
             }),
         )];
     };
-    let is_open = lacks(lines, Deed::is_decision);
+    let is_open = lacks(lines, StoryEvent::is_decision);
     let mut since = lines.iter().filter(|line| line.event > appended.event);
-    let is_orphaned = since.any(|line| match line.deed {
-        Deed::Crashed | Deed::Lost | Deed::SteppedDown => line.nodes == appended.nodes,
-        Deed::Succeeded { .. } => true,
+    let is_orphaned = since.any(|line| match line.story_event {
+        StoryEvent::Crashed | StoryEvent::Lost | StoryEvent::SteppedDown => {
+            line.nodes == appended.nodes
+        }
+        StoryEvent::Succeeded { .. } => true,
         _ => false,
     });
     if is_open && is_orphaned {
@@ -152,23 +168,23 @@ fn of_entry(lines: &[Line], has_followers: bool) -> Vec<(Ahead, bool)> {
     }
     let is_stored = lines
         .iter()
-        .any(|line| line.deed == Deed::Stored && line.nodes != appended.nodes);
+        .any(|line| line.story_event == StoryEvent::Stored && line.nodes != appended.nodes);
     vec![
         (Ahead::Storing, is_open && has_followers && !is_stored),
         (Ahead::Majority, is_open),
         (
             Ahead::Applying,
             !is_orphaned
-                && lacks(lines, |deed| {
+                && lacks(lines, |story_event| {
                     matches!(
-                        deed,
-                        Deed::Applied | Deed::AppliedAndResponded | Deed::Removed
+                        story_event,
+                        StoryEvent::Applied | StoryEvent::AppliedAndResponded | StoryEvent::Removed
                     )
                 }),
         ),
         (
             Ahead::Learning,
-            has_followers && lacks(lines, |deed| *deed == Deed::Learned),
+            has_followers && lacks(lines, |story_event| *story_event == StoryEvent::Learned),
         ),
     ]
 }
@@ -178,14 +194,14 @@ fn is_being_overwritten(lines: &[Line]) -> bool {
     let is_rid = |node: &NodeId| {
         lines.iter().any(|line| {
             matches!(
-                line.deed,
-                Deed::Overwritten | Deed::Replaced | Deed::Crashed
+                line.story_event,
+                StoryEvent::Overwritten | StoryEvent::Replaced | StoryEvent::Crashed
             ) && line.nodes.contains(node)
         })
     };
     let mut holders = lines
         .iter()
-        .filter(|line| line.deed == Deed::Stored)
+        .filter(|line| line.story_event == StoryEvent::Stored)
         .flat_map(|line| &line.nodes);
-    !lacks(lines, |deed| *deed == Deed::Healed) && !holders.all(is_rid)
+    !lacks(lines, |story_event| *story_event == StoryEvent::Healed) && !holders.all(is_rid)
 }

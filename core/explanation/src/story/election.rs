@@ -4,23 +4,23 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, SystemKind};
 
-use super::course::Course;
-use super::deed::Deed;
+use super::recorded::RecordedStory;
+use super::story_event::StoryEvent;
 use crate::stop::{answer_to, arrival, split_vote};
 
 /// A node that is cut off stands again and again, so the story starts over after this many terms.
 const MAX_TERMS: u64 = 4;
 
 /// What the last event of a frame contributes to an election. `was` is the role of its node before it.
-pub(super) fn deed(
+pub(super) fn story_event(
     trace: &Trace,
     event: &Event,
     was: Option<Role>,
     frame: &Frame,
-) -> Option<(NodeId, Deed)> {
+) -> Option<(NodeId, StoryEvent)> {
     let (system, node) = (trace.system_kind(), event.node());
     let is_raft = system.has_raft_log();
-    let deed = match &event.kind {
+    let story_event = match &event.kind {
         EventKind::Delivered { packet, .. }
             if is_raft
                 && matches!(
@@ -29,32 +29,32 @@ pub(super) fn deed(
                 ) =>
         {
             match answer_to(trace, EventId(frame.events - 1), packet) {
-                None => Deed::Ignored(packet.from),
-                Some(reply) => reply.reject.then_some(Deed::Denied(packet.from))?,
+                None => StoryEvent::Ignored(packet.from),
+                Some(reply) => reply.reject.then_some(StoryEvent::Denied(packet.from))?,
             }
         }
         EventKind::Delivered { packet, .. }
             if is_raft && packet.kind == MessageKind::VoteResponse && !packet.reject =>
         {
             let is_current = frame.node(node)?.term == u64::from(packet.term);
-            return is_current.then_some((packet.from, Deed::Counted(node)));
+            return is_current.then_some((packet.from, StoryEvent::Counted(node)));
         }
         EventKind::Node { event: inner, .. } => match *inner {
             NodeEvent::Crashed(_) if was == Some(Role::Leader) && frame.leader().is_none() => {
-                Deed::Crashed
+                StoryEvent::Crashed
             }
             NodeEvent::Voted { candidate, .. }
                 if candidate != node && system != SystemKind::ZooKeeper =>
             {
-                Deed::Voted(candidate)
+                StoryEvent::Voted(candidate)
             }
             NodeEvent::Became { role, term, leader } => match role {
-                Role::PreCandidate => Deed::Polled,
-                Role::Candidate => Deed::Stood(is_raft.then_some(term)),
+                Role::PreCandidate => StoryEvent::Polled,
+                Role::Candidate => StoryEvent::Stood(is_raft.then_some(term)),
                 Role::Follower if is_raft && was == Some(Role::Leader) && leader.is_none() => {
-                    Deed::SteppedDown
+                    StoryEvent::SteppedDown
                 }
-                Role::Follower => Deed::Followed(leader?),
+                Role::Follower => StoryEvent::Followed(leader?),
                 Role::Leader if was == Some(Role::Leader) => return None,
                 Role::Leader => {
                     let vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
@@ -62,8 +62,8 @@ pub(super) fn deed(
                             && message.packet.kind == MessageKind::VoteResponse
                             && frame.changed_rules().is_empty()
                     });
-                    return Some(vote.map_or((node, Deed::Won), |last| {
-                        (last.packet.from, Deed::Elected(node))
+                    return Some(vote.map_or((node, StoryEvent::Won), |last| {
+                        (last.packet.from, StoryEvent::Elected(node))
                     }));
                 }
             },
@@ -71,32 +71,34 @@ pub(super) fn deed(
         },
         _ => return None,
     };
-    Some((node, deed))
+    Some((node, story_event))
 }
 
-/// Whether a deed begins a new story, instead of continuing the latest one.
-pub(super) fn begins(deed: &Deed, latest: Option<&Course>) -> bool {
-    match deed {
-        Deed::Crashed => true,
-        Deed::Polled | Deed::Stood(_) => latest.is_none_or(|course| {
-            let is_much_earlier = |earlier: &Deed| match (earlier, deed) {
-                (Deed::Stood(Some(first)), Deed::Stood(Some(term))) => first + MAX_TERMS <= *term,
+/// Whether an event begins a new story, instead of continuing the latest one.
+pub(super) fn begins(story_event: &StoryEvent, latest: Option<&RecordedStory>) -> bool {
+    match story_event {
+        StoryEvent::Crashed => true,
+        StoryEvent::Polled | StoryEvent::Stood(_) => latest.is_none_or(|course| {
+            let is_much_earlier = |earlier: &StoryEvent| match (earlier, story_event) {
+                (StoryEvent::Stood(Some(first)), StoryEvent::Stood(Some(term))) => {
+                    first + MAX_TERMS <= *term
+                }
                 _ => false,
             };
-            course.is_decided() || course.deeds().any(is_much_earlier)
+            course.is_decided() || course.story_events().any(is_much_earlier)
         }),
-        _ => deed.is_decision() && latest.is_none_or(Course::is_decided),
+        _ => story_event.is_decision() && latest.is_none_or(RecordedStory::is_decided),
     }
 }
 
-/// The deed for the last event of a frame, if that is a vote in a term whose votes are split.
-pub(super) fn split(system: SystemKind, event: &Event, frame: &Frame) -> Option<Deed> {
+/// The story event for the last event of a frame, if that is a vote in a term whose votes are split.
+pub(super) fn split(system: SystemKind, event: &Event, frame: &Frame) -> Option<StoryEvent> {
     match event.kind {
         EventKind::Node {
             event: NodeEvent::Voted { term, .. },
             ..
         } if system.has_raft_log() && frame.changed_rules().is_empty() => {
-            split_vote(frame, term).map(|_| Deed::Split(term))
+            split_vote(frame, term).map(|_| StoryEvent::Split(term))
         }
         _ => None,
     }

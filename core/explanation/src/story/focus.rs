@@ -6,8 +6,8 @@ use std::ops::Range;
 use glassraft_collections::DynSort as _;
 use glassraft_world::{Action, Event, EventKind, ProgramEvent, SystemKind};
 
-use super::course::{Course, Story};
-use super::deed::Topic;
+use super::recorded::{RecordedStory, Story};
+use super::story_event::Topic;
 
 /// How many of the stories with the latest news are considered.
 const MAX_CANDIDATES: usize = 8;
@@ -41,11 +41,11 @@ pub(super) fn is_by_user(first: &Event) -> bool {
 /// news, unless that had ended before the action.
 pub(super) fn choose<'a>(
     system: SystemKind,
-    courses: impl Iterator<Item = &'a Course>,
+    courses: impl Iterator<Item = &'a RecordedStory>,
     action: Range<u64>,
     events: u64,
 ) -> (Option<Story>, Vec<Story>) {
-    let is_own = |course: &Course| {
+    let is_own = |course: &RecordedStory| {
         course
             .last_news(action.end.min(events))
             .is_some_and(|news| news.0 >= action.start)
@@ -53,7 +53,7 @@ pub(super) fn choose<'a>(
     let mut recent =
         Vec::from_iter(courses.filter_map(|course| Some((course.last_news(events)?, course))));
     // The other stories mention an election that interrupts them.
-    let rank = |course: &Course| (course.topic != Topic::Election, course.start);
+    let rank = |course: &RecordedStory| (course.topic != Topic::Election, course.start);
     recent.sort_dyn_by_key(|(news, course)| Reverse((*news, rank(course))));
     recent.truncate(MAX_CANDIDATES);
     let mut stories = Vec::from_iter(

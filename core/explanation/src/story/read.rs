@@ -5,13 +5,13 @@ use glassraft_run::{Frame, Trace};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
 
-use super::course::Course;
-use super::deed::{Deed, Topic};
-use crate::stop::{Acknowledgement, ReadStep, Reading, redirection};
+use super::recorded::RecordedStory;
+use super::story_event::{StoryEvent, Topic};
+use crate::stop::{Acknowledgement, ReadResult, ReadStep, redirection};
 
 #[derive(Debug)]
 pub(super) struct Read {
-    pub(super) course: Course,
+    pub(super) course: RecordedStory,
     client: RequestId,
     node: NodeId,
     /// What its entry says, if it goes through the log.
@@ -24,7 +24,7 @@ pub(super) struct Read {
 impl Read {
     /// The read that a client begins in the last event of a frame.
     pub(super) fn new(system: SystemKind, event: &Event, frame: &Frame) -> Option<Self> {
-        let key = Reading::key_in(system, event)?;
+        let key = ReadResult::key_in(system, event)?;
         let (EventKind::Requested {
             id: client, node, ..
         }
@@ -35,8 +35,8 @@ impl Read {
             return None;
         };
         let command = format!("get {}", String::from_utf8_lossy(&key));
-        let mut course = Course::new(Topic::Read(key), frame);
-        course.add(frame, node, Deed::Asked);
+        let mut course = RecordedStory::new(Topic::Read(key), frame);
+        course.add(frame, node, StoryEvent::Asked);
         Some(Self {
             course,
             client,
@@ -56,16 +56,16 @@ impl Read {
             from, is_majority, ..
         } = step
         else {
-            return self.course.add(frame, node, Deed::Read(step.clone()));
+            return self.course.add(frame, node, StoryEvent::Read(step.clone()));
         };
-        let decides = *is_majority && !self.course.has(&Deed::Convinced);
+        let decides = *is_majority && !self.course.has(&StoryEvent::Convinced);
         self.course.add(
             frame,
             *from,
             if decides {
-                Deed::Convinced
+                StoryEvent::Convinced
             } else {
-                Deed::Confirmed
+                StoryEvent::Confirmed
             },
         );
     }
@@ -74,7 +74,7 @@ impl Read {
         if self.entry.as_ref().is_some_and(|(entry, leader)| {
             *leader == ack.leader && *leader != ack.from && ack.entries.contains(&entry.index())
         }) {
-            self.course.add(frame, ack.from, Deed::Acknowledged);
+            self.course.add(frame, ack.from, StoryEvent::Acknowledged);
         }
     }
 
@@ -87,17 +87,15 @@ impl Read {
         frame: &Frame,
     ) {
         let (node, id) = (event.node(), EventId(frame.events - 1));
-        let deed = match &event.kind {
+        let story_event = match &event.kind {
             EventKind::Responded {
                 id: client, result, ..
             } if *client == self.client => {
                 self.has_ended = true;
-                Some(
-                    result
-                        .as_ref()
-                        .as_ref()
-                        .map_or_else(|error| Deed::Failed(error.to_string()), |_| Deed::Responded),
-                )
+                Some(result.as_ref().as_ref().map_or_else(
+                    |error| StoryEvent::Failed(error.to_string()),
+                    |_| StoryEvent::Responded,
+                ))
             }
             EventKind::Program {
                 id: client,
@@ -105,9 +103,11 @@ impl Read {
                 ..
             } if *client == self.client => {
                 self.has_ended = output.outcome.is_some();
-                redirection(event)
-                    .map(Deed::Redirected)
-                    .or_else(|| output.outcome.map(|_| Deed::Failed(output.text.clone())))
+                redirection(event).map(StoryEvent::Redirected).or_else(|| {
+                    output
+                        .outcome
+                        .map(|_| StoryEvent::Failed(output.text.clone()))
+                })
             }
             EventKind::Program {
                 id: client,
@@ -115,23 +115,24 @@ impl Read {
                 ..
             } if *client == self.client => {
                 self.has_ended = true;
-                Some(Deed::Failed(String::new()))
+                Some(StoryEvent::Failed(String::new()))
             }
             EventKind::Node { event: inner, .. } => self.at_node(node, inner, was, frame),
             _ => None,
         };
         let found = self
             .has_ended
-            .then(|| Reading::of(trace, id, frame))
+            .then(|| ReadResult::of(trace, id, frame))
             .flatten();
         let mut since = trace
             .since(self.course.start)
             .take_while(|(each, _)| *each <= id)
             .skip(1);
         if found.is_some() && !since.any(|(_, later)| later.is_first_of_step()) {
-            self.course.add(frame, node, Deed::Read(ReadStep::Local));
+            self.course
+                .add(frame, node, StoryEvent::Read(ReadStep::Local));
         }
-        if let Some(last) = found.map(Deed::Found).or(deed) {
+        if let Some(last) = found.map(StoryEvent::Found).or(story_event) {
             self.course.add(frame, node, last);
         }
     }
@@ -142,7 +143,7 @@ impl Read {
         event: &NodeEvent,
         was: Option<Role>,
         frame: &Frame,
-    ) -> Option<Deed> {
+    ) -> Option<StoryEvent> {
         let (is, led) = (frame.node(node)?, was == Some(Role::Leader));
         let held = self
             .entry
@@ -162,22 +163,22 @@ impl Read {
                     .iter()
                     .find(|entry| entry.as_command() == Some(&self.command))?;
                 self.entry = Some((entry.clone(), node));
-                Some(Deed::Appended(entry.index()))
+                Some(StoryEvent::Appended(entry.index()))
             }
-            NodeEvent::Synced { through } => (*through >= held?).then_some(Deed::Stored),
+            NodeEvent::Synced { through } => (*through >= held?).then_some(StoryEvent::Stored),
             NodeEvent::Committed { index } => {
-                (led && *index >= held? && !self.course.has(&Deed::Committed))
-                    .then_some(Deed::Committed)
+                (led && *index >= held? && !self.course.has(&StoryEvent::Committed))
+                    .then_some(StoryEvent::Committed)
             }
-            NodeEvent::Crashed(_) => Some(Deed::Crashed),
+            NodeEvent::Crashed(_) => Some(StoryEvent::Crashed),
             NodeEvent::Became {
                 role: Role::Leader, ..
-            } => (!led).then_some(Deed::Won),
+            } => (!led).then_some(StoryEvent::Won),
             NodeEvent::Became {
                 role: Role::Candidate,
                 ..
-            } => Some(Deed::Stood(None)),
-            NodeEvent::Became { .. } => led.then_some(Deed::SteppedDown),
+            } => Some(StoryEvent::Stood(None)),
+            NodeEvent::Became { .. } => led.then_some(StoryEvent::SteppedDown),
             _ => None,
         }
     }

@@ -4,8 +4,8 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 
-use super::course::Course;
-use super::deed::{Deed, Topic};
+use super::recorded::RecordedStory;
+use super::story_event::{StoryEvent, Topic};
 use crate::stop::{backs_up, catalog_lags, is_new_rejection};
 
 /// A node that has been running needs a story only if it lacks more than this many committed entries.
@@ -13,7 +13,7 @@ const MAX_USUAL_LAG: u64 = 1;
 
 #[derive(Debug)]
 pub(super) struct Recovery {
-    pub(super) course: Course,
+    pub(super) course: RecordedStory,
     pub(super) node: NodeId,
     /// The highest commit index when it began. Under a workload, a follower is never quite level with its leader.
     goal: u64,
@@ -47,7 +47,7 @@ impl Recovery {
             _ => return None,
         };
         Some(Self {
-            course: Course::new(Topic::Recovery(is.node), frame),
+            course: RecordedStory::new(Topic::Recovery(is.node), frame),
             node: is.node,
             goal: frame.max_commit(),
             told,
@@ -58,16 +58,16 @@ impl Recovery {
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, event: &Event, frame: &Frame) {
         let (id, is) = (EventId(frame.events - 1), &frame.nodes[self.node.index()]);
-        let deed = match &event.kind {
+        let story_event = match &event.kind {
             EventKind::Delivered { packet, .. } => match packet.kind {
                 MessageKind::Append
                     if packet.to == self.node && u64::from(packet.term) >= is.term =>
                 {
                     is_new_rejection(trace, id, packet, frame)
-                        .then_some(Deed::Rejected(packet.index.into()))
+                        .then_some(StoryEvent::Rejected(packet.index.into()))
                 }
                 MessageKind::AppendResponse if packet.from == self.node && packet.reject => {
-                    backs_up(trace, id, packet, frame).map(Deed::BackedUp)
+                    backs_up(trace, id, packet, frame).map(StoryEvent::BackedUp)
                 }
                 _ => None,
             },
@@ -76,9 +76,9 @@ impl Recovery {
             }
             _ => None,
         };
-        if let Some(deed) = deed {
-            self.has_ended = matches!(deed, Deed::Crashed | Deed::Won);
-            self.course.add(frame, event.node(), deed);
+        if let Some(story_event) = story_event {
+            self.has_ended = matches!(story_event, StoryEvent::Crashed | StoryEvent::Won);
+            self.course.add(frame, event.node(), story_event);
         }
         let is_last = trace
             .get(EventId(frame.events))
@@ -88,36 +88,37 @@ impl Recovery {
         }
     }
 
-    fn at_node(&mut self, event: &NodeEvent, frame: &Frame) -> Option<Deed> {
+    fn at_node(&mut self, event: &NodeEvent, frame: &Frame) -> Option<StoryEvent> {
         let (last, _) = self.told?;
         Some(match event {
             NodeEvent::Became {
                 role: Role::Follower,
                 leader,
                 ..
-            } => Deed::Followed((*leader)?),
+            } => StoryEvent::Followed((*leader)?),
             NodeEvent::Became {
                 role: Role::Candidate,
                 ..
-            } => Deed::Stood(None),
+            } => StoryEvent::Stood(None),
             NodeEvent::Became {
                 role: Role::Leader, ..
-            } => Deed::Won,
+            } => StoryEvent::Won,
             NodeEvent::Voted { candidate, .. } if *candidate != self.node => {
-                Deed::Voted(*candidate)
+                StoryEvent::Voted(*candidate)
             }
-            NodeEvent::Crashed(_) => Deed::Crashed,
+            NodeEvent::Crashed(_) => StoryEvent::Crashed,
             NodeEvent::Restored(_) | NodeEvent::LogReset { .. } => {
                 let is = frame.node(self.node)?;
                 self.told = Some((is.last_index(), is.applied));
-                Deed::Replaced
+                StoryEvent::Replaced
             }
             NodeEvent::Appended { entries } => {
                 let first = entries.first()?.index();
                 if first <= last {
-                    self.course.add(frame, self.node, Deed::Truncated(first));
+                    self.course
+                        .add(frame, self.node, StoryEvent::Truncated(first));
                 }
-                Deed::Received(first..=entries.last()?.index())
+                StoryEvent::Received(first..=entries.last()?.index())
             }
             _ => return None,
         })
@@ -125,15 +126,15 @@ impl Recovery {
 
     /// Tells how far the node has come at the end of a stop.
     fn sum_up(&mut self, is: &NodeFrame, frame: &Frame) {
-        let mut add = |deed| self.course.add(frame, self.node, deed);
+        let mut add = |story_event| self.course.add(frame, self.node, story_event);
         match self.told.replace((is.last_index(), is.applied)) {
             None => {
-                add(Deed::Restarted(is.last_index()));
+                add(StoryEvent::Restarted(is.last_index()));
                 if catalog_lags(is) {
-                    add(Deed::Lagged);
+                    add(StoryEvent::Lagged);
                 }
             }
-            Some((_, applied)) if applied < is.applied => add(Deed::AppliedUpTo(is.applied)),
+            Some((_, applied)) if applied < is.applied => add(StoryEvent::AppliedUpTo(is.applied)),
             Some(_) => {}
         }
         let leader = frame
@@ -154,7 +155,7 @@ impl Recovery {
                     }
         });
         if self.has_ended {
-            add(Deed::CaughtUp);
+            add(StoryEvent::CaughtUp);
         }
     }
 }

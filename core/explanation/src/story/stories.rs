@@ -10,10 +10,10 @@ use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
 
 use super::ahead::is_called_off;
-use super::course::{Course, Story};
-use super::deed::{Deed, Topic};
 use super::read::Read;
+use super::recorded::{RecordedStory, Story};
 use super::recovery::Recovery;
+use super::story_event::{StoryEvent, Topic};
 use super::write::Write;
 use super::{election, focus};
 use crate::stop::{Acknowledgement, ReadStep, beginning_with};
@@ -43,8 +43,8 @@ pub struct Stories {
     recoveries: Vec<Recovery>,
     /// The events of each of the user's actions.
     actions: VecDeque<Range<u64>>,
-    election: Option<Course>,
-    ended: VecDeque<Course>,
+    election: Option<RecordedStory>,
+    ended: VecDeque<RecordedStory>,
     /// The commands of client programs that have neither an entry nor a response.
     commands: VecDeque<(RequestId, Rc<[String]>)>,
     acknowledgements: VecDeque<Acknowledgement>,
@@ -115,7 +115,7 @@ impl Stories {
         &self.survival
     }
 
-    fn courses(&self) -> impl Iterator<Item = &Course> {
+    fn courses(&self) -> impl Iterator<Item = &RecordedStory> {
         let writes = self.writes.iter().map(|write| &write.course);
         let reads = self.reads.iter().map(|read| &read.course);
         let recoveries = self.recoveries.iter().map(|recovery| &recovery.course);
@@ -147,8 +147,8 @@ impl Stories {
             // These events only report a table.
             return;
         }
-        if let Some((node, deed)) = election::deed(trace, event, was, &self.frame) {
-            self.add_to_election(node, deed);
+        if let Some((node, story_event)) = election::story_event(trace, event, was, &self.frame) {
+            self.add_to_election(node, story_event);
         }
         for write in &mut self.writes {
             for ack in &acks {
@@ -204,7 +204,7 @@ impl Stories {
     }
 
     fn tell_split_vote(&mut self, event: &Event) {
-        let Some(deed) = election::split(self.system, event, &self.frame) else {
+        let Some(story_event) = election::split(self.system, event, &self.frame) else {
             return;
         };
         let writes = self
@@ -215,8 +215,8 @@ impl Stories {
             .map(|write| &mut write.course)
             .chain(&mut self.election)
         {
-            if !course.has(&deed) {
-                course.add(&self.frame, event.node(), deed.clone());
+            if !course.has(&story_event) {
+                course.add(&self.frame, event.node(), story_event.clone());
             }
         }
     }
@@ -236,7 +236,7 @@ impl Stories {
         }
         if is_repair {
             for write in &mut self.writes {
-                write.course.is_retired |= write.course.has(&Deed::Learned);
+                write.course.is_retired |= write.course.has(&StoryEvent::Learned);
             }
         }
         for recovery in &mut self.recoveries {
@@ -250,17 +250,17 @@ impl Stories {
         }
     }
 
-    fn add_to_election(&mut self, node: NodeId, deed: Deed) {
-        if election::begins(&deed, self.election.as_ref()) {
+    fn add_to_election(&mut self, node: NodeId, story_event: StoryEvent) {
+        if election::begins(&story_event, self.election.as_ref()) {
             if let Some(earlier) = self.election.take() {
                 push(&mut self.ended, earlier, MAX_ENDED);
             }
-            self.election = Some(Course::new(Topic::Election, &self.frame));
+            self.election = Some(RecordedStory::new(Topic::Election, &self.frame));
         }
         if let Some(course) = &mut self.election {
-            course.add(&self.frame, node, deed);
+            course.add(&self.frame, node, story_event);
         }
-        let is_over = |course: &mut Course| {
+        let is_over = |course: &mut RecordedStory| {
             !course.is_decided() && is_called_off(&course.story(self.system, u64::MAX).lines)
         };
         if let Some(course) = self.election.take_if(is_over) {
@@ -305,7 +305,7 @@ impl Stories {
     fn request(&mut self, subject: Subject, client: RequestId, node: NodeId) {
         if let Some(mut write) = Write::new(self.system, subject, node, &self.frame) {
             write.client = Some(client);
-            write.course.add(&self.frame, node, Deed::Asked);
+            write.course.add(&self.frame, node, StoryEvent::Asked);
             self.follow(write);
         }
     }
@@ -336,7 +336,7 @@ impl Stories {
             if first.is_held_by(leader) {
                 return first
                     .course
-                    .add(&self.frame, leader, Deed::Retried(entry.index()));
+                    .add(&self.frame, leader, StoryEvent::Retried(entry.index()));
             }
             client = first.client.take();
         }

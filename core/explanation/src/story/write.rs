@@ -9,13 +9,13 @@ use glassraft_world::{
     Action, Event, EventKind, MessageKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
 };
 
-use super::course::Course;
-use super::deed::{Deed, Topic};
+use super::recorded::RecordedStory;
+use super::story_event::{StoryEvent, Topic};
 use crate::stop::{Acknowledgement, redirection};
 
 #[derive(Debug)]
 pub(super) struct Write {
-    pub(super) course: Course,
+    pub(super) course: RecordedStory,
     system: SystemKind,
     /// The request or the client program that waits for the response.
     pub(super) client: Option<RequestId>,
@@ -43,7 +43,7 @@ impl Write {
         frame: &Frame,
     ) -> Option<Self> {
         Some(Self {
-            course: Course::new(topic(subject, node, frame)?, frame),
+            course: RecordedStory::new(topic(subject, node, frame)?, frame),
             system,
             client: None,
             appended: None,
@@ -78,7 +78,7 @@ impl Write {
         self.holders.insert(leader);
         if self.system != SystemKind::Redis {
             self.course
-                .add(frame, leader, Deed::Appended(entry.index()));
+                .add(frame, leader, StoryEvent::Appended(entry.index()));
         }
     }
 
@@ -94,7 +94,9 @@ impl Write {
 
     /// Whether the entry is committed, but only its leader knows.
     fn is_unannounced(&self) -> bool {
-        self.system.has_raft_log() && self.course.is_decided() && !self.course.has(&Deed::Learned)
+        self.system.has_raft_log()
+            && self.course.is_decided()
+            && !self.course.has(&StoryEvent::Learned)
     }
 
     /// Whether the node still has the entry, although it is lost.
@@ -134,28 +136,28 @@ impl Write {
         if is_news && ack.entries.contains(&entry.index()) && self.holders.contains(&ack.leader) {
             self.counted = is_own.then(|| ack.clone());
             if ack.from != ack.leader {
-                self.course.add(frame, ack.from, Deed::Acknowledged);
+                self.course.add(frame, ack.from, StoryEvent::Acknowledged);
             }
         }
     }
 
     /// Looks at the last event of a frame. `was` is the role of its node before it.
     pub(super) fn observe(&mut self, event: &Event, was: Option<Role>, frame: &Frame) {
-        let deed = match &event.kind {
+        let story_event = match &event.kind {
             EventKind::Program { id, .. }
                 if self.client == Some(*id) && redirection(event).is_some() =>
             {
-                redirection(event).map(Deed::Redirected)
+                redirection(event).map(StoryEvent::Redirected)
             }
             EventKind::Node { event: inner, .. } if self.lacks_leader() => match inner {
-                NodeEvent::Crashed(_) => Some(Deed::Crashed),
+                NodeEvent::Crashed(_) => Some(StoryEvent::Crashed),
                 NodeEvent::Became {
                     role: Role::Candidate,
                     ..
-                } => Some(Deed::Stood(None)),
+                } => Some(StoryEvent::Stood(None)),
                 NodeEvent::Became {
                     role: Role::Leader, ..
-                } => Some(Deed::Succeeded { has_entry: false }),
+                } => Some(StoryEvent::Succeeded { has_entry: false }),
                 _ => None,
             },
             EventKind::Node { node, event: inner } => frame
@@ -164,15 +166,15 @@ impl Write {
             EventKind::Sent { packet, .. } => {
                 let is_own = packet.kind == MessageKind::Proposal
                     && event.cause() == Some(self.course.start);
-                is_own.then_some(Deed::Forwarded)
+                is_own.then_some(StoryEvent::Forwarded)
             }
             EventKind::Responded { id, result, .. } if self.client == Some(*id) => {
                 self.client = None;
                 let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
                 match &**result {
                     Ok(Response::Txn(txn)) if is_object && !txn.succeeded => None,
-                    Ok(_) => Some(Deed::Responded),
-                    Err(error) => Some(Deed::Failed(error.to_string())),
+                    Ok(_) => Some(StoryEvent::Responded),
+                    Err(error) => Some(StoryEvent::Failed(error.to_string())),
                 }
             }
             EventKind::Program {
@@ -182,8 +184,8 @@ impl Write {
             } if self.client == Some(*id) => output.outcome.map(|outcome| {
                 self.client = None;
                 match outcome {
-                    Outcome::Done => Deed::Responded,
-                    Outcome::Refused | Outcome::Unknown => Deed::Failed(output.text.clone()),
+                    Outcome::Done => StoryEvent::Responded,
+                    Outcome::Refused | Outcome::Unknown => StoryEvent::Failed(output.text.clone()),
                 }
             }),
             EventKind::Program {
@@ -192,30 +194,31 @@ impl Write {
                 ..
             } if self.client == Some(*id) && *exit != 0 => {
                 self.client = None;
-                Some(Deed::Failed(String::new()))
+                Some(StoryEvent::Failed(String::new()))
             }
             EventKind::Acted { action, .. } if !self.course.is_decided() => {
                 self.on_network(action, frame)
             }
             _ => None,
         };
-        if let Some(deed) = deed {
-            self.course.add(frame, event.node(), deed);
+        if let Some(story_event) = story_event {
+            self.course.add(frame, event.node(), story_event);
         }
     }
 
-    fn on_network(&mut self, action: &Action, frame: &Frame) -> Option<Deed> {
+    fn on_network(&mut self, action: &Action, frame: &Frame) -> Option<StoryEvent> {
         let leader = self.appended.as_ref()?.1;
         for node in frame.nodes.iter().map(|other| other.node) {
             let is_cut = frame.links.get(leader, node).cut || frame.links.get(node, leader).cut;
             let cuts = node != leader && (action.cuts(leader, node) || action.cuts(node, leader));
             if cuts && self.awaits_election() && self.cut.insert(node) {
-                self.course.add(frame, node, Deed::CutOff(leader));
+                self.course.add(frame, node, StoryEvent::CutOff(leader));
             } else if !is_cut && self.cut.remove(&node) && *action != Action::Heal {
-                self.course.add(frame, node, Deed::Reconnected(leader));
+                self.course
+                    .add(frame, node, StoryEvent::Reconnected(leader));
             }
         }
-        (*action == Action::Heal).then_some(Deed::Healed)
+        (*action == Action::Heal).then_some(StoryEvent::Healed)
     }
 
     fn at_node(
@@ -224,7 +227,7 @@ impl Write {
         was: Option<Role>,
         is: &NodeFrame,
         frame: &Frame,
-    ) -> Option<Deed> {
+    ) -> Option<StoryEvent> {
         let (entry, _) = self.appended.as_ref()?;
         let (node, index) = (is.node, entry.index());
         let had = self.holders.contains(&node);
@@ -238,18 +241,20 @@ impl Write {
                 self.holders.insert(node);
                 None
             }
-            NodeEvent::Appended { .. } => self.forget(node).then_some(Deed::Overwritten),
-            NodeEvent::Crashed(_) if had && !has() => self.forget(node).then_some(Deed::Lost),
+            NodeEvent::Appended { .. } => self.forget(node).then_some(StoryEvent::Overwritten),
+            NodeEvent::Crashed(_) if had && !has() => self.forget(node).then_some(StoryEvent::Lost),
             NodeEvent::Crashed(_) => (self.is_open()
                 || self.is_unannounced() && was == Some(Role::Leader) && frame.nodes.len() > 1)
-                .then_some(Deed::Crashed),
+                .then_some(StoryEvent::Crashed),
             NodeEvent::Halted {
                 reason: HaltReason::Removed,
-            } if is_change && is.applied <= index && is.commit >= index => Some(Deed::Removed),
+            } if is_change && is.applied <= index && is.commit >= index => {
+                Some(StoryEvent::Removed)
+            }
             NodeEvent::Configured { configuration }
                 if is_change && had && self.takes_effect(is, index) =>
             {
-                Some(Deed::Configured(
+                Some(StoryEvent::Configured(
                     configuration
                         .outgoing
                         .is_empty()
@@ -259,13 +264,13 @@ impl Write {
             NodeEvent::Restored(_) | NodeEvent::LogReset { .. }
                 if !self.course.is_decided() && is.entry(index).is_none() =>
             {
-                self.forget(node).then_some(Deed::Replaced)
+                self.forget(node).then_some(StoryEvent::Replaced)
             }
             NodeEvent::Synced { through } if had && *through >= index => {
                 let is_new = self.stored.insert(node);
                 match self.system {
                     SystemKind::Redis => self.apply(is),
-                    _ => is_new.then_some(Deed::Stored),
+                    _ => is_new.then_some(StoryEvent::Stored),
                 }
             }
             NodeEvent::Committed { .. } => self.on_commit(is, frame),
@@ -274,11 +279,11 @@ impl Write {
                 changes,
             } if had && *last >= index => {
                 let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
-                let deed = self.apply(is)?;
+                let story_event = self.apply(is)?;
                 Some(if is_object && changes.is_empty() {
-                    Deed::Refused
+                    StoryEvent::Refused
                 } else {
-                    deed
+                    story_event
                 })
             }
             NodeEvent::Became { role, .. }
@@ -289,10 +294,10 @@ impl Write {
                         self.has_successor = true;
                         // The log does not tell what a snapshot contains.
                         (had || index >= is.first_index)
-                            .then_some(Deed::Succeeded { has_entry: had })
+                            .then_some(StoryEvent::Succeeded { has_entry: had })
                     }
-                    _ if was == Some(Role::Leader) => Some(Deed::SteppedDown),
-                    Role::Candidate if !self.has_successor => Some(Deed::Stood(None)),
+                    _ if was == Some(Role::Leader) => Some(StoryEvent::SteppedDown),
+                    Role::Candidate if !self.has_successor => Some(StoryEvent::Stood(None)),
                     _ => None,
                 }
             }
@@ -316,15 +321,15 @@ impl Write {
     }
 
     /// `None` if the node has applied the entry before, and does so again after a restart.
-    fn apply(&mut self, is: &NodeFrame) -> Option<Deed> {
+    fn apply(&mut self, is: &NodeFrame) -> Option<StoryEvent> {
         self.applied.insert(is.node).then_some(match is.role() {
-            _ if self.system == SystemKind::Redis => Deed::Executed,
-            Some(Role::Leader) => Deed::Applied,
-            _ => Deed::Learned,
+            _ if self.system == SystemKind::Redis => StoryEvent::Executed,
+            Some(Role::Leader) => StoryEvent::Applied,
+            _ => StoryEvent::Learned,
         })
     }
 
-    fn on_commit(&mut self, is: &NodeFrame, frame: &Frame) -> Option<Deed> {
+    fn on_commit(&mut self, is: &NodeFrame, frame: &Frame) -> Option<StoryEvent> {
         let (entry, _) = self.appended.as_ref()?;
         let decides = self.is_open() && self.system != SystemKind::Redis;
         if is.commit < entry.index() || !self.holders.contains(&is.node) {
@@ -332,7 +337,7 @@ impl Write {
             let rival = is.entry(is.commit.min(entry.index())).filter(|_| decides)?;
             self.is_superseded =
                 rival != entry && (rival.index() == entry.index() || rival.term() > entry.term());
-            return self.is_superseded.then_some(Deed::Superseded);
+            return self.is_superseded.then_some(StoryEvent::Superseded);
         }
         if decides {
             let last_term = is.entry(is.commit).map_or(0, LogEntry::term);
@@ -340,15 +345,15 @@ impl Write {
                 .counted
                 .as_ref()
                 .filter(|ack| frame.events <= ack.events.end && frame.changed_rules().is_empty());
-            let (node, deed) = match deciding {
-                Some(ack) if ack.from == is.node => (is.node, Deed::DecidedByDisk),
-                Some(ack) => (ack.from, Deed::Decided),
+            let (node, story_event) = match deciding {
+                Some(ack) if ack.from == is.node => (is.node, StoryEvent::DecidedByDisk),
+                Some(ack) => (ack.from, StoryEvent::Decided),
                 None if last_term > entry.term() && self.system.has_raft_log() => {
-                    (is.node, Deed::CommittedWith(last_term))
+                    (is.node, StoryEvent::CommittedWith(last_term))
                 }
-                None => (is.node, Deed::Committed),
+                None => (is.node, StoryEvent::Committed),
             };
-            self.course.add(frame, node, deed);
+            self.course.add(frame, node, story_event);
         }
         // The other systems report no separate event when they apply an entry.
         if self.system.has_raft_log() {

@@ -1,7 +1,7 @@
 //! How far an exhaustive search has shown each change to be safe. `tests/native/paper_raft/safe.rs` writes `searched.txt`.
 
 use glassraft_base::{Wording, wording};
-use glassraft_explore::{Bounds, Question, needs_reconfiguration, needs_snapshot, untimed};
+use glassraft_explore::{Bounds, SearchProblem, needs_reconfiguration, needs_snapshot, untimed};
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 
@@ -58,14 +58,14 @@ impl Searched {
 
     /// Asks whether some changes are safe, beginning with a new cluster unless that could elect no leader.
     #[must_use]
-    pub fn question(changes: RuleChanges, bounds: Bounds) -> Question {
+    pub fn question(changes: RuleChanges, bounds: Bounds) -> SearchProblem {
         let logs = (0..bounds.nodes).map(|row| vec![1; usize::from(row == 0)]);
         let table = Table::of_logs(logs.collect())
             .ok()
             .filter(|_| changes.iter().any(needs_head_start));
-        Question {
+        SearchProblem {
             bounds,
-            ..Question::new(table, changes, None)
+            ..SearchProblem::new(table, changes, None)
         }
     }
 

@@ -10,17 +10,17 @@ use super::members::MembershipChange;
 use super::outcome::{Arranged, Obstacle};
 use super::split_vote::split_votes;
 use super::stage::Stage;
-use super::standing::{Need, Standing, newcomer};
+use super::voters::{ConnectedVoters, Need, newcomer};
 
 /// The questions that work from this moment on, the most obvious first. It only reads the frame.
 #[must_use]
 pub fn offered(frame: &Frame, setup: &Setup) -> Vec<WhatIf> {
-    let standing = Standing::of(frame, setup);
+    let standing = ConnectedVoters::of(frame, setup);
     let all = WhatIf::ALL.iter().copied();
     all.filter(|question| fits(*question, &standing)).collect()
 }
 
-fn fits(question: WhatIf, standing: &Standing<'_>) -> bool {
+fn fits(question: WhatIf, standing: &ConnectedVoters<'_>) -> bool {
     question.needs().iter().all(|need| standing.has(*need))
 }
 
@@ -61,7 +61,7 @@ impl Arrangement {
     /// # Errors
     /// It does not work now, or needs more than lines.
     pub fn lines(self, run: &Run) -> Result<(NodeId, String), Obstacle> {
-        let (standing, mut cast) = (Standing::of(run.frame(), run.setup()), Cast::of(run));
+        let (standing, mut cast) = (ConnectedVoters::of(run.frame(), run.setup()), Cast::of(run));
         let lines = match self {
             Self::Members(change) => match change.accepted_at(run)?.saturating_sub(run.now()) {
                 0 => vec![change.line()],
@@ -106,7 +106,7 @@ fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<
     Ok(())
 }
 
-fn lines_of(steps: &[Step], standing: &Standing<'_>, cast: &mut Cast) -> Vec<String> {
+fn lines_of(steps: &[Step], standing: &ConnectedVoters<'_>, cast: &mut Cast) -> Vec<String> {
     let lines = steps.iter().flat_map(|step| match *step {
         Step::Line(line) | Step::Try(line) => vec![cast.fill(line)],
         Step::If(need, then) if standing.has(need) => lines_of(then, standing, cast),

@@ -19,7 +19,7 @@ use glassraft_world::SystemKind;
 
 use crate::fresh_values::fresh_values;
 
-use super::standing::{Need, Standing};
+use super::voters::{ConnectedVoters, Need};
 use super::writing::{first_key, write_line};
 
 pub(super) struct Cast {
@@ -34,7 +34,7 @@ pub(super) struct Cast {
 impl Cast {
     pub(super) fn of(run: &Run) -> Self {
         let (frame, setup) = (run.frame(), run.setup());
-        let (standing, system) = (Standing::of(frame, setup), setup.system_kind());
+        let (standing, system) = (ConnectedVoters::of(frame, setup), setup.system_kind());
         let leader = frame.leader().map_or(prompt_node(frame), |own| own.node);
         let without =
             |node| Vec::from_iter(standing.working.iter().copied().filter(|it| *it != node));

@@ -5,7 +5,7 @@
 use glassraft_world::SystemKind;
 
 use super::outcome::Preparation;
-use super::standing::Need::{
+use super::voters::Need::{
     self, Connections, Crashed, Cut, Leader, Not, OtherDelay, OtherLoss, OtherTimeouts,
     OtherTiming, Outnumbered, Outsider, OwnEntry, Paused, PlainElections, Removable, Room, Running,
     Spare, Steady, SyncsFirst, System, Value, Working,

@@ -7,7 +7,7 @@ use glassraft_run::Run;
 
 use super::outcome::{Obstacle, Preparation};
 use super::stage::Stage;
-use super::standing::{is_awaited, needed_for_change};
+use super::voters::{is_awaited, needed_for_change};
 
 /// A change of etcd's members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use glassraft_run::Run;
 use glassraft_share::Position;
 
 use super::outcome::{Arranged, Obstacle, Preparation};
-use super::standing::{Need, Standing};
+use super::voters::{ConnectedVoters, Need};
 
 /// The longest that a line or a wait for a leader may take.
 const MAX_WAIT_US: Micros = 60_000_000;
@@ -31,8 +31,8 @@ impl<'a> Stage<'a> {
         }
     }
 
-    pub(super) fn standing(&self) -> Standing<'_> {
-        Standing::of(self.run.frame(), self.run.setup())
+    pub(super) fn standing(&self) -> ConnectedVoters<'_> {
+        ConnectedVoters::of(self.run.frame(), self.run.setup())
     }
 
     /// Types a line at its prompt or else at the leader, and waits for its success unless it is a background job.

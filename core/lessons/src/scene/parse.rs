@@ -64,7 +64,7 @@ pub(super) struct Step {
     /// The start of the new run, if the run begins anew for this step.
     pub(super) again: Option<(Setup, Opening)>,
     pub(super) part: Part,
-    pub(super) question: Option<Question>,
+    pub(super) question: Option<ParsedQuestion>,
 }
 
 /// Texts, and the console lines that the run executes for them.
@@ -82,7 +82,7 @@ pub(super) struct Part {
 
 /// A question at the pause of a step.
 #[derive(Debug)]
-pub(super) struct Question {
+pub(super) struct ParsedQuestion {
     pub(super) text: LocatedText,
     pub(super) answers: Vec<LocatedText>,
     /// Why each answer is wrong, if the scene says so.
@@ -477,7 +477,7 @@ impl Step {
             .into_iter()
             .map(|answer| (answer.text, answer.reason))
             .unzip();
-        self.question = Some(Question {
+        self.question = Some(ParsedQuestion {
             text,
             answers,
             reasons,

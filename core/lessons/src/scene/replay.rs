@@ -2,7 +2,7 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::notation;
-use glassraft_logs::{Answers, Deed, Duty, Effort, Held, Table};
+use glassraft_logs::{Answers, Duty, Effort, Held, HistoryStep, Table};
 use glassraft_raft::{Deferral, Order, Request, Setting};
 use glassraft_run::Run;
 use glassraft_world::{Action, DurationRange, LinkChange, Setup, SystemKind};
@@ -20,10 +20,10 @@ const MAX_PROPOSED: u64 = 64;
 /// played the history, and have ended with all that the table states.
 #[must_use]
 pub fn replayed_answers(table: &Table, effort: Effort) -> Answers {
-    Answers::replayed(table, effort, |deeds| replay(table, deeds))
+    Answers::replayed(table, effort, |history_steps| replay(table, history_steps))
 }
 
-fn replay(table: &Table, deeds: &[Deed]) -> Option<Vec<Held>> {
+fn replay(table: &Table, history_steps: &[HistoryStep]) -> Option<Vec<Held>> {
     let nodes = table.nodes().last()?.number();
     let mut setup = Setup {
         nodes,
@@ -44,14 +44,14 @@ fn replay(table: &Table, deeds: &[Deed]) -> Option<Vec<Held>> {
         run.act(Order::Members(members.to_vec()).action()).ok()?;
     }
     let mut crashed = vec![None; nodes.into()];
-    for deed in deeds {
-        if let Deed::Crash(node) = *deed {
+    for history_step in history_steps {
+        if let HistoryStep::Crash(node) = *history_step {
             crashed[node.index()] = Some(Held {
                 is_down: true,
                 ..held(&run, node)?
             });
         }
-        for (action, _) in actions(deed) {
+        for (action, _) in actions(history_step) {
             run.act(action).ok()?;
             run.advance(run.now() + PAUSE_US);
         }
@@ -99,10 +99,10 @@ pub(super) fn stand_line(node: NodeId, term: u64, asks: &[NodeId]) -> String {
 }
 
 /// The actions that bring a deed about, each with the console lines that do the same.
-pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
+pub(super) fn actions(history_step: &HistoryStep) -> Vec<(Action, String)> {
     let crash = |node| (Action::Crash { node }, format!("kill {node}\n"));
-    match *deed {
-        Deed::Stand {
+    match *history_step {
+        HistoryStep::Stand {
             node,
             term,
             ref asks,
@@ -119,7 +119,7 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
                 (order.at(node), stand_line(node, term, asks)),
             )
         }
-        Deed::LateRequest {
+        HistoryStep::LateRequest {
             from,
             to,
             term,
@@ -135,7 +135,7 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
             );
             vec![(Order::Hand { from, request }.at(to), lines)]
         }
-        Deed::Append { leader, count: all } => batches(all as u64)
+        HistoryStep::Append { leader, count: all } => batches(all as u64)
             .map(|count| {
                 (
                     Order::Propose { count }.at(leader),
@@ -143,7 +143,7 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
                 )
             })
             .collect(),
-        Deed::Replicate {
+        HistoryStep::Replicate {
             leader,
             to,
             through,
@@ -157,17 +157,17 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
             let line = format!("replicate {leader} > {to} through {through}\n");
             exchange(leader, &[to], is_answered, (order.at(leader), line))
         }
-        Deed::Restart(node) => vec![
+        HistoryStep::Restart(node) => vec![
             crash(node),
             (Action::Restart { node }, format!("restart {node}\n")),
         ],
-        Deed::Crash(node) => vec![crash(node)],
-        Deed::Configure {
+        HistoryStep::Crash(node) => vec![crash(node)],
+        HistoryStep::Configure {
             leader,
             ref configuration,
             single,
         } => vec![change(leader, &configuration.voters, single)],
-        Deed::BackUp { leader, to, count } => {
+        HistoryStep::BackUp { leader, to, count } => {
             let order = Order::Replicate {
                 to,
                 through: Some(0),
@@ -181,11 +181,11 @@ pub(super) fn actions(deed: &Deed) -> Vec<(Action, String)> {
                 count
             ]
         }
-        Deed::Snapshot(node, index) => vec![(
+        HistoryStep::Snapshot(node, index) => vec![(
             Order::Snapshot(Some(index as u64)).at(node),
             format!("snapshot {node} through {index}\n"),
         )],
-        Deed::Defer(node, duty) => vec![deferral(node, duty)],
+        HistoryStep::Defer(node, duty) => vec![deferral(node, duty)],
     }
 }
 

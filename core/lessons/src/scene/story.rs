@@ -8,7 +8,7 @@ use std::ops::Range;
 use glassraft_base::NodeId;
 use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
-use glassraft_logs::{Deed, Example, Passage, Round, Row, Sentence, Table};
+use glassraft_logs::{Example, HistoryStep, Passage, Round, Row, Sentence, Table};
 
 use super::parse::MAX_STEPS;
 use super::replay::{actions, batches, stand_line};
@@ -29,7 +29,7 @@ pub struct Beat {
     restarted: Vec<NodeId>,
     passages: Range<usize>,
     /// The lines that act, and those that check the result.
-    deeds: String,
+    history_steps: String,
     checks: String,
 }
 
@@ -79,7 +79,7 @@ impl Beat {
     /// The console lines, which end with `expect` lines for the leader and the logs.
     #[must_use]
     pub fn lines(&self) -> String {
-        format!("{}{}", self.deeds, self.checks)
+        format!("{}{}", self.history_steps, self.checks)
     }
 }
 
@@ -167,7 +167,7 @@ fn at_start(start: &Table) -> Beat {
         rounds: 0..0,
         passages: 0..0,
         restarted: Vec::new(),
-        deeds: String::new(),
+        history_steps: String::new(),
         checks: format!(
             "expect no leader\n{}",
             expect_logs(logs, start.first_index())
@@ -181,12 +181,15 @@ fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
             .rounds()
             .partition_point(|round| round.term() < term)
     };
-    let restarted = passage.deeds.iter().filter_map(|deed| match deed {
-        Deed::Restart(node) => Some(*node),
-        _ => None,
-    });
-    let mut deeds: String = passage
-        .deeds
+    let restarted = passage
+        .history_steps
+        .iter()
+        .filter_map(|history_step| match history_step {
+            HistoryStep::Restart(node) => Some(*node),
+            _ => None,
+        });
+    let mut history_steps: String = passage
+        .history_steps
         .iter()
         .flat_map(actions)
         .map(|(_, lines)| lines)
@@ -210,9 +213,12 @@ fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
     }
     if index + 1 == example.passages().len() {
         // Whoever plays on from here should find ordinary nodes.
-        let mut all = example.passages().iter().flat_map(|each| &each.deeds);
-        if all.any(|deed| matches!(deed, Deed::Defer(..))) {
-            deeds += "defer all nothing\n";
+        let mut all = example
+            .passages()
+            .iter()
+            .flat_map(|each| &each.history_steps);
+        if all.any(|history_step| matches!(history_step, HistoryStep::Defer(..))) {
+            history_steps += "defer all nothing\n";
         }
         for (node, own) in example
             .start()
@@ -231,7 +237,7 @@ fn of_passage(example: &Example, index: usize, passage: &Passage) -> Beat {
         rounds: rounds_before(passage.term)..rounds_before(passage.term + 1),
         restarted: restarted.collect(),
         passages: index..index + 1,
-        deeds,
+        history_steps,
         checks,
     }
 }
@@ -243,7 +249,7 @@ fn merged(first: Beat, second: Beat) -> Beat {
         rounds: first.rounds.start..second.rounds.end,
         passages: first.passages.start..second.passages.end,
         restarted: first.restarted,
-        deeds: first.deeds + &second.deeds,
+        history_steps: first.history_steps + &second.history_steps,
         checks: second.checks,
     }
 }
@@ -280,7 +286,7 @@ impl Teller {
             rounds: position..position + 1,
             passages: index..index + 1,
             restarted: Vec::new(),
-            deeds: String::new(),
+            history_steps: String::new(),
             checks: format!(
                 "expect leader {leader} and term = {term}\n{}",
                 expect_logs(shown, self.first_index)
@@ -289,18 +295,19 @@ impl Teller {
         match passage.sentences[..] {
             [Sentence::Appends { count, .. }] => {
                 let lines = batches(count).map(|batch| format!("propose {leader} {batch}\n"));
-                (beat.kind, beat.deeds) = (BeatKind::Append, lines.collect());
+                (beat.kind, beat.history_steps) = (BeatKind::Append, lines.collect());
             }
             [Sentence::Replicates { last, .. }] => {
-                (beat.kind, beat.deeds) = (BeatKind::Copies, replication(round));
+                (beat.kind, beat.history_steps) = (BeatKind::Copies, replication(round));
                 let (holders, is_last) = (receivers(round, last), position + 1 == rounds.len());
                 // Followers learn of a commit only from a further message, and the story would end without one.
                 if is_last && round.appends() > 0 && holders.len() >= passage.nodes.len() / 2 {
-                    beat.deeds += &format!("replicate {leader} > {}\n", notation::nodes(&holders));
+                    beat.history_steps +=
+                        &format!("replicate {leader} > {}\n", notation::nodes(&holders));
                     beat.checks += &format!("expect commit = {last} on {leader}\n");
                 }
             }
-            _ => (beat.restarted, beat.deeds) = self.election(round),
+            _ => (beat.restarted, beat.history_steps) = self.election(round),
         }
         beat
     }

@@ -1,7 +1,7 @@
 //! The outcome of a search in words, with everything that qualifies it.
 
 use glassraft_base::{Wording, wording};
-use glassraft_explore::{Ending, Outcome, Question, needs_reconfiguration, needs_snapshot};
+use glassraft_explore::{Ending, Outcome, SearchProblem, needs_reconfiguration, needs_snapshot};
 use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_raft::RuleChange;
 use glassraft_world::promises::Promise;
@@ -35,7 +35,7 @@ impl Answer {
     /// # Errors
     /// The replay does not confirm the finding, which is a bug.
     pub fn new(
-        question: &Question,
+        question: &SearchProblem,
         outcome: &Outcome,
         spelling: Spelling,
     ) -> Result<Self, Wording> {
@@ -58,7 +58,7 @@ impl Answer {
     }
 }
 
-fn headline(question: &Question, outcome: &Outcome, spelling: Spelling) -> Wording {
+fn headline(question: &SearchProblem, outcome: &Outcome, spelling: Spelling) -> Wording {
     let states = (spelling.number)(outcome.states);
     match &outcome.ending {
         Ending::Violation(promise, _) => wording!(
@@ -95,12 +95,12 @@ fn headline(question: &Question, outcome: &Outcome, spelling: Spelling) -> Wordi
 }
 
 /// Whether the table has a node to which a reply could still matter.
-fn awaits_replies(question: &Question) -> bool {
+fn awaits_replies(question: &SearchProblem) -> bool {
     let mut rows = question.table.iter().flat_map(Table::rows);
     rows.any(|row| !row.is_down() && (row.leads() || row.is_candidate()))
 }
 
-fn about_finding(question: &Question, finding: &Finding, spelling: Spelling) -> Vec<Wording> {
+fn about_finding(question: &SearchProblem, finding: &Finding, spelling: Spelling) -> Vec<Wording> {
     let shortest = (finding.moments.len() > 1).then(|| {
         wording!("Within these bounds, this is the shortest of the runs that delay the fewest messages at a time.")
     });
@@ -116,7 +116,7 @@ fn about_finding(question: &Question, finding: &Finding, spelling: Spelling) -> 
     besides.into_iter().chain(shortest).collect()
 }
 
-fn about_absence(question: &Question, outcome: &Outcome, spelling: Spelling) -> Vec<Wording> {
+fn about_absence(question: &SearchProblem, outcome: &Outcome, spelling: Spelling) -> Vec<Wording> {
     let changes = question.changes.iter();
     let mut caveats: Vec<Wording> = changes
         .flat_map(|change| about_change(change, question, outcome, spelling))
@@ -179,7 +179,7 @@ fn impossibility(table: &Table) -> Option<Wording> {
 /// Why a change may be harmful although the search has found nothing.
 fn about_change(
     change: RuleChange,
-    question: &Question,
+    question: &SearchProblem,
     outcome: &Outcome,
     spelling: Spelling,
 ) -> Vec<Wording> {
@@ -203,7 +203,7 @@ fn about_change(
             property = (spelling.property)(promise)
         ));
         if !is_unseen
-            && let Some(Question {
+            && let Some(SearchProblem {
                 table: Some(table),
                 bounds,
                 ..

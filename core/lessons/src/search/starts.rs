@@ -1,6 +1,6 @@
 //! Where a search has to start for the changes about which a new cluster tells little.
 
-use glassraft_explore::{Bounds, Question};
+use glassraft_explore::{Bounds, SearchProblem};
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
 
@@ -8,9 +8,9 @@ use crate::harm::{Fact, Script, Searched};
 
 /// The question with which a user can check the verdict on a change.
 #[must_use]
-pub fn question_about(change: RuleChange) -> Question {
+pub fn question_about(change: RuleChange) -> SearchProblem {
     let changes = RuleChanges::default().with(change);
-    let usual = Question::new(None, changes, None).bounds;
+    let usual = SearchProblem::new(None, changes, None).bounds;
     let bounds = Searched::of(change).map_or(usual, |_| Searched::bounds(change));
     Fact::Distant
         .about(change)
@@ -27,10 +27,10 @@ fn own_start(change: RuleChange) -> Option<(&'static str, u64, u64)> {
 
 /// The table of a run in which a change does its harm, with bounds that just include that run.
 #[must_use]
-pub fn around_known_run(change: RuleChange) -> Option<Question> {
+pub fn around_known_run(change: RuleChange) -> Option<SearchProblem> {
     let (script, changes) = (Script::of(change)?, RuleChanges::default().with(change));
     if let Some((table, terms, entries)) = own_start(change) {
-        let mut question = Question::new(Some(table.parse().ok()?), changes, None);
+        let mut question = SearchProblem::new(Some(table.parse().ok()?), changes, None);
         let bounds = &mut question.bounds;
         (bounds.terms, bounds.entries) = (terms, entries);
         (bounds.snapshots, bounds.reconfigurations) = (
@@ -47,7 +47,7 @@ pub fn around_known_run(change: RuleChange) -> Option<Question> {
             .chain([played.start()])
             .flat_map(|frame| &frame.nodes)
     };
-    let mut question = Question::new(Some(script.start().clone()), changes, None);
+    let mut question = SearchProblem::new(Some(script.start().clone()), changes, None);
     question.bounds.terms = nodes().map(|node| node.term).max()?;
     question.bounds.entries = nodes().map(|node| node.last_index()).max()?;
     question.bounds.snapshots = nodes().map(|node| node.snapshot_index).max()?;

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::scene::{SceneError, Text};
 use glassraft_base::{Micros, RequestId, Wording, wording};
-use glassraft_console::{ConditionContext, Course, Past, Progress};
+use glassraft_console::{ConditionContext, Objective, Past, Progress};
 use glassraft_run::check::{Chronicle, RunObserver};
 use glassraft_run::{Frame, Receipt, RecordedAction, Run};
 use glassraft_share::Position;
@@ -95,8 +95,12 @@ impl Judge {
     #[must_use]
     pub fn new(task: Rc<PreparedTask>) -> Self {
         let setup = &task.preparation.setup;
-        let needs_observer = task.courses.iter().flatten().any(Course::is_about_promises);
-        let untouched = |courses: &Vec<Course>| vec![Progress::default(); courses.len()];
+        let needs_observer = task
+            .courses
+            .iter()
+            .flatten()
+            .any(Objective::is_about_promises);
+        let untouched = |courses: &Vec<Objective>| vec![Progress::default(); courses.len()];
         Self {
             frame: Frame::new(setup.nodes),
             before: None,

@@ -7,6 +7,7 @@
 //! The verdict is a function of the task and the recording. So marking homework needs nothing but the links of a class,
 //! and believes none of them.
 
+mod action_kind;
 mod attempt;
 mod built_in;
 mod credit;
@@ -14,7 +15,6 @@ mod deeds;
 mod judge;
 mod likeness;
 mod link;
-mod means;
 mod parse;
 mod prepare;
 mod rules;

@@ -13,7 +13,7 @@ use glassraft_collections::DynSort as _;
 use glassraft_run::systems;
 use glassraft_world::{Setup, SystemKind};
 
-use super::means::Allowed;
+use super::action_kind::Allowed;
 use super::vary::Vary;
 
 /// The maximum number of goals, of conditions in a goal, and of hints.

@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use crate::scene::{LocatedText, Names, Picture, SceneError, ScenePlayer, Text, Translation};
 use glassraft_base::{Behaviour, MAX_NODES, NodeId};
-use glassraft_console::Course;
+use glassraft_console::Objective;
 use glassraft_run::{Frame, Recording, Run, RunPosition};
 use glassraft_world::{Action, ClockChange, Setup};
 
-use super::means::Allowed;
+use super::action_kind::Allowed;
 use super::parse::{Goal, Task, about_task};
 
 /// A task whose texts and conditions have the facts of its run.
@@ -29,7 +29,7 @@ pub struct PreparedTask {
     /// The run up to `start`.
     pub(super) preparation: Recording,
     /// For each goal, all that has to hold.
-    pub(super) courses: Vec<Vec<Course>>,
+    pub(super) courses: Vec<Vec<Objective>>,
     pub(super) allowed: Allowed,
     /// It gets its facts when the task is solved.
     pub(super) why: Vec<LocatedText>,
@@ -165,12 +165,12 @@ fn sign(run: &mut Run, signature: u64) -> Result<(), SceneError> {
     Ok(())
 }
 
-fn courses(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Course>, SceneError> {
+fn courses(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Objective>, SceneError> {
     // A goal can name a node that has yet to join.
     let all_nodes = Frame::new(MAX_NODES);
     let parsed = goal.conditions.iter().map(|(line, text)| {
         let filled = names.fill(text, frame);
-        let course = filled.and_then(|words| Course::parse_line(&words, &all_nodes));
+        let course = filled.and_then(|words| Objective::parse_line(&words, &all_nodes));
         course.map_err(|reason| about_task(SceneError::new(*line, reason)))
     });
     parsed.collect()

@@ -16,5 +16,5 @@ pub use glassraft_experiments::ms;
 pub use glassraft_logs::Names;
 pub use outcome::Outcome;
 pub use question::Timing;
-pub use read::Reading;
+pub use read::ParsedTiming;
 pub use step::{Flight, Reign, Step, StepKind, Tie};

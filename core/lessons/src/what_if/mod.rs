@@ -8,5 +8,7 @@ mod report;
 mod storyboard;
 
 pub use answered::{Answered, Asked, TableTopic};
-pub use report::{Chance, Commit, Course, Prospect, Ranking, Reach, Repaired, Report, Survivors};
+pub use report::{
+    Chance, Commit, Prospect, Ranking, Reach, RepairKind, Repaired, Report, Survivors,
+};
 pub use storyboard::{Caption, Pace};

@@ -215,12 +215,12 @@ impl Commit {
 pub struct Repaired {
     pub plain: Repair,
     pub fast: Repair,
-    pub course: Course,
+    pub course: RepairKind,
 }
 
 /// What there is to tell about a repair.
 #[derive(Debug, PartialEq, Eq)]
-pub enum Course {
+pub enum RepairKind {
     /// The follower needs the snapshot, as this story says.
     Snapshot(Wording),
     /// It accepts the first request.
@@ -237,10 +237,10 @@ impl Repaired {
         let both = std::iter::zip(Repair::all(table, false), Repair::all(table, true));
         let all = both.map(|(plain, fast)| Self {
             course: match plain.snapshot_story() {
-                Some(story) => Course::Snapshot(story),
-                None if plain.refused().is_empty() => Course::Accepts,
-                None if plain.next_indexes() == fast.next_indexes() => Course::BacksUpAlike,
-                None => Course::BacksUp,
+                Some(story) => RepairKind::Snapshot(story),
+                None if plain.refused().is_empty() => RepairKind::Accepts,
+                None if plain.next_indexes() == fast.next_indexes() => RepairKind::BacksUpAlike,
+                None => RepairKind::BacksUp,
             },
             plain,
             fast,

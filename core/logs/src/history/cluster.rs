@@ -2,7 +2,7 @@
 
 use glassraft_base::{Configuration, NodeId};
 
-use crate::deed::{Deed, Duty, Held};
+use crate::history_step::{Duty, Held, HistoryStep};
 use crate::membership::{Membership, difference, is_joint, is_member, is_quorum};
 use crate::rank::{length, rank, shared};
 use crate::table::{Table, node};
@@ -67,10 +67,10 @@ impl Cluster {
         !own.leads && self.membership.may_stand(row, &own.log, own.commit)
     }
 
-    /// The deed with which a leader appends a configuration.
-    pub(super) fn configuring(&self, leader: usize, new: &Configuration) -> Deed {
+    /// The step with which a leader appends a configuration.
+    pub(super) fn configuring(&self, leader: usize, new: &Configuration) -> HistoryStep {
         let old = self.configuration(leader);
-        Deed::Configure {
+        HistoryStep::Configure {
             leader: node(leader),
             configuration: new.clone(),
             single: difference(&old.voters, &new.voters)
@@ -79,11 +79,16 @@ impl Cluster {
         }
     }
 
-    /// The deeds with which a follower gets entries, while its leader learns nothing of it.
-    pub(super) fn unacknowledged(&self, leader: usize, row: usize, through: usize) -> Vec<Deed> {
+    /// The steps with which a follower gets entries, while its leader learns nothing of it.
+    pub(super) fn unacknowledged(
+        &self,
+        leader: usize,
+        row: usize,
+        through: usize,
+    ) -> Vec<HistoryStep> {
         let own = &self.nodes[leader];
         let matching = shared(&own.log, &self.nodes[row].log);
-        let send = |last, is_answered| Deed::Replicate {
+        let send = |last, is_answered| HistoryStep::Replicate {
             leader: node(leader),
             to: node(row),
             through: last,
@@ -93,7 +98,7 @@ impl Cluster {
         let first = if matching < own.snapshot {
             Some(send(own.snapshot, true))
         } else {
-            (count > 0).then(|| Deed::BackUp {
+            (count > 0).then(|| HistoryStep::BackUp {
                 leader: node(leader),
                 to: node(row),
                 count,
@@ -107,16 +112,16 @@ impl Cluster {
         self.previous[leader][follower]
     }
 
-    /// `None` if the deed cannot happen now.
-    pub(super) fn play(&mut self, deed: &Deed) -> Option<()> {
-        match *deed {
-            Deed::Stand {
+    /// `None` if the step cannot happen now.
+    pub(super) fn play(&mut self, history_step: &HistoryStep) -> Option<()> {
+        match *history_step {
+            HistoryStep::Stand {
                 node,
                 term,
                 ref asks,
                 is_answered,
             } => self.stand(node, term, asks, is_answered)?,
-            Deed::LateRequest {
+            HistoryStep::LateRequest {
                 from,
                 to,
                 term,
@@ -131,23 +136,23 @@ impl Cluster {
                 self.grants(to, from, term, last);
                 self.observe(from, self.nodes[to.index()].term);
             }
-            Deed::Append { leader, count } => {
+            HistoryStep::Append { leader, count } => {
                 let own = self.up(leader).filter(|own| own.leads)?;
                 own.log.resize(own.log.len() + count, own.term);
                 self.advance_commit(leader.index());
             }
-            Deed::Replicate {
+            HistoryStep::Replicate {
                 leader,
                 to,
                 through,
                 is_answered,
             } => self.replicate(leader, to, through, is_answered)?,
-            Deed::Restart(node) => {
+            HistoryStep::Restart(node) => {
                 let own = self.up(node)?;
                 (own.leads, own.is_candidate, own.commit) = (false, false, own.snapshot);
             }
-            Deed::Crash(node) => self.up(node)?.is_down = true,
-            Deed::Configure {
+            HistoryStep::Crash(node) => self.up(node)?.is_down = true,
+            HistoryStep::Configure {
                 leader,
                 ref configuration,
                 ..
@@ -161,18 +166,18 @@ impl Cluster {
                 (commit >= self.membership.precondition(&log)).then_some(())?;
                 self.advance_commit(leader.index());
             }
-            Deed::BackUp { leader, to, count } => {
+            HistoryStep::BackUp { leader, to, count } => {
                 for _ in 0..count {
                     self.replicate(leader, to, 0, false)?;
                     self.previous[leader.index()][to.index()] -= 1;
                 }
             }
-            Deed::Snapshot(node, index) => {
+            HistoryStep::Snapshot(node, index) => {
                 self.up(node)
                     .filter(|own| own.snapshot < index && index <= own.applied)?
                     .snapshot = index;
             }
-            Deed::Defer(node, duty) => self.deferred.push((node, duty)),
+            HistoryStep::Defer(node, duty) => self.deferred.push((node, duty)),
         }
         for own in &mut self.nodes {
             (own.applied, own.configurations) = (own.commit, self.membership.held(&own.log));

@@ -5,7 +5,7 @@ use glassraft_collections::{DynSort as _, SortedSet};
 
 use super::planned::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
-use crate::deed::{Deed, Duty};
+use crate::history_step::{Duty, HistoryStep};
 use crate::table::node;
 
 /// Which acknowledgements may arrive, of those that the plan does not need.
@@ -111,7 +111,7 @@ impl Performance<'_> {
         let commit = self.commit(leader);
         let is_fit = |play: &Self| replies != Replies::Harmless || play.commit(leader) == commit;
         if due > matched(self) && !self.tries(|play| play.send(leader, row, due, true), is_fit) {
-            self.act(Deed::Defer(node(leader), Duty::Committing))?;
+            self.act(HistoryStep::Defer(node(leader), Duty::Committing))?;
             self.send(leader, row, due, true)?;
         }
         if replies == Replies::None && commit >= part.end.commit {
@@ -152,6 +152,6 @@ impl Performance<'_> {
         self.cluster
             .unacknowledged(leader, row, through)
             .into_iter()
-            .try_for_each(|deed| self.act(deed))
+            .try_for_each(|history_step| self.act(history_step))
     }
 }

@@ -29,8 +29,8 @@ use self::search::{Election, Event, Search};
 pub(crate) use self::sequel::sequel;
 use self::tree::{Set, Tree, members};
 use crate::consistency;
-use crate::deed::Passage;
 use crate::example::{Example, Move, Round};
+use crate::history_step::Passage;
 use crate::rank::{before, length, rank, shared};
 use crate::row::Row;
 use crate::state::{Rules, State};
@@ -154,12 +154,12 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
         let names_commits =
             table.is_detailed() || table.rows.iter().any(|row| row.commit.is_some());
         return widen(state, effort, |tier, finder| {
-            let (deeds, rounds) = finder.plan(tier, Rules::Figure2, |tree, plans| {
+            let (history_steps, rounds) = finder.plan(tier, Rules::Figure2, |tree, plans| {
                 perform::perform(state, tree, plans)
             })?;
             Some(finder.history(
                 rounds,
-                narrate::narrate(Cluster::new(table), &deeds, names_commits)?,
+                narrate::narrate(Cluster::new(table), &history_steps, names_commits)?,
             ))
         });
     }
@@ -167,9 +167,9 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
         let mut cluster = Cluster::new(table);
         history
             .example
-            .deeds()
+            .history_steps()
             .iter()
-            .all(|deed| cluster.play(deed).is_some())
+            .all(|history_step| cluster.play(history_step).is_some())
             && state.is_met_by(&cluster.nodes)
     };
     widen(state, effort, |tier, finder| {

@@ -1,26 +1,28 @@
-//! Tells the deeds of a history. Each sentence comes from the states before and after, and not from the plan.
+//! Tells the steps of a history. Each sentence comes from the states before and after, and not from the plan.
 
 use glassraft_base::{NodeId, Wording, wording};
 use glassraft_collections::SortedSet;
 
 use super::cluster::Cluster;
-use crate::deed::{Deed, Duty, Held, Passage, Sentence};
+use crate::history_step::{Duty, Held, HistoryStep, Passage, Sentence};
 use crate::membership::configuration_text;
 use crate::table::node;
 
-/// The most sentences in a passage, unless a single deed needs more.
+/// The most sentences in a passage, unless a single step needs more.
 const MAX_SENTENCES: usize = 4;
 
 pub(super) fn narrate(
     mut cluster: Cluster,
-    deeds: &[Deed],
+    history_steps: &[HistoryStep],
     names_commits: bool,
 ) -> Option<Vec<Passage>> {
     let mut untold = Vec::new();
     let mut passages: Vec<Passage> = Vec::new();
-    for alike in deeds.chunk_by(are_alike) {
+    for alike in history_steps.chunk_by(are_alike) {
         let before = cluster.nodes.clone();
-        alike.iter().try_for_each(|deed| cluster.play(deed))?;
+        alike
+            .iter()
+            .try_for_each(|history_step| cluster.play(history_step))?;
         let change = Change {
             before: &before,
             after: &cluster.nodes,
@@ -38,7 +40,7 @@ pub(super) fn narrate(
         let next = Passage {
             term,
             leader: cluster.nodes.iter().position(leads).map(node),
-            deeds: std::mem::take(&mut untold),
+            history_steps: std::mem::take(&mut untold),
             sentences: sentences.into_iter().map(Sentence::Worded).collect(),
             nodes: cluster.nodes.clone(),
         };
@@ -55,10 +57,10 @@ pub(super) fn narrate(
     Some(passages)
 }
 
-/// Whether two deeds send the same entries to one follower after another, so that one sentence tells both.
-fn are_alike(one: &Deed, next: &Deed) -> bool {
-    let sending = |deed: &Deed| match *deed {
-        Deed::Replicate {
+/// Whether two steps send the same entries to one follower after another, so that one sentence tells both.
+fn are_alike(one: &HistoryStep, next: &HistoryStep) -> bool {
+    let sending = |history_step: &HistoryStep| match *history_step {
+        HistoryStep::Replicate {
             to,
             through,
             is_answered,
@@ -82,15 +84,17 @@ impl Change<'_> {
         rows.map(node).collect()
     }
 
-    fn sentences(&self, alike: &[Deed]) -> Vec<Wording> {
+    fn sentences(&self, alike: &[HistoryStep]) -> Vec<Wording> {
         let mut all = match alike[0] {
-            Deed::Stand {
+            HistoryStep::Stand {
                 node,
                 term,
                 ref asks,
                 ..
             } => self.election(node, term, asks),
-            Deed::LateRequest { from, to, term, .. } if self.after[to.index()].term > term => {
+            HistoryStep::LateRequest { from, to, term, .. }
+                if self.after[to.index()].term > term =>
+            {
                 vec![wording!(
                     "An old vote request from {from} reaches {to}, whose reply tells {from} of term {term}.",
                     from = from,
@@ -98,24 +102,24 @@ impl Change<'_> {
                     term = self.after[to.index()].term
                 )]
             }
-            Deed::LateRequest { from, to, .. } => vec![wording!(
+            HistoryStep::LateRequest { from, to, .. } => vec![wording!(
                 "Only now does the vote request from {from} reach {to}, which grants it.",
                 from = from,
                 to = to
             )],
-            Deed::Append { leader, .. } => vec![wording!(
+            HistoryStep::Append { leader, .. } => vec![wording!(
                 "{leader} extends its log to index {index}.",
                 leader = leader,
                 index = self.after[leader.index()].log.len()
             )],
-            Deed::Replicate {
+            HistoryStep::Replicate {
                 leader, through, ..
             } => self.replication(leader, through, alike),
-            Deed::Restart(node) => {
+            HistoryStep::Restart(node) => {
                 return vec![wording!("{node} restarts as a follower.", node = node)];
             }
-            Deed::Crash(node) => vec![wording!("{node} goes down.", node = node)],
-            Deed::Configure {
+            HistoryStep::Crash(node) => vec![wording!("{node} goes down.", node = node)],
+            HistoryStep::Configure {
                 leader,
                 ref configuration,
                 ..
@@ -125,32 +129,32 @@ impl Change<'_> {
                 members = configuration_text(configuration),
                 index = self.after[leader.index()].log.len()
             )],
-            Deed::Snapshot(node, index) => vec![wording!(
+            HistoryStep::Snapshot(node, index) => vec![wording!(
                 "{node} takes a snapshot up to index {index}.",
                 node = node,
                 index = index
             )],
-            Deed::BackUp { leader, to, .. } => vec![wording!(
+            HistoryStep::BackUp { leader, to, .. } => vec![wording!(
                 "{node} refuses the requests of {leader}, which lowers its nextIndex.",
                 node = to,
                 leader = leader
             )],
-            Deed::Defer(node, Duty::Committing) => vec![wording!(
+            HistoryStep::Defer(node, Duty::Committing) => vec![wording!(
                 "From here on, {node} puts off raising its commit index.",
                 node = node
             )],
-            Deed::Defer(node, Duty::Applying(index)) => vec![wording!(
+            HistoryStep::Defer(node, Duty::Applying(index)) => vec![wording!(
                 "{node} puts off applying the entries after index {index}.",
                 node = node,
                 index = index
             )],
             // The story says when the new configuration is appended.
-            Deed::Defer(_, Duty::Finishing) => Vec::new(),
+            HistoryStep::Defer(_, Duty::Finishing) => Vec::new(),
         };
-        if let Deed::Stand {
+        if let HistoryStep::Stand {
             is_answered: false, ..
         }
-        | Deed::Replicate {
+        | HistoryStep::Replicate {
             is_answered: false, ..
         } = alike[0]
         {
@@ -207,9 +211,9 @@ impl Change<'_> {
         all
     }
 
-    fn replication(&self, leader: NodeId, through: usize, alike: &[Deed]) -> Vec<Wording> {
-        let receivers = alike.iter().filter_map(|deed| match deed {
-            Deed::Replicate { to, .. } => Some(*to),
+    fn replication(&self, leader: NodeId, through: usize, alike: &[HistoryStep]) -> Vec<Wording> {
+        let receivers = alike.iter().filter_map(|history_step| match history_step {
+            HistoryStep::Replicate { to, .. } => Some(*to),
             _ => None,
         });
         let (changed, others): (Vec<NodeId>, Vec<NodeId>) =

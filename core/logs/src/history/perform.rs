@@ -1,4 +1,4 @@
-//! Turns the plans of all terms into deeds, and accepts them only if they end in exactly the table.
+//! Turns the plans of all terms into steps, and accepts them only if they end in exactly the table.
 
 use std::cmp::Reverse;
 
@@ -8,26 +8,26 @@ use super::cluster::Cluster;
 use super::planned::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
 use super::tree::{Tree, members};
-use crate::deed::{Deed, Duty};
 use crate::example::{Move, Round};
+use crate::history_step::{Duty, HistoryStep};
 use crate::membership::{is_joint, is_member};
 use crate::rank::{length, rank, shared};
 use crate::state::State;
 use crate::table::node;
 
-/// The deeds for some plans, of which the latest comes first, and a round for each term with a leader.
+/// The steps for some plans, of which the latest comes first, and a round for each term with a leader.
 pub(super) fn perform(
     state: &State<'_>,
     tree: &Tree<'_>,
     plans: &[Plan],
-) -> Option<(Vec<Deed>, Vec<Round>)> {
+) -> Option<(Vec<HistoryStep>, Vec<Round>)> {
     let attempt = |is_eager| {
         play_through(
             Performance {
                 state,
                 tree,
                 cluster: Cluster::new(state.table),
-                deeds: Vec::new(),
+                history_steps: Vec::new(),
                 is_eager,
             },
             plans,
@@ -36,11 +36,14 @@ pub(super) fn perform(
     attempt(false).or_else(|| state.table.has_snapshots().then(|| attempt(true))?)
 }
 
-fn play_through(mut play: Performance<'_>, plans: &[Plan]) -> Option<(Vec<Deed>, Vec<Round>)> {
+fn play_through(
+    mut play: Performance<'_>,
+    plans: &[Plan],
+) -> Option<(Vec<HistoryStep>, Vec<Round>)> {
     let state = play.state;
     for (at, row) in state.rows().filter(|(_, row)| row.applied != row.commit) {
         if let Some(index) = row.applied {
-            play.act(Deed::Defer(node(at), Duty::Applying(length(index))))?;
+            play.act(HistoryStep::Defer(node(at), Duty::Applying(length(index))))?;
         }
     }
     let mut rounds = Vec::new();
@@ -66,12 +69,12 @@ fn play_through(mut play: Performance<'_>, plans: &[Plan]) -> Option<(Vec<Deed>,
             play.restart(at)?;
         }
         if row.is_down {
-            play.act(Deed::Crash(node(at)))?;
+            play.act(HistoryStep::Crash(node(at)))?;
         }
     }
     state
         .is_met_by(&play.cluster.nodes)
-        .then_some((play.deeds, rounds))
+        .then_some((play.history_steps, rounds))
 }
 
 impl Performance<'_> {
@@ -82,7 +85,7 @@ impl Performance<'_> {
             .requests
             .iter()
             .rfind(|request| request.0 == node(sender))?;
-        self.act(Deed::LateRequest {
+        self.act(HistoryStep::LateRequest {
             from,
             to: node(receiver),
             term,
@@ -138,13 +141,13 @@ impl Performance<'_> {
                 if kept > 0 {
                     self.compact(candidate)?;
                 }
-                self.act(Deed::Restart(node(candidate)))?;
+                self.act(HistoryStep::Restart(node(candidate)))?;
             }
             if is_leader
                 && state.membership.all().any(is_joint)
                 && !self.cluster.defers(candidate, Duty::Finishing)
             {
-                self.act(Deed::Defer(node(candidate), Duty::Finishing))?;
+                self.act(HistoryStep::Defer(node(candidate), Duty::Finishing))?;
             }
             let is_last_to_ask = |row| {
                 candidates
@@ -160,7 +163,7 @@ impl Performance<'_> {
                 Ballot::Refuses(refused) => refused == candidate,
                 _ => listeners.contains(&row) && is_last_to_ask(row),
             });
-            let stand = |is_answered| Deed::Stand {
+            let stand = |is_answered| HistoryStep::Stand {
                 node: node(candidate),
                 term,
                 asks: asked.iter().copied().map(node).collect(),
@@ -277,7 +280,7 @@ impl Performance<'_> {
             return Some(());
         }
         if known > part.end.commit {
-            self.act(Deed::Restart(node(row)))?;
+            self.act(HistoryStep::Restart(node(row)))?;
         }
         self.send(leader, row, part.end.commit, true)
     }

@@ -1,19 +1,19 @@
-//! Tells rounds that begin at a table. With configurations or snapshots they are told deed by deed, because a leader may
+//! Tells rounds that begin at a table. With configurations or snapshots they are told step by step, because a leader may
 //! have to send its snapshot, complete a change of the members, or step down.
 
 use glassraft_base::NodeId;
 
 use super::cluster::Cluster;
 use super::narrate::narrate;
-use crate::deed::{Deed, Duty};
 use crate::example::{Example, Round};
+use crate::history_step::{Duty, HistoryStep};
 use crate::membership::{is_joint, plain};
 use crate::rank::length;
 use crate::table::{Table, node};
 
 struct Sequel {
     cluster: Cluster,
-    deeds: Vec<Deed>,
+    history_steps: Vec<HistoryStep>,
 }
 
 /// If the last leader appends an entry, it goes on until its whole log is committed and its configuration is not joint.
@@ -22,40 +22,40 @@ pub(crate) fn sequel(start: Table, rounds: Vec<Round>) -> Option<Example> {
     if start.has_membership() || start.has_snapshots() {
         let mut play = Sequel {
             cluster: Cluster::loaded(&start),
-            deeds: Vec::new(),
+            history_steps: Vec::new(),
         };
         rounds.iter().try_for_each(|round| play.round(round))?;
         if let Some(last) = rounds.last().filter(|round| round.appends() > 0) {
             play.finish(last.leader().index())?;
         }
-        passages = narrate(Cluster::loaded(&start), &play.deeds, true)?;
+        passages = narrate(Cluster::loaded(&start), &play.history_steps, true)?;
     }
     Some(Example::new(start, rounds, passages))
 }
 
 impl Sequel {
-    fn act(&mut self, deed: Deed) -> Option<()> {
-        self.cluster.play(&deed)?;
-        self.deeds.push(deed);
+    fn act(&mut self, history_step: HistoryStep) -> Option<()> {
+        self.cluster.play(&history_step)?;
+        self.history_steps.push(history_step);
         Some(())
     }
 
     fn round(&mut self, round: &Round) -> Option<()> {
         let leader = round.leader();
         if !self.cluster.may_stand(leader.index()) {
-            self.act(Deed::Restart(leader))?;
+            self.act(HistoryStep::Restart(leader))?;
         }
         if is_joint(self.cluster.configuration(leader.index())) {
-            self.act(Deed::Defer(leader, Duty::Finishing))?;
+            self.act(HistoryStep::Defer(leader, Duty::Finishing))?;
         }
-        self.act(Deed::Stand {
+        self.act(HistoryStep::Stand {
             node: leader,
             term: round.term(),
             asks: round.voters().to_vec(),
             is_answered: true,
         })?;
         if round.appends() > 0 {
-            self.act(Deed::Append {
+            self.act(HistoryStep::Append {
                 leader,
                 count: length(round.appends()),
             })?;
@@ -68,7 +68,7 @@ impl Sequel {
 
     /// Unless the leader `may_resign`, an acknowledgement that would commit its removal is lost.
     fn send(&mut self, leader: usize, row: usize, through: usize, may_resign: bool) -> Option<()> {
-        let answered = Deed::Replicate {
+        let answered = HistoryStep::Replicate {
             leader: node(leader),
             to: node(row),
             through,
@@ -82,7 +82,7 @@ impl Sequel {
         self.cluster
             .unacknowledged(leader, row, through)
             .into_iter()
-            .try_for_each(|deed| self.act(deed))
+            .try_for_each(|history_step| self.act(history_step))
     }
 
     fn finish(&mut self, leader: usize) -> Option<()> {

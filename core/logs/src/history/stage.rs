@@ -2,7 +2,7 @@
 
 use super::cluster::Cluster;
 use super::tree::Tree;
-use crate::deed::Deed;
+use crate::history_step::HistoryStep;
 use crate::rank::shared;
 use crate::state::State;
 use crate::table::node;
@@ -12,15 +12,15 @@ pub(super) struct Performance<'a> {
     pub state: &'a State<'a>,
     pub tree: &'a Tree<'a>,
     pub cluster: Cluster,
-    pub deeds: Vec<Deed>,
+    pub history_steps: Vec<HistoryStep>,
     /// Whether followers get entries before they must, because a later leader may have compacted them.
     pub is_eager: bool,
 }
 
 impl Performance<'_> {
-    pub(super) fn act(&mut self, deed: Deed) -> Option<()> {
-        self.cluster.play(&deed)?;
-        self.deeds.push(deed);
+    pub(super) fn act(&mut self, history_step: HistoryStep) -> Option<()> {
+        self.cluster.play(&history_step)?;
+        self.history_steps.push(history_step);
         Some(())
     }
 
@@ -38,11 +38,11 @@ impl Performance<'_> {
         steps: impl FnOnce(&mut Self) -> Option<()>,
         fits: impl FnOnce(&Self) -> bool,
     ) -> bool {
-        let (cluster, count) = (self.cluster.clone(), self.deeds.len());
+        let (cluster, count) = (self.cluster.clone(), self.history_steps.len());
         let is_kept = steps(self).is_some() && fits(self);
         if !is_kept {
             self.cluster = cluster;
-            self.deeds.truncate(count);
+            self.history_steps.truncate(count);
         }
         is_kept
     }
@@ -59,7 +59,7 @@ impl Performance<'_> {
         {
             self.send(leader, row, 0, true)?;
         }
-        self.act(Deed::Replicate {
+        self.act(HistoryStep::Replicate {
             leader: node(leader),
             to: node(row),
             through,
@@ -71,14 +71,14 @@ impl Performance<'_> {
     pub(super) fn compact(&mut self, row: usize) -> Option<()> {
         let (own, index) = (&self.cluster.nodes[row], self.state.snapshot(row));
         if own.snapshot < index && index <= own.applied {
-            self.act(Deed::Snapshot(node(row), index))?;
+            self.act(HistoryStep::Snapshot(node(row), index))?;
         }
         Some(())
     }
 
     pub(super) fn restart(&mut self, row: usize) -> Option<()> {
         self.compact(row)?;
-        self.act(Deed::Restart(node(row)))
+        self.act(HistoryStep::Restart(node(row)))
     }
 
     /// Lets a leader append entries and configurations until it has a log.
@@ -94,7 +94,7 @@ impl Performance<'_> {
                 continue;
             };
             if count > 0 {
-                self.act(Deed::Append {
+                self.act(HistoryStep::Append {
                     leader: node(leader),
                     count,
                 })?;

@@ -15,11 +15,11 @@ use crate::log::random_log;
 use crate::topic::Topic;
 
 /// The node with the shortest timeout wins half of the time.
-pub(super) const CASES: [(Course, usize); 4] = [
-    (Course::Unopposed, 1),
-    (Course::FirstArrivesFirst, 1),
-    (Course::SecondArrivesFirst, 1),
-    (Course::FirstIsBehind, 1),
+pub(super) const CASES: [(ElectionKind, usize); 4] = [
+    (ElectionKind::Unopposed, 1),
+    (ElectionKind::FirstArrivesFirst, 1),
+    (ElectionKind::SecondArrivesFirst, 1),
+    (ElectionKind::FirstIsBehind, 1),
 ];
 
 /// All times are multiples of this, so that they can be added in one's head.
@@ -33,7 +33,7 @@ const MAX_DRAWS: usize = 500;
 
 /// How the election goes. The *first* and *second* nodes are those with the two shortest timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Course {
+pub(super) enum ElectionKind {
     /// Only the first stands.
     Unopposed,
     /// Both stand in the same term, and the third votes for the first.
@@ -44,7 +44,7 @@ pub(super) enum Course {
     FirstIsBehind,
 }
 
-impl Case for Course {
+impl Case for ElectionKind {
     fn topic(self) -> Topic {
         Topic::Timing
     }
@@ -91,7 +91,7 @@ impl Case for Course {
 /// Three nodes, each known by its *place* in the order of their timeouts.
 #[derive(Debug)]
 struct Race {
-    course: Course,
+    course: ElectionKind,
     nodes: Vec<NodeId>,
     log: Vec<u64>,
     /// A less up-to-date log.
@@ -120,7 +120,7 @@ impl Race {
     fn winner(&self) -> usize {
         usize::from(matches!(
             self.course,
-            Course::SecondArrivesFirst | Course::FirstIsBehind
+            ElectionKind::SecondArrivesFirst | ElectionKind::FirstIsBehind
         ))
     }
 
@@ -133,8 +133,12 @@ impl Race {
     /// The delay between the winner and the node whose vote decides.
     fn deciding_delay(&self) -> u64 {
         match self.course {
-            Course::Unopposed | Course::FirstIsBehind => self.distances(self.winner()).0,
-            Course::FirstArrivesFirst | Course::SecondArrivesFirst => self.delay(self.winner(), 2),
+            ElectionKind::Unopposed | ElectionKind::FirstIsBehind => {
+                self.distances(self.winner()).0
+            }
+            ElectionKind::FirstArrivesFirst | ElectionKind::SecondArrivesFirst => {
+                self.delay(self.winner(), 2)
+            }
         }
     }
 
@@ -146,8 +150,8 @@ impl Race {
     fn takes_its_course(&self) -> bool {
         let (winner, [first, second, third]) = (self.winner(), self.timeouts);
         let fits = match self.course {
-            Course::Unopposed | Course::FirstIsBehind => self.arrival(0, 1) < second,
-            Course::FirstArrivesFirst | Course::SecondArrivesFirst => {
+            ElectionKind::Unopposed | ElectionKind::FirstIsBehind => self.arrival(0, 1) < second,
+            ElectionKind::FirstArrivesFirst | ElectionKind::SecondArrivesFirst => {
                 second < self.arrival(0, 1) && self.arrival(winner, 2) < self.arrival(1 - winner, 2)
             }
         };
@@ -186,14 +190,14 @@ impl Race {
         let sum = |from: usize, to| format!("{} + {}", self.timeouts[from], self.delay(from, to));
         let in_time = format!("{} < {}", sum(0, 1), self.timeouts[1]);
         match self.course {
-            Course::Unopposed => Reason::new(
+            ElectionKind::Unopposed => Reason::new(
                 wording!(
                     "The requests of {first} arrive before another node times out.",
                     first = first
                 ),
                 in_time,
             ),
-            Course::FirstIsBehind => Reason::new(
+            ElectionKind::FirstIsBehind => Reason::new(
                 wording!(
                     "{first} is refused because of its log. Refusing a vote does not reset a timer, so {second} stands on time, in the next term.",
                     first = first,
@@ -201,7 +205,7 @@ impl Race {
                 ),
                 in_time,
             ),
-            Course::FirstArrivesFirst | Course::SecondArrivesFirst => Reason::new(
+            ElectionKind::FirstArrivesFirst | ElectionKind::SecondArrivesFirst => Reason::new(
                 wording!(
                     "{first} and {second} stand in the same term, so the request that reaches {third} first decides.",
                     first = first,
@@ -285,10 +289,10 @@ impl Subject for Race {
         let (near, far) = self.distances(winner);
         let after = |place: usize, wait| self.answer(place, self.timeouts[place] + wait);
         let wrong_winner = match self.course {
-            Course::FirstIsBehind if self.outdated.len() > self.log.len() => {
+            ElectionKind::FirstIsBehind if self.outdated.len() > self.log.len() => {
                 misconception::described(RuleChange::VoteForLongestLog)
             }
-            Course::FirstIsBehind => misconception::described(RuleChange::VoteForAnyLog),
+            ElectionKind::FirstIsBehind => misconception::described(RuleChange::VoteForAnyLog),
             _ => wording!("You did not work out when each request arrives."),
         };
         vec![

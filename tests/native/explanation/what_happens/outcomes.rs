@@ -17,7 +17,7 @@ macro_rules! demand {
 }
 
 /// A run some time after a question.
-struct Course<'a> {
+struct Aftermath<'a> {
     run: &'a Run,
     /// Before the first action, and at the moment that the app shows.
     before: Frame,
@@ -42,7 +42,7 @@ pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
     }
     let start = run.action(first).ok_or("no action")?.1.events.start;
     let frame = |events| run.frame_after(events).expect("it is recorded");
-    let course = Course {
+    let course = Aftermath {
         run,
         before: frame(start),
         shown: frame(arranged.shown.events),
@@ -72,7 +72,7 @@ fn is_down(node: &NodeFrame) -> bool {
     node.state == NodeState::Down
 }
 
-impl Course<'_> {
+impl Aftermath<'_> {
     fn events_after(&self, frame: &Frame) -> impl Iterator<Item = &EventKind> {
         self.run
             .trace()

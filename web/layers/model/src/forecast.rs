@@ -1,11 +1,11 @@
 //! What the app shows of the futures of a moment.
 
-use glassraft_futures::{FUTURES, Group, Outcome, Question, Safety};
+use glassraft_futures::{FUTURES, FuturesQuestion, Group, Outcome, Safety};
 
 /// A question, and the futures that have been run for it so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Forecast {
-    pub question: Question,
+    pub question: FuturesQuestion,
     pub groups: Vec<Group>,
     /// In how many of them the waiting client is told that its write succeeded.
     pub acknowledged: usize,
@@ -35,7 +35,7 @@ impl Forecast {
 /// A command about the futures of the shown moment.
 #[derive(Clone, Debug, PartialEq)]
 pub enum FuturesCommand {
-    Ask(Question),
+    Ask(FuturesQuestion),
     /// Show the future with this number on a branch of its own.
     Open(u32),
     /// Return from such a branch to the count.

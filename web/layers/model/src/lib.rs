@@ -73,7 +73,7 @@ pub use plan::{Plan, Punctuality, Talk};
 pub use progress::{Advance, Day, Place, Progress};
 pub use progress_file::ProgressFile;
 pub use query::{Query, Searched};
-pub use quiz::{Question, Quiz, QuizAnswer, QuizKind, shuffle_answers};
+pub use quiz::{Quiz, QuizAnswer, QuizKind, QuizQuestion, shuffle_answers};
 pub use saved_session::{
     MAX_BYTES, MAX_NAMED, MAX_SESSION_NAME_CHARS, MAX_UNNAMED, SavedAt, SessionList,
     SessionMessage, SessionSummary, SessionToOpen, StorageError,

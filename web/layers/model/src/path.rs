@@ -220,7 +220,7 @@ impl Item {
     }
 
     /// `None` for a scene of the user.
-    pub fn of_scene(source: &SceneSource) -> Option<Self> {
+    pub fn of_lesson(source: &SceneSource) -> Option<Self> {
         match source {
             SceneSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),
             SceneSource::Text(_) => None,

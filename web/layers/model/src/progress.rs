@@ -10,7 +10,7 @@ use glassraft_practice::{Feedback, Record};
 use serde::{Deserialize, Serialize};
 
 use super::path::{Item, lesson_named, parsed};
-use super::quiz::Question;
+use super::quiz::QuizQuestion;
 
 /// A question no longer comes back after so many right answers, each on another day.
 const RIGHT_ANSWERS: u8 = 2;
@@ -55,7 +55,7 @@ pub enum Advance {
     Reached(&'static BuiltInScene, Place),
     Finished(&'static BuiltInScene),
     Answered {
-        question: Question,
+        question: QuizQuestion,
         is_right: bool,
     },
     /// Has answered a generated question.
@@ -200,7 +200,7 @@ impl Progress {
         self.works.iter().rfind(|work| work.has(variant))
     }
 
-    fn answer(&mut self, question: Question, is_right: bool, today: Day) {
+    fn answer(&mut self, question: QuizQuestion, is_right: bool, today: Day) {
         let is_same = |mistake: &Mistake| {
             mistake.lesson == question.lesson.name && mistake.step == question.step
         };
@@ -266,19 +266,19 @@ impl Progress {
     }
 
     /// Whether a question will be asked again.
-    pub fn comes_back(&self, question: Question) -> bool {
+    pub fn comes_back(&self, question: QuizQuestion) -> bool {
         let mut mistakes = self.mistakes.iter();
         mistakes.any(|mistake| mistake.question() == Some(question))
     }
 
     /// The questions that come back today, oldest first.
-    pub fn due(&self, today: Day) -> Vec<Question> {
+    pub fn due(&self, today: Day) -> Vec<QuizQuestion> {
         let due = self.mistakes.iter().filter(|mistake| mistake.day < today);
         due.filter_map(Mistake::question).collect()
     }
 
     /// The questions of finished lessons, and those before the place at which a lesson was left.
-    pub fn seen_questions(&self) -> Vec<Question> {
+    pub fn seen_questions(&self) -> Vec<QuizQuestion> {
         let mut questions = Vec::new();
         for lesson in built_in_scenes() {
             let item = Item::Lesson(lesson);
@@ -289,7 +289,7 @@ impl Progress {
             };
             let scene = parsed(lesson);
             let steps = scene.steps_with_question().filter(|step| *step < end);
-            questions.extend(steps.map(|step| Question { lesson, step }));
+            questions.extend(steps.map(|step| QuizQuestion { lesson, step }));
         }
         questions
     }
@@ -297,12 +297,12 @@ impl Progress {
 
 impl Mistake {
     /// `None` if the lesson no longer asks at this step.
-    fn question(&self) -> Option<Question> {
+    fn question(&self) -> Option<QuizQuestion> {
         let lesson = lesson_named(&self.lesson)?;
         let step = parsed(lesson)
             .steps_with_question()
             .find(|step| *step == self.step)?;
-        Some(Question { lesson, step })
+        Some(QuizQuestion { lesson, step })
     }
 }
 
@@ -314,8 +314,8 @@ mod tests {
         lesson_named(name).unwrap()
     }
 
-    fn question() -> Question {
-        Question {
+    fn question() -> QuizQuestion {
+        QuizQuestion {
             lesson: lesson("the-leader-dies"),
             step: 1,
         }

@@ -2,7 +2,7 @@
 
 use glassraft_base::Wording;
 use glassraft_collections::SortedMap;
-use glassraft_explore::{Goal, Outcome, Question};
+use glassraft_explore::{Goal, Outcome, SearchProblem};
 use glassraft_lessons::search::{BOUNDS, question_about};
 use glassraft_logs::Table;
 use glassraft_raft::{RuleChange, RuleChanges};
@@ -22,7 +22,7 @@ pub struct Query {
 /// A search that has ended.
 #[derive(Debug, PartialEq)]
 pub struct Searched {
-    pub question: Question,
+    pub question: SearchProblem,
     pub outcome: Outcome,
 }
 
@@ -31,14 +31,14 @@ impl Query {
     pub(super) const NAME: &str = "explore";
 
     pub fn of_change(change: RuleChange) -> Self {
-        let Question {
+        let SearchProblem {
             table,
             changes,
             bounds,
             ..
         } = question_about(change);
         let text = table.as_ref().map(Table::to_string).unwrap_or_default();
-        let usual = Question::new(table, changes, None).bounds;
+        let usual = SearchProblem::new(table, changes, None).bounds;
         let unusual = BOUNDS
             .iter()
             .filter(|bound| (bound.get)(&bounds) != (bound.get)(&usual));
@@ -62,10 +62,10 @@ impl Query {
 
     /// # Errors
     /// The table or the goal cannot be read.
-    pub fn question(&self) -> Result<Question, Wording> {
+    pub fn question(&self) -> Result<SearchProblem, Wording> {
         let table = filled(&self.table).map(str::parse::<Table>).transpose();
         let goal = filled(&self.goal).map(Goal::read).transpose();
-        let mut question = Question::new(
+        let mut question = SearchProblem::new(
             table.map_err(|error| error.wording().clone())?,
             self.changes,
             goal.map_err(|error| error.wording().clone())?,

@@ -11,7 +11,7 @@ const MAX_QUESTIONS: usize = 12;
 
 /// The question at a step of a lesson.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Question {
+pub struct QuizQuestion {
     pub lesson: &'static BuiltInScene,
     /// The index of the step.
     pub step: usize,
@@ -29,7 +29,7 @@ pub enum QuizKind {
 /// How a question of a quiz was answered.
 #[derive(Clone, Debug, PartialEq)]
 pub struct QuizAnswer {
-    pub question: Question,
+    pub question: QuizQuestion,
     pub is_right: bool,
     /// The sentence to remember of its lesson.
     pub remember: Option<Text>,
@@ -39,7 +39,7 @@ pub struct QuizAnswer {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Quiz {
     pub kind: QuizKind,
-    pub questions: Vec<Question>,
+    pub questions: Vec<QuizQuestion>,
     /// The index of the question that is shown; `None` once the quiz is over.
     pub present: Option<usize>,
     /// One for each of the first questions.
@@ -48,10 +48,10 @@ pub struct Quiz {
 
 impl Quiz {
     /// Mixes questions. A lesson has a second one only if all lessons have had their turn. `None` without questions.
-    pub fn new(kind: QuizKind, mut all: Vec<Question>, seed: u64) -> Option<Self> {
+    pub fn new(kind: QuizKind, mut all: Vec<QuizQuestion>, seed: u64) -> Option<Self> {
         all.shuffle(&mut Pcg32::seed_from_u64(seed));
         let turn = |index: usize| {
-            let is_same_lesson = |other: &&Question| other.lesson == all[index].lesson;
+            let is_same_lesson = |other: &&QuizQuestion| other.lesson == all[index].lesson;
             all[..index].iter().filter(is_same_lesson).count()
         };
         let mut order: Vec<usize> = (0..all.len()).collect();
@@ -66,7 +66,7 @@ impl Quiz {
     }
 
     /// The question that is shown.
-    pub fn question(&self) -> Option<Question> {
+    pub fn question(&self) -> Option<QuizQuestion> {
         self.questions.get(self.present?).copied()
     }
 
@@ -103,8 +103,8 @@ mod tests {
 
     #[test]
     fn a_dozen_questions_come_from_as_many_lessons_as_possible() {
-        let of_lessons = |count| -> Vec<Question> {
-            let questions = |lesson| (0..3).map(move |step| Question { lesson, step });
+        let of_lessons = |count| -> Vec<QuizQuestion> {
+            let questions = |lesson| (0..3).map(move |step| QuizQuestion { lesson, step });
             built_in_scenes().take(count).flat_map(questions).collect()
         };
         for seed in 0..20 {

@@ -1,6 +1,6 @@
 //! The questions about the futures of a moment, and their answers.
 
-use glassraft_futures::{Future, Outcome, Question, Safety};
+use glassraft_futures::{Future, FuturesQuestion, Outcome, Safety};
 
 use crate::model::{Forecast, FuturesCommand};
 use crate::shared::named;
@@ -9,8 +9,8 @@ use crate::texts::{Phrase, common, duration, futures, list, phrase};
 /// The label of a command that is offered.
 pub fn offer(command: &FuturesCommand) -> &'static str {
     match command {
-        FuturesCommand::Ask(Question::Winner) => futures::who_wins(),
-        FuturesCommand::Ask(Question::Survival(write)) if write.leader.is_some() => {
+        FuturesCommand::Ask(FuturesQuestion::Winner) => futures::who_wins(),
+        FuturesCommand::Ask(FuturesQuestion::Survival(write)) if write.leader.is_some() => {
             futures::if_leader_crashes()
         }
         FuturesCommand::Ask(_) => futures::does_it_survive(),
@@ -20,7 +20,7 @@ pub fn offer(command: &FuturesCommand) -> &'static str {
     }
 }
 
-pub fn heading(question: &Question) -> Phrase {
+pub fn heading(question: &FuturesQuestion) -> Phrase {
     let Some(write) = question.write() else {
         return futures::who_wins().into();
     };
@@ -40,7 +40,7 @@ pub fn summary(forecast: &Forecast) -> Phrase {
         futures::running().into()
     } else if forecast.count(Outcome::Undecided) == total {
         futures::none_decided(total)
-    } else if forecast.question == Question::Winner {
+    } else if forecast.question == FuturesQuestion::Winner {
         futures::winners(total)
     } else {
         phrase!(futures::SurvivedIn, count = forecast.survivals(), total)

@@ -35,9 +35,9 @@ pub fn terms(topic: Topic) -> Option<&'static str> {
 }
 
 /// The title of a scene; empty if it is invalid.
-pub fn scene_title(source: &SceneSource) -> String {
+pub fn lesson_title(source: &SceneSource) -> String {
     let own = || Some(Scene::parse(source.text()).ok()?.title().to_owned());
-    let built_in = Item::of_scene(source).map(crate::lessons::title);
+    let built_in = Item::of_lesson(source).map(crate::lessons::title);
     built_in.or_else(own).unwrap_or_default()
 }
 

@@ -22,7 +22,7 @@ pub fn part(plan: &Plan, index: usize) -> Part {
 pub fn title(part: &Part) -> Phrase {
     match &part.content {
         Content::Slide(slide) => video::phrase(&slide.title),
-        Content::Lesson(source) => learn::scene_title(source).into(),
+        Content::Lesson(source) => learn::lesson_title(source).into(),
         Content::Table(table) => {
             // The settings follow the first semicolon.
             let line = table.to_string();

@@ -40,7 +40,7 @@ pub fn speed_name(speed: Speed) -> &'static str {
 }
 
 /// An action in a few words, as the name of the branch that it starts.
-pub fn deed(action: &Action) -> String {
+pub fn action_name(action: &Action) -> String {
     let name = match action {
         Action::Crash { node } => texts::branches::crashed(*node),
         Action::Restart { node } => texts::branches::restarted(*node),

@@ -4,7 +4,9 @@ use std::ops::RangeInclusive;
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Sentence, Subject, Tally};
-use glassraft_explanation::stop::{Count, Highlight, MemberFate, ReadStep, Reading, Stop, Verdict};
+use glassraft_explanation::stop::{
+    Count, Highlight, MemberFate, ReadResult, ReadStep, Stop, Verdict,
+};
 use glassraft_world::Setup;
 
 use crate::narrated::sentence;
@@ -234,7 +236,7 @@ fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
     }
 }
 
-fn found(voice: Voice, reading: &Reading) -> Phrase {
+fn found(voice: Voice, reading: &ReadResult) -> Phrase {
     let result = match &reading.value {
         Some(read) => phrase!(
             clients::Finds,

@@ -2,8 +2,8 @@
 
 use glassraft_base::kubernetes::printed;
 use glassraft_explanation::narration::Subject;
-use glassraft_explanation::stop::{ReadStep, Reading};
-use glassraft_explanation::story::{Ahead, Deed, Line, Topic};
+use glassraft_explanation::stop::{ReadResult, ReadStep};
+use glassraft_explanation::story::{Ahead, Line, StoryEvent, Topic};
 use glassraft_world::SystemKind;
 
 use crate::kubernetes::condition;
@@ -34,73 +34,81 @@ pub fn line(system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
     };
     let entry = subject.map(named).unwrap_or_default();
     let prints = |text: &str| story::printed(Piece::Strong(text.to_owned()));
-    match line.deed {
-        Deed::Asked => match subject {
+    match line.story_event {
+        StoryEvent::Asked => match subject {
             Some(Subject::Object(object)) => condition(object, line.nodes[0]),
             None => story::asked_to_read(nodes),
             _ => story::asked(nodes),
         },
-        Deed::Forwarded => story::forwarded(nodes),
-        Deed::Appended(index) if subject.is_none() => phrase!(story::ReadAppended, nodes, index),
-        Deed::Appended(index) => phrase!(story::Appended, nodes, entry, index),
-        Deed::Retried(index) => phrase!(story::Retried, nodes, index),
-        Deed::Stored => phrase!(story::Stored, nodes, count),
-        Deed::Acknowledged => phrase!(story::Acknowledged, nodes, count),
-        Deed::Decided => story::decided(nodes),
-        Deed::DecidedByDisk => story::decided_by_disk(nodes),
-        Deed::Committed => story::committed(nodes),
-        Deed::CommittedWith(term) => phrase!(story::CommittedWith, nodes, term),
-        Deed::Applied => phrase!(story::Applied, nodes, count),
-        Deed::AppliedAndResponded => story::applied_and_responded(nodes),
-        Deed::Learned => phrase!(story::Learned, nodes, count),
-        Deed::Refused => phrase!(story::Refused, nodes, count),
-        Deed::Executed => phrase!(story::Executed, nodes, count),
-        Deed::Responded => kubectl
+        StoryEvent::Forwarded => story::forwarded(nodes),
+        StoryEvent::Appended(index) if subject.is_none() => {
+            phrase!(story::ReadAppended, nodes, index)
+        }
+        StoryEvent::Appended(index) => phrase!(story::Appended, nodes, entry, index),
+        StoryEvent::Retried(index) => phrase!(story::Retried, nodes, index),
+        StoryEvent::Stored => phrase!(story::Stored, nodes, count),
+        StoryEvent::Acknowledged => phrase!(story::Acknowledged, nodes, count),
+        StoryEvent::Decided => story::decided(nodes),
+        StoryEvent::DecidedByDisk => story::decided_by_disk(nodes),
+        StoryEvent::Committed => story::committed(nodes),
+        StoryEvent::CommittedWith(term) => phrase!(story::CommittedWith, nodes, term),
+        StoryEvent::Applied => phrase!(story::Applied, nodes, count),
+        StoryEvent::AppliedAndResponded => story::applied_and_responded(nodes),
+        StoryEvent::Learned => phrase!(story::Learned, nodes, count),
+        StoryEvent::Refused => phrase!(story::Refused, nodes, count),
+        StoryEvent::Executed => phrase!(story::Executed, nodes, count),
+        StoryEvent::Responded => kubectl
             .and_then(printed)
             .map_or_else(|| story::responded().into(), prints),
-        Deed::Failed(ref error) if kubectl.is_some() => prints(error),
-        Deed::Failed(_) => story::failed().into(),
-        Deed::Crashed => story::crashed(nodes),
-        Deed::Lost => story::lost(nodes),
-        Deed::CutOff(leader) => phrase!(story::CutOff, leader, nodes),
-        Deed::Reconnected(leader) => phrase!(story::Reconnected, leader, nodes),
-        Deed::Healed => story::healed().into(),
-        Deed::SteppedDown => phrase!(story::SteppedDown, nodes, count),
-        Deed::Succeeded { has_entry: true } => story::succeeded_with(nodes),
-        Deed::Succeeded { .. } => story::succeeded_without(nodes),
-        Deed::Overwritten => phrase!(story::Overwritten, nodes, count),
-        Deed::Superseded => story::superseded(nodes),
-        Deed::Replaced => phrase!(story::Replaced, nodes, count),
-        Deed::Polled => phrase!(story::Polled, nodes, count),
-        Deed::Stood(Some(term)) => phrase!(story::StoodFor, nodes, term),
-        Deed::Stood(None) => phrase!(story::Stood, nodes, count),
-        Deed::Voted(_) if system == SystemKind::Redis => phrase!(story::Sentinels, nodes, count),
-        Deed::Voted(candidate) => phrase!(story::Voted, nodes, count, candidate),
-        Deed::Denied(candidate) => phrase!(story::Denied, nodes, count, candidate),
-        Deed::Counted(candidate) => phrase!(story::Counted, nodes, count, candidate),
-        Deed::Elected(candidate) => phrase!(story::Elected, nodes, candidate),
-        Deed::Won if system == SystemKind::Redis => story::promoted(nodes),
-        Deed::Won => story::won(nodes),
-        Deed::Followed(leader) => phrase!(story::Followed, nodes, count, leader),
-        Deed::Ignored(candidate) => phrase!(story::Ignored, nodes, candidate),
-        Deed::Split(term) => story::split(term),
-        Deed::Redirected(leader) => story::redirected(leader),
-        Deed::Read(ref step) => read(step, nodes),
-        Deed::Confirmed => story::confirmed(nodes),
-        Deed::Convinced => story::convinced(nodes),
-        Deed::Found(ref reading) => found(reading),
-        Deed::Restarted(0) => story::started_empty(nodes),
-        Deed::Restarted(index) => phrase!(story::Restarted, nodes, index),
-        Deed::Lagged => story::lagged().into(),
-        Deed::Rejected(index) => phrase!(story::Rejected, nodes, index),
-        Deed::BackedUp(index) => phrase!(story::BackedUp, nodes, index),
-        Deed::Truncated(index) => phrase!(story::Truncated, nodes, index),
-        Deed::Received(ref indexes) => phrase!(story::Received, nodes, entries = entries(indexes)),
-        Deed::AppliedUpTo(index) => phrase!(story::AppliedUpTo, nodes, index),
-        Deed::CaughtUp => story::caught_up(nodes),
-        Deed::Configured(Some(of)) => phrase!(story::Configured, nodes, needed = of / 2 + 1, of),
-        Deed::Configured(None) => story::joint(nodes),
-        Deed::Removed => story::removed(nodes),
+        StoryEvent::Failed(ref error) if kubectl.is_some() => prints(error),
+        StoryEvent::Failed(_) => story::failed().into(),
+        StoryEvent::Crashed => story::crashed(nodes),
+        StoryEvent::Lost => story::lost(nodes),
+        StoryEvent::CutOff(leader) => phrase!(story::CutOff, leader, nodes),
+        StoryEvent::Reconnected(leader) => phrase!(story::Reconnected, leader, nodes),
+        StoryEvent::Healed => story::healed().into(),
+        StoryEvent::SteppedDown => phrase!(story::SteppedDown, nodes, count),
+        StoryEvent::Succeeded { has_entry: true } => story::succeeded_with(nodes),
+        StoryEvent::Succeeded { .. } => story::succeeded_without(nodes),
+        StoryEvent::Overwritten => phrase!(story::Overwritten, nodes, count),
+        StoryEvent::Superseded => story::superseded(nodes),
+        StoryEvent::Replaced => phrase!(story::Replaced, nodes, count),
+        StoryEvent::Polled => phrase!(story::Polled, nodes, count),
+        StoryEvent::Stood(Some(term)) => phrase!(story::StoodFor, nodes, term),
+        StoryEvent::Stood(None) => phrase!(story::Stood, nodes, count),
+        StoryEvent::Voted(_) if system == SystemKind::Redis => {
+            phrase!(story::Sentinels, nodes, count)
+        }
+        StoryEvent::Voted(candidate) => phrase!(story::Voted, nodes, count, candidate),
+        StoryEvent::Denied(candidate) => phrase!(story::Denied, nodes, count, candidate),
+        StoryEvent::Counted(candidate) => phrase!(story::Counted, nodes, count, candidate),
+        StoryEvent::Elected(candidate) => phrase!(story::Elected, nodes, candidate),
+        StoryEvent::Won if system == SystemKind::Redis => story::promoted(nodes),
+        StoryEvent::Won => story::won(nodes),
+        StoryEvent::Followed(leader) => phrase!(story::Followed, nodes, count, leader),
+        StoryEvent::Ignored(candidate) => phrase!(story::Ignored, nodes, candidate),
+        StoryEvent::Split(term) => story::split(term),
+        StoryEvent::Redirected(leader) => story::redirected(leader),
+        StoryEvent::Read(ref step) => read(step, nodes),
+        StoryEvent::Confirmed => story::confirmed(nodes),
+        StoryEvent::Convinced => story::convinced(nodes),
+        StoryEvent::Found(ref reading) => found(reading),
+        StoryEvent::Restarted(0) => story::started_empty(nodes),
+        StoryEvent::Restarted(index) => phrase!(story::Restarted, nodes, index),
+        StoryEvent::Lagged => story::lagged().into(),
+        StoryEvent::Rejected(index) => phrase!(story::Rejected, nodes, index),
+        StoryEvent::BackedUp(index) => phrase!(story::BackedUp, nodes, index),
+        StoryEvent::Truncated(index) => phrase!(story::Truncated, nodes, index),
+        StoryEvent::Received(ref indexes) => {
+            phrase!(story::Received, nodes, entries = entries(indexes))
+        }
+        StoryEvent::AppliedUpTo(index) => phrase!(story::AppliedUpTo, nodes, index),
+        StoryEvent::CaughtUp => story::caught_up(nodes),
+        StoryEvent::Configured(Some(of)) => {
+            phrase!(story::Configured, nodes, needed = of / 2 + 1, of)
+        }
+        StoryEvent::Configured(None) => story::joint(nodes),
+        StoryEvent::Removed => story::removed(nodes),
     }
 }
 
@@ -117,7 +125,7 @@ fn read(step: &ReadStep, nodes: Phrase) -> Phrase {
     }
 }
 
-fn found(reading: &Reading) -> Phrase {
+fn found(reading: &ReadResult) -> Phrase {
     let result = reading
         .value
         .as_deref()

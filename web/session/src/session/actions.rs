@@ -35,7 +35,7 @@ impl Session {
             return Ok(());
         }
         self.check_programs()?;
-        self.begin_deed(None)?;
+        self.begin_undo_step(None)?;
         if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
             return self.act_now(actions);
         }
@@ -96,7 +96,7 @@ impl Session {
             // A line such as `show` leaves the rest of a question's script on its branch.
             self.remember(None);
         } else {
-            self.begin_deed(None)?;
+            self.begin_undo_step(None)?;
         }
         if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
             self.submit_now(node, &line);

@@ -16,7 +16,7 @@ impl Session {
         let is_remote =
             self.playback.is_live() && self.follows() && !self.only_watches(self.branch());
         let lacks_programs = self.setup().system_kind() == SystemKind::Maelstrom && !is_remote;
-        if lacks_programs || self.lesson.task().is_some() {
+        if lacks_programs || self.coursework.task().is_some() {
             return Vec::new();
         }
         let mut questions = offered(self.playback.frame(), self.setup());
@@ -56,7 +56,7 @@ impl Session {
         if self.is_in_script() && last.is_some_and(|it| matches!(it.action, Action::Join { .. })) {
             self.show_newest();
         }
-        self.begin_deed(Some(kind))?;
+        self.begin_undo_step(Some(kind))?;
         self.work = None;
         if !self.playback.is_live() || self.scripted().is_some() || self.follows() {
             self.fork(Deferred::Nothing)?;
@@ -68,7 +68,7 @@ impl Session {
             Ok(arranged) => arranged,
             Err(obstacle) => {
                 self.notice = None;
-                self.abandon_deed()?;
+                self.abandon_undo_step()?;
                 return Err(CommandError::Arrangement(obstacle));
             }
         };

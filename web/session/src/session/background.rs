@@ -92,7 +92,7 @@ impl Session {
                     return self.show_opened(shown);
                 }
             }
-            Work::Scene(work) => return self.continue_scene(work, over_budget),
+            Work::Scene(work) => return self.continue_lesson(work, over_budget),
             Work::Restore(work) => return self.continue_restoring(work, over_budget),
             Work::Return(replay, state) => {
                 return self.continue_returning(replay, state, over_budget);

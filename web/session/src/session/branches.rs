@@ -27,8 +27,9 @@ impl Session {
     pub(super) fn announce_branch(&mut self, actions: &[Action], line: &str) {
         let typed = parse_actions(self.run(), line).unwrap_or_default();
         let first = actions.first().or(typed.first());
-        let deed = first.map_or_else(|| line.replace('\n', "; "), words::playback::deed);
-        let name = shorten(&deed, MAX_NAME_CHARS - " (99)".len() - 1);
+        let action_name =
+            first.map_or_else(|| line.replace('\n', "; "), words::playback::action_name);
+        let name = shorten(&action_name, MAX_NAME_CHARS - " (99)".len() - 1);
         let numbered = (2..=MAX_BRANCHES).map(|number| format!("{name} ({number})"));
         for candidate in once(name.clone()).chain(numbered) {
             if self.branches.rename(self.branch(), &candidate).is_ok() {
@@ -36,7 +37,7 @@ impl Session {
             }
         }
         // The panels of scenes and tasks have their own way back.
-        if self.lesson.is_open() {
+        if self.coursework.is_open() {
             return;
         }
         let branch = self.branches.get(self.branch());
@@ -54,7 +55,7 @@ impl Session {
 
     /// Shows the newest moment of another branch, or the present pause of the scene.
     pub(super) fn switch_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.lesson.scene_branch() == Some(branch) {
+        if self.coursework.lesson_branch() == Some(branch) {
             self.playback.wait_mut().request_pause();
             return self.show_pause();
         }
@@ -77,7 +78,7 @@ impl Session {
 
     /// Deletes a branch. The last deleted one can be restored.
     pub(super) fn delete_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.lesson.scene_branch() == Some(branch) {
+        if self.coursework.lesson_branch() == Some(branch) {
             let reason = "a lesson is playing on this branch, so leave the lesson first";
             return Err(CommandError::Line(reason.to_owned()));
         }

@@ -78,16 +78,16 @@ pub enum SessionCommand {
 
     // Scenes.
     /// Open a scene and play it to its first pause.
-    OpenScene(Rc<SceneSource>),
+    OpenLesson(Rc<SceneSource>),
     /// Continue the scene, or return to it.
     NextPause,
     /// Show the pause before, or return to the scene.
     PreviousPause,
     /// Show the present pause of the scene again.
-    ReturnToScene,
+    ReturnToLesson,
     /// Choose an answer to the question of the scene.
     Guess(usize),
-    LeaveScene,
+    LeaveLesson,
     /// Show a moment of a recorded run, and go on from there.
     GoOnFrom(Rc<Recording>, Position),
 

@@ -62,7 +62,7 @@ impl Properties {
             | C::TypeInput(..) => ON_RUN,
             C::Seek(_)
             | C::GoTo(_)
-            | C::ReturnToScene
+            | C::ReturnToLesson
             | C::ShowMoment(_)
             | C::ShowBranchAt(..)
             | C::Lecture(LectureCommand::Ask(Some(Prompt::Hand(_))))
@@ -102,9 +102,9 @@ impl Properties {
             | C::OpenFile(_)
             | C::OpenBackup(_)
             | C::OpenSession(_)
-            | C::OpenScene(_)
+            | C::OpenLesson(_)
             | C::Guess(_)
-            | C::LeaveScene
+            | C::LeaveLesson
             | C::GoOnFrom(..)
             | C::Learn(_)
             | C::Assignment(_)

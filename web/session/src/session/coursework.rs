@@ -11,8 +11,8 @@ use glassraft_share::Position;
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
 use crate::{texts, words};
 
+use super::lesson_progress::LessonProgress;
 use super::pace::Pace;
-use super::scene_progress::SceneProgress;
 use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
 
 /// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
@@ -20,8 +20,8 @@ const WAITED_FOR_US: Micros = 120_000_000;
 
 /// What is taught on a run. Others can read the scene and the task, but only the methods here change them, so no
 /// achievement goes unrecorded. A method about a scene or a task does nothing if none is open.
-pub(super) struct Lesson {
-    scene: Option<SceneProgress>,
+pub(super) struct Coursework {
+    scene: Option<LessonProgress>,
     task: Option<TaskProgress>,
     /// The tag of the language of the scene and the task.
     language: &'static str,
@@ -38,7 +38,7 @@ pub(super) struct Solution {
     pub(super) still_holds: bool,
 }
 
-impl Lesson {
+impl Coursework {
     /// A lesson with neither a scene nor a task, in the language of the page.
     pub(super) fn new() -> Self {
         Self {
@@ -50,7 +50,7 @@ impl Lesson {
         }
     }
 
-    pub(super) fn scene(&self) -> Option<&SceneProgress> {
+    pub(super) fn scene(&self) -> Option<&LessonProgress> {
         self.scene.as_ref()
     }
 
@@ -60,16 +60,16 @@ impl Lesson {
 
     /// The view that the scene wants at its current pause, or that the task wants.
     pub(super) fn picture(&self) -> Option<Picture> {
-        let of_scene = self
+        let of_lesson = self
             .scene
             .as_ref()
             .map(|scene| scene.pictures[scene.current]);
-        let wanted = of_scene.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
+        let wanted = of_lesson.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
         Some(wanted.unwrap_or_default())
     }
 
     /// The branch of the scene's own run.
-    pub(super) fn scene_branch(&self) -> Option<BranchId> {
+    pub(super) fn lesson_branch(&self) -> Option<BranchId> {
         self.scene().map(|scene| scene.branch)
     }
 
@@ -142,7 +142,7 @@ impl Lesson {
             return;
         }
         if let Some(scene) = &mut self.scene {
-            let translation = words::lessons::translation(Item::of_scene(&scene.source));
+            let translation = words::lessons::translation(Item::of_lesson(&scene.source));
             Rc::make_mut(&mut scene.played).translate(&translation);
         }
         if let Some(task) = &mut self.task {
@@ -151,11 +151,11 @@ impl Lesson {
         }
     }
 
-    pub(super) fn open_scene(&mut self, scene: SceneProgress) {
+    pub(super) fn open_lesson(&mut self, scene: LessonProgress) {
         self.scene = Some(scene);
     }
 
-    pub(super) fn leave_scene(&mut self) {
+    pub(super) fn leave_lesson(&mut self) {
         self.scene = None;
     }
 

@@ -3,7 +3,7 @@
 use std::mem::discriminant;
 use std::rc::Rc;
 
-use glassraft_futures::Question;
+use glassraft_futures::FuturesQuestion;
 use glassraft_world::EventId;
 
 use crate::model::{CommandError, Forecast, FuturesCommand, Undoable};
@@ -17,12 +17,12 @@ use super::work::{Deferred, Work};
 impl Session {
     /// In a task, futures would do the student's work, and a live cluster does not wait for them.
     pub(super) fn futures_offered(&self, insight: &Insight) -> Vec<FuturesCommand> {
-        if self.lesson.task().is_some() || self.follows() && self.playback.is_live() {
+        if self.coursework.task().is_some() || self.follows() && self.playback.is_live() {
             return Vec::new();
         }
         let is_example = self.futures.has_example_on(self.branch());
         let questions =
-            Question::offered(self.run(), self.playback.frame(), insight.story.as_ref());
+            FuturesQuestion::offered(self.run(), self.playback.frame(), insight.story.as_ref());
         let asked = questions.into_iter().map(FuturesCommand::Ask);
         asked
             .chain(is_example.then_some(FuturesCommand::Return))
@@ -58,7 +58,7 @@ impl Session {
         Ok(())
     }
 
-    fn ask_futures(&mut self, wanted: &Question) -> Result<(), CommandError> {
+    fn ask_futures(&mut self, wanted: &FuturesQuestion) -> Result<(), CommandError> {
         self.finish_step();
         // No action can come between the events of one step of the world.
         let seen = self.playback.frame().events;
@@ -73,7 +73,8 @@ impl Session {
             &self.stepping,
             self.scripted().is_some(),
         );
-        let offered = Question::offered(self.run(), self.playback.frame(), insight.story.as_ref());
+        let offered =
+            FuturesQuestion::offered(self.run(), self.playback.frame(), insight.story.as_ref());
         let Some(question) = offered
             .into_iter()
             .find(|it| discriminant(it) == discriminant(wanted))

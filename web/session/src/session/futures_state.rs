@@ -3,7 +3,7 @@
 use glassraft_base::Micros;
 use glassraft_experiments::Sample;
 use glassraft_explanation::survival::NoReturn;
-use glassraft_futures::{FUTURES, Future, Futures, Question, Safety, tally};
+use glassraft_futures::{FUTURES, Future, Futures, FuturesQuestion, Safety, tally};
 use glassraft_run::{BranchId, Branches, Replay, ReplayTarget, Run};
 use glassraft_share::Position;
 use glassraft_world::Action;
@@ -24,7 +24,7 @@ type Moment = (BranchId, Position);
 pub(super) struct FuturesState(Option<Sampling>);
 
 struct Sampling {
-    question: Question,
+    question: FuturesQuestion,
     /// Where it was asked.
     moment: Moment,
     /// With [`pass_time`], this takes a replay to exactly the state that the futures start from.
@@ -71,7 +71,7 @@ pub(super) fn pass_time(run: &mut Run, at: Micros) {
 impl FuturesState {
     /// Begins to count the futures of a moment. Unless that is the run's newest one, they wait for a replay.
     pub(super) fn ask(
-        question: Question,
+        question: FuturesQuestion,
         points: Vec<NoReturn>,
         run: &Run,
         moment: Moment,

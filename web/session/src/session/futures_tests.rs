@@ -10,7 +10,7 @@ use super::state::Session;
 fn send(session: &mut Session, command: FuturesCommand) -> Result<(), CommandError> {
     session.futures(command)?;
     session.drop_stale_futures();
-    session.note_deed();
+    session.finish_undo_step();
     Ok(())
 }
 

@@ -10,7 +10,7 @@
 //! - [`playback`]: the shown moment, and what playing waits for;
 //! - [`stepping_state`]: the step that is under way;
 //! - [`futures_state`]: the futures of a moment, and the branches that show examples of them;
-//! - [`coursework`]: the open scene or task, and what the student has achieved;
+//! - [`coursework`]: the open lesson or task, and what the student has achieved;
 //! - [`origin`]: where the run comes from, and whether it may be saved;
 //! - [`findings`]: the results of checking, hashing and comparing branches;
 //! - [`undo_stack`]: the branches as they were before each action;
@@ -19,7 +19,7 @@
 //! Work that takes longer than an animation frame, for example a replay, continues in the
 //! next frames as a [`work::Work`].
 //!
-//! A [`scene`] moves along a run that was played before, and a [`task`] judges the run of a student.
+//! A [`lesson`] moves along a run that was played before, and a [`task`] judges the run of a student.
 //!
 //! A [`video`] is a list of moments of a copy of the run.
 //!
@@ -60,7 +60,11 @@ mod futures_tests;
 mod glide;
 mod insight;
 mod lecture;
+mod lesson;
+mod lesson_progress;
+mod lesson_view;
 mod mistakes;
+mod moments_chart;
 mod narration;
 mod open_trace;
 mod origin;
@@ -73,16 +77,12 @@ mod remote;
 mod replies;
 mod requests;
 mod saved;
-mod scene;
-mod scene_progress;
-mod scene_view;
 mod sequence;
 mod side_by_side;
 mod state;
 mod stepping;
 mod stepping_state;
 mod store;
-mod story;
 mod talk;
 mod task;
 mod task_progress;
@@ -109,16 +109,16 @@ pub use conflict::Conflict;
 pub use exam::{ChangeCommand, ExploreCommand, PracticeCommand, TableCommand};
 pub use insight::Insight;
 pub use lecture::{LectureCommand, PlanCommand, Turn};
+pub use lesson_view::LessonView;
+pub use moments_chart::{ChartMessage, MomentsChart};
 pub use open_trace::{OpenTrace, TraceSource, TraceState};
 pub use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
 pub use requests::{ClientRequest, ClientRow};
-pub use scene_view::SceneView;
 pub use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub use state::Session;
 pub use store::{
     Store, Studio, load_language, take_wanted_language, use_branches, use_store, use_view,
 };
-pub use story::{Story, StoryMessage};
 pub use task_progress::{EarlierAttempt, TaskView};
 pub use timeline::{ShownMark, TimelineWindow};
 pub use video::{Shot, Video};

@@ -58,8 +58,8 @@ impl Session {
         let passed_us = speed.flight_ms().map(|flight_ms| {
             let is_waited_for = self.console.advances_time()
                 || self.playback.wait().is_waiting()
-                || self.lesson.task_waits(self.playback.now());
-            let pace = self.scene_pace(flight_ms).unwrap_or_else(|| {
+                || self.coursework.task_waits(self.playback.now());
+            let pace = self.lesson_pace(flight_ms).unwrap_or_else(|| {
                 let frame = self.playback.frame();
                 pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
             });
@@ -153,7 +153,7 @@ impl Session {
         self.playback.play(run, &due, until, violation);
         let shown = self.playback.shown();
         if stop.is_some_and(|stop| shown.events >= stop.events && shown.at >= stop.at) {
-            self.lesson.arrive();
+            self.coursework.arrive();
             self.playback.wait_mut().request_pause();
         }
         Ok(())

@@ -1,7 +1,7 @@
 //! What clients have heard lately.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_explanation::stop::Reading;
+use glassraft_explanation::stop::ReadResult;
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, Outcome, ProgramEvent, SystemKind};
 
@@ -24,7 +24,7 @@ pub struct ClientReply {
     /// Whether the client belongs to the workload, and not to the user.
     pub workload: bool,
     /// What it has read, if that was one key.
-    pub read: Option<Reading>,
+    pub read: Option<ReadResult>,
 }
 
 impl ClientReply {
@@ -49,7 +49,7 @@ impl ClientReply {
             _ => return None,
         };
         let read = (!workload && !frame.has_kubernetes())
-            .then(|| Reading::of(trace, id, frame))
+            .then(|| ReadResult::of(trace, id, frame))
             .flatten();
         Some(Self {
             node: event.node(),

@@ -193,7 +193,7 @@ impl LanePlayer {
             return Ok(None);
         }
         let (run, mut scene) = player.into_played();
-        scene.translate(&words::lessons::translation(Item::of_scene(&self.source)));
+        scene.translate(&words::lessons::translation(Item::of_lesson(&self.source)));
         Ok(Some(Lane::new(system, &run, &scene)))
     }
 }

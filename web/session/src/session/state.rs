@@ -16,7 +16,7 @@ use glassraft_world::{Action, Setup, SetupError};
 use crate::model::Notice;
 
 use super::caches::Caches;
-use super::coursework::Lesson;
+use super::coursework::Coursework;
 use super::findings::Findings;
 use super::futures_state::FuturesState;
 use super::origin::Origin;
@@ -42,7 +42,7 @@ pub struct Session {
     pub(super) branches: Branches,
     pub(super) console: Console,
     pub(super) playback: Playback,
-    pub(super) lesson: Lesson,
+    pub(super) coursework: Coursework,
     pub(super) findings: Findings,
     pub(super) caches: Caches,
     pub(super) undo: UndoStack,
@@ -67,7 +67,7 @@ impl Session {
             branches: Branches::new(run, FIRST_BRANCH).expect("the name is valid"),
             console: Console::new().interactive(),
             playback: Playback::new(start.nodes),
-            lesson: Lesson::new(),
+            coursework: Coursework::new(),
             findings: Findings::default(),
             caches: Caches::default(),
             undo: UndoStack::default(),
@@ -225,8 +225,8 @@ impl Session {
             recorded: record.len(),
             wait_status: self.wait_status(),
             findings: Rc::clone(self.findings.of_branches()),
-            scene: self.scene_view(),
-            task: self.lesson.task_view(self.playback.shown()),
+            scene: self.lesson_view(),
+            task: self.coursework.task_view(self.playback.shown()),
             cluster: self.remote.as_ref().map(|remote| FollowedCluster {
                 may_act: remote.may_act && self.follows(),
                 confirmed: remote.follower.confirmed(),

@@ -28,7 +28,7 @@ impl Session {
             .hand_over_after(run.recording().actions.len());
         session.set_branches(Branches::new(run, FIRST_BRANCH)?);
         session.show_newest();
-        session.lesson.open_task(task, prepared);
+        session.coursework.open_task(task, prepared);
         Ok(session)
     }
 
@@ -47,7 +47,7 @@ impl Session {
         let RunPosition { events, at, .. } = prepared.start;
         let moment = shown.unwrap_or(Position { events, at });
         let mut session = Self::open_recorded(recording, Some(moment), is_older)?;
-        session.lesson.open_task(task, prepared);
+        session.coursework.open_task(task, prepared);
         Ok(session)
     }
 
@@ -69,7 +69,7 @@ impl Session {
         if self.is_busy() {
             return None;
         }
-        let (variant, judge) = self.lesson.take_changed_attempt(&self.branches)?;
+        let (variant, judge) = self.coursework.take_changed_attempt(&self.branches)?;
         let mut work = progress.work_with(variant)?.clone();
         if !work.add_attempt(variant, self.branches.run(), judge) {
             self.notice = Some(Notice::AttemptTooLong);
@@ -84,7 +84,7 @@ impl Session {
         recording: &Recording,
     ) -> Result<(), CommandError> {
         let prepared = prepare_for(task, recording)?;
-        self.lesson.open_task(task.clone(), prepared);
+        self.coursework.open_task(task.clone(), prepared);
         Ok(())
     }
 
@@ -94,7 +94,7 @@ impl Session {
             return;
         }
         let shown = self.playback.shown();
-        let Some(solution) = self.lesson.judge_task(&self.branches, shown) else {
+        let Some(solution) = self.coursework.judge_task(&self.branches, shown) else {
             return;
         };
         self.playback.wait_mut().request_pause();
@@ -107,7 +107,7 @@ impl Session {
 
     /// Ends the task. Its run goes on, and a notice leads back if the student has tried anything.
     pub(super) fn leave_task(&mut self) {
-        if let Some(task) = self.lesson.leave_task() {
+        if let Some(task) = self.coursework.leave_task() {
             self.notice = Some(Notice::TaskLeft(task));
         }
     }
@@ -120,7 +120,10 @@ impl Session {
     /// Starts a branch after this many events. In a task, it starts no earlier than the student takes over, and
     /// replaces the oldest attempt if there are too many.
     pub(super) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
-        let first = self.lesson.task().map(|task| task.prepared.start.events);
+        let first = self
+            .coursework
+            .task()
+            .map(|task| task.prepared.start.events);
         let ids: Vec<BranchId> = self.branches.list().map(|branch| branch.id).collect();
         if first.is_some()
             && ids.len() == MAX_BRANCHES
@@ -135,7 +138,7 @@ impl Session {
 
     /// Lets a new branch of a task complete its preparation, in which time may pass after the last event.
     pub(super) fn finish_preparation(&mut self) {
-        if let Some(task) = self.lesson.task()
+        if let Some(task) = self.coursework.task()
             && self.branches.run().now() < task.prepared.start.at
         {
             self.branches.run_mut().advance(task.prepared.start.at);
@@ -144,9 +147,9 @@ impl Session {
 
     /// The fragment of a URL that opens the solution at its moment; `None` if it is too long for a link.
     pub fn solution_fragment(&self) -> Option<String> {
-        let moment = self.lesson.task()?.judge.solved()?.moment;
+        let moment = self.coursework.task()?.judge.solved()?.moment;
         let run = link::encode(self.recording()).ok()?;
-        self.lesson.with_task(link::with_moment(&run, moment))
+        self.coursework.with_task(link::with_moment(&run, moment))
     }
 }
 

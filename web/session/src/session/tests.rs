@@ -8,7 +8,7 @@ use glassraft_run::{EventFilter, StepKind};
 use glassraft_share::RunStart;
 use glassraft_world::{EventId, Setup};
 
-use crate::model::{Item, Question, Speed};
+use crate::model::{Item, QuizQuestion, Speed};
 
 use super::captions::{Caption, CaptionScheduler, READING_MS};
 use super::glide::GlideTarget;
@@ -98,11 +98,11 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
         panic!("the lesson exists");
     };
     let right_answer = |random| {
-        let mut session = Session::open_question(Question { lesson, step: 1 }, random).unwrap();
+        let mut session = Session::open_question(QuizQuestion { lesson, step: 1 }, random).unwrap();
         while session.is_busy() {
             session.continue_work(|| false).unwrap();
         }
-        let played = session.scene_view().unwrap().played;
+        let played = session.lesson_view().unwrap().played;
         let asked = played.steps[1].question.as_ref().unwrap();
         (asked.right, asked.answers[asked.right].to_string())
     };

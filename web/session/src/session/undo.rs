@@ -15,7 +15,7 @@ use super::work::Work;
 impl Session {
     /// Remembers the state before a command that may act. Without a `kind`, its action names it.
     pub(super) fn remember(&mut self, kind: Option<Undoable>) {
-        self.note_deed();
+        self.finish_undo_step();
         self.undo.begun = self.remote.is_none().then(|| Begun {
             before: self.checkpoint(),
             kind,
@@ -25,7 +25,7 @@ impl Session {
 
     /// The same for a command that acts on the shown moment. It replaces the rest of a question's script, which needs no
     /// branch because the user has not been there.
-    pub(super) fn begin_deed(&mut self, kind: Option<Undoable>) -> Result<(), CommandError> {
+    pub(super) fn begin_undo_step(&mut self, kind: Option<Undoable>) -> Result<(), CommandError> {
         self.remember(kind);
         let shown = self.playback.frame().events;
         if !self.is_in_script() {
@@ -64,7 +64,7 @@ impl Session {
     }
 
     /// Makes the last command a step of *Undo* once it has changed the run, and forgets it if it has ended without that.
-    pub(super) fn note_deed(&mut self) {
+    pub(super) fn finish_undo_step(&mut self) {
         if self.undo.begun.is_none() || self.is_busy() {
             return;
         }
@@ -83,7 +83,7 @@ impl Session {
     }
 
     /// Takes back a command that has failed halfway.
-    pub(super) fn abandon_deed(&mut self) -> Result<(), CommandError> {
+    pub(super) fn abandon_undo_step(&mut self) -> Result<(), CommandError> {
         match self.undo.begun.take() {
             Some(begun) => self.return_to(begun.before),
             None => {
@@ -110,7 +110,7 @@ impl Session {
     }
 
     pub(super) fn undo(&mut self) -> Result<(), CommandError> {
-        self.note_deed();
+        self.finish_undo_step();
         if self.undoable().is_none() {
             return Ok(());
         }
@@ -123,7 +123,7 @@ impl Session {
     }
 
     pub(super) fn redo(&mut self) -> Result<(), CommandError> {
-        self.note_deed();
+        self.finish_undo_step();
         let Some((kind, state)) = self.undo.later.pop(self.lesson_pause()) else {
             return Ok(());
         };
@@ -157,7 +157,7 @@ impl Session {
     fn rewrite(&mut self, saved: &SavedBranches, run: Run) -> Result<(), CommandError> {
         self.work = None;
         self.set_branches(Branches::from_saved(saved, run)?);
-        self.lesson.forget_judgement();
+        self.coursework.forget_judgement();
         self.undo.rewrites += 1;
         Ok(())
     }
@@ -181,14 +181,16 @@ impl Session {
     }
 
     fn lesson_pause(&self) -> Option<usize> {
-        self.lesson.scene().map(|scene| scene.current)
+        self.coursework.scene().map(|scene| scene.current)
     }
 
     /// After a reload or in a link, only the recording knows what was done, so the actions of one instant count as one
     /// step. Returns the latest up to the shown time, with the index of its first action.
     fn last_recorded(&self) -> Option<(Undoable, usize)> {
         let system = self.setup().system_kind();
-        if self.remote.is_some() || self.lesson.scene().is_some() || system == SystemKind::Maelstrom
+        if self.remote.is_some()
+            || self.coursework.scene().is_some()
+            || system == SystemKind::Maelstrom
         {
             return None;
         }
@@ -197,7 +199,7 @@ impl Session {
         // A table or a backup is loaded at the very start.
         let last = shown.last().filter(|it| it.at > 0)?;
         let start = self
-            .lesson
+            .coursework
             .task()
             .map_or(0, |task| task.prepared.start.events);
         let is_users = |index: &usize| {

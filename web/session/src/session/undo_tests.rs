@@ -13,7 +13,7 @@ use crate::model::{CommandError, Notice, Speed, Undoable};
 use super::state::Session;
 use super::store::Store;
 use super::undo_stack::UndoStack;
-use super::work::SceneOpening;
+use super::work::LessonOpening;
 
 type Command = fn(&mut Session) -> Result<(), CommandError>;
 
@@ -37,7 +37,7 @@ fn send(session: &mut Session, command: Command) {
         .expect("it is possible");
     session.start_newcomer();
     session.judge_task();
-    session.note_deed();
+    session.finish_undo_step();
 }
 
 fn state(session: &Session) -> (SavedBranches, Position) {
@@ -147,7 +147,7 @@ fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
         .find(|it| it.name == "a-new-leader")
         .expect("it exists");
     for opened in [
-        Session::open_scene(SceneSource::BuiltIn(scene), SceneOpening::Pause(1, None)),
+        Session::open_lesson(SceneSource::BuiltIn(scene), LessonOpening::Pause(1, None)),
         Session::open_task(TaskSource::BuiltIn(task).into()),
     ] {
         let mut session = opened.expect("it is valid");
@@ -158,11 +158,11 @@ fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
         assert_eq!((state(&session), session.undoable()), (before, None));
         assert!(
             session
-                .lesson
+                .coursework
                 .task()
                 .is_none_or(|it| it.judge.deeds().is_empty())
         );
-        assert!(session.scene_view().is_none_or(|it| !it.left));
+        assert!(session.lesson_view().is_none_or(|it| !it.left));
     }
 }
 

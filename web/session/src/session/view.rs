@@ -21,8 +21,8 @@ use glassraft_world::{EventId, Setup};
 use crate::browser;
 use crate::model::{
     ClassReport, Day, Draft, Exercise, Forecast, FuturesCommand, Inspection, Notice, PageView,
-    PictureChoice, Progress, Prompt, Question, Quiz, Screen, SearchRequest, Speed, Tab, TableDraft,
-    TableTopic, Theme, Undoable, reads_like_question,
+    PictureChoice, Progress, Prompt, Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab,
+    TableDraft, TableTopic, Theme, Undoable, reads_like_question,
 };
 use crate::texts::Voice;
 
@@ -32,9 +32,9 @@ use super::comparison::BranchFindings;
 use super::exam::ExamState;
 use super::insight::Insight;
 use super::lecture::LectureState;
+use super::lesson_view::LessonView;
 use super::open_trace::OpenTrace;
 use super::replies::ClientReply;
-use super::scene_view::SceneView;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
 use super::wait::WaitStatus;
@@ -164,7 +164,7 @@ pub struct ThrottledView {
     pub wait_status: WaitStatus,
     pub findings: Rc<BranchFindings>,
     /// The scene that is open.
-    pub scene: Option<SceneView>,
+    pub scene: Option<LessonView>,
     /// The task that is open.
     pub task: Option<Rc<TaskView>>,
     /// The cluster of the process that the page follows.
@@ -290,7 +290,7 @@ impl View {
     }
 
     /// The question that a quiz asks.
-    pub fn question(&self) -> Option<Question> {
+    pub fn question(&self) -> Option<QuizQuestion> {
         self.quiz.as_ref()?.question()
     }
 

@@ -29,7 +29,7 @@ pub(super) enum Work {
     /// A replay for *Undo* or *Redo*.
     Return(Box<Replay>, Box<Checkpoint>),
     /// Playing a scene before it is shown.
-    Scene(Box<SceneWork>),
+    Scene(Box<LessonWork>),
     Compare(Box<ComparisonWork>),
     Hash(Box<HashWork>),
     /// Running the futures of the shown moment.
@@ -58,17 +58,17 @@ pub(super) struct RestoreWork {
     pub(super) saved: glassraft_share::Session,
 }
 
-pub(super) struct SceneWork {
+pub(super) struct LessonWork {
     pub(super) source: SceneSource,
     pub(super) player: ScenePlayer,
     pub(super) pictures: Vec<Option<Picture>>,
     pub(super) charts: Rc<[Option<Rc<Experiment>>]>,
-    pub(super) opening: SceneOpening,
+    pub(super) opening: LessonOpening,
 }
 
 /// Where a scene opens.
 #[derive(Clone, Copy)]
-pub(super) enum SceneOpening {
+pub(super) enum LessonOpening {
     /// It plays to its first pause.
     Start,
     /// At its first pause, from which it plays on to the second.

@@ -9,7 +9,7 @@ use crate::browser;
 use crate::model::{Author, OpenAssignment};
 use crate::session::{AssignmentCommand, Store, use_store, use_view};
 use crate::texts::assignment as texts;
-use crate::ui::scenes::paragraphs;
+use crate::ui::lessons::paragraphs;
 use crate::ui::widgets::{Button, CopyButton, use_lost_focus};
 use crate::words;
 

@@ -10,7 +10,7 @@ use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts::{assignment, phrase};
 use crate::ui::hooks::use_memo;
-use crate::ui::scenes::paragraphs;
+use crate::ui::lessons::paragraphs;
 use crate::{browser, words};
 
 use super::part::PartProps;

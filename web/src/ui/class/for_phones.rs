@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::{Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, Pieces};
-use crate::session::{SceneView, Store, View, use_store, use_view};
+use crate::session::{LessonView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
+use crate::ui::caption::{current_caption, pause_text, step_heading};
 use crate::ui::experiment::finish_trials;
-use crate::ui::headline::{headline, pause_text, step_heading};
 use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::rules::DecidingRule;
 use crate::ui::slide::SlideTexts;
@@ -45,7 +45,7 @@ pub(crate) fn ForPhones() -> Html {
             moment,
             look,
             view.lecture.talk().clone(),
-            headline(view),
+            current_caption(view),
             view.playing,
         )
     });
@@ -184,7 +184,7 @@ fn slide_screen(view: &View, slide: &SlideTexts) -> PhoneScreen {
 
 /// The step's heading and text, and the rule that has decided the shown moment. A question or the explanation of its
 /// answer takes the room of the text. `played` is the lesson in the phone's language.
-fn sentence(view: &View, scene: &SceneView, played: &PlayedScene) -> Pieces {
+fn sentence(view: &View, scene: &LessonView, played: &PlayedScene) -> Pieces {
     if view.asks_without_picture() {
         return Vec::new();
     }
@@ -193,7 +193,7 @@ fn sentence(view: &View, scene: &SceneView, played: &PlayedScene) -> Pieces {
     let mut pieces =
         Vec::from_iter(step_heading(view).map(|_| (step.heading.to_string(), "heading")));
     let told = if pieces.is_empty() || !scene.arrived {
-        headline(view)
+        current_caption(view)
     } else {
         pause_text(played, pause).filter(|_| step.question.is_none())
     };

@@ -154,7 +154,7 @@ fn screen(
     systems: &[(SystemKind, bool)],
     is_covered: bool,
 ) -> PhoneScreen {
-    let (item, title) = (Item::of_scene(source), words::learn::scene_title(source));
+    let (item, title) = (Item::of_lesson(source), words::learn::lesson_title(source));
     if let Some(text) = &mut topic {
         words::lessons::translation(item).apply(text);
     }

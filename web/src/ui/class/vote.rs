@@ -8,13 +8,13 @@ use yew::prelude::*;
 
 use crate::browser::{self, use_size};
 use crate::model::{ClassReport, VotePhase};
-use crate::session::{SceneView, SessionCommand, use_store, use_view};
+use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::headline::{headline, step_heading, step_text};
+use crate::ui::caption::{current_caption, step_heading, step_text};
 use crate::ui::hooks::use_effect_with;
+use crate::ui::lessons::{letter, text_html};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;
-use crate::ui::scenes::{letter, text_html};
 use crate::ui::views::Views;
 use crate::ui::widgets::{phrase_html, px};
 
@@ -28,7 +28,7 @@ const LONG_QUESTION: usize = 60;
 const LONG_ANSWER: usize = 55;
 
 /// Whether the class votes on the question of the present step, or sees its votes.
-pub(crate) fn is_voting(scene: &SceneView, class: &ClassReport) -> bool {
+pub(crate) fn is_voting(scene: &LessonView, class: &ClassReport) -> bool {
     let is_there = scene.arrived || scene.pauses[scene.current].answered;
     let question = scene.question_name().filter(|_| is_there && !scene.left);
     question.is_some_and(|question| class.phase_of(&question).is_some())
@@ -36,7 +36,7 @@ pub(crate) fn is_voting(scene: &SceneView, class: &ClassReport) -> bool {
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct VoteProps {
-    pub(crate) scene: SceneView,
+    pub(crate) scene: LessonView,
     pub(crate) class: Rc<ClassReport>,
 }
 
@@ -44,7 +44,7 @@ pub(crate) struct VoteProps {
 pub(crate) fn Vote(props: &VoteProps) -> Html {
     let VoteProps { scene, class } = props;
     let on_next = use_store().on_click(SessionCommand::NextPause);
-    let phrase = use_view(|view| step_heading(view).or_else(|| headline(view)));
+    let phrase = use_view(|view| step_heading(view).or_else(|| current_caption(view)));
     let context = use_view(step_text).filter(|told| !told.0.is_empty());
     let pause = scene.pauses[scene.current];
     let name = scene.question_name().unwrap_or_default();

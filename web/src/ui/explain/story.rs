@@ -80,7 +80,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         };
         html! {
             <li aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
-                data-step={format!("{:?}", line.deed)}>
+                data-step={format!("{:?}", line.story_event)}>
                 <button type="button" {onclick}>{ text(words::write_story::line(system, topic, line), topic) }</button>
             </li>
         }

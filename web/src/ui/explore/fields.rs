@@ -1,6 +1,6 @@
 //! The fields of a query. Each edit goes to the store, so that the address follows it.
 
-use glassraft_explore::{Goal, Question};
+use glassraft_explore::{Goal, SearchProblem};
 use glassraft_lessons::search::{BOUNDS, Bound};
 use glassraft_logs::{Reading, Table};
 use web_sys::{HtmlInputElement, HtmlTextAreaElement};
@@ -78,7 +78,7 @@ impl Fields<'_> {
             goal,
             ..
         } = self.query;
-        let usual = Question::new(table.parse().ok(), *changes, Goal::read(goal).ok()).bounds;
+        let usual = SearchProblem::new(table.parse().ok(), *changes, Goal::read(goal).ok()).bounds;
         let field = |bound: &'static Bound| {
             let oninput = self.on_edit(|query, event| {
                 query.bounds.remove(bound.name);

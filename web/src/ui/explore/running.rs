@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::rc::Rc;
 
 use glassraft_base::Wording;
-use glassraft_explore::{Budget, Question, Search};
+use glassraft_explore::{Budget, Search, SearchProblem};
 use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
@@ -27,7 +27,7 @@ const PROGRESS_MS: f64 = 250.0;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct RunningProps {
-    pub(super) question: Question,
+    pub(super) question: SearchProblem,
     /// Called with the outcome, or with the reason why the search cannot start.
     pub(super) on_end: Callback<Result<Searched, Wording>>,
 }
@@ -52,7 +52,7 @@ pub(super) fn Running(props: &RunningProps) -> Html {
 
 /// `None` if it is cancelled.
 async fn search(
-    question: Question,
+    question: SearchProblem,
     is_cancelled: &Cell<bool>,
     shown: &UseStateSetter<String>,
 ) -> Result<Option<Searched>, Wording> {

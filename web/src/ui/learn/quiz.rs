@@ -6,15 +6,15 @@ use glassraft_lessons::scene::{PlayedScene, PlayedStep};
 use yew::prelude::*;
 
 use crate::model::Quiz;
-use crate::session::{QuestionState, SceneView, SessionCommand, Store, View, use_store, use_view};
+use crate::session::{LessonView, QuestionState, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::scenes::{paragraphs, question_html, remember_html, use_fitted_text};
+use crate::ui::lessons::{paragraphs, question_html, remember_html, use_fitted_text};
 use crate::ui::widgets::use_lost_focus;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct QuizPanelProps {
     pub(crate) quiz: Rc<Quiz>,
-    pub(crate) scene: SceneView,
+    pub(crate) scene: LessonView,
 }
 
 #[component]

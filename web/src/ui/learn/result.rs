@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::{Item, Quiz, QuizAnswer};
 use crate::session::{LearnCommand, SessionCommand, Store};
 use crate::texts::{self, phrase};
-use crate::ui::scenes::text_html;
+use crate::ui::lessons::text_html;
 use crate::words;
 
 pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
@@ -22,7 +22,7 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
     };
     let mistake = |(_, answer): (usize, &&QuizAnswer)| {
         let lesson = answer.question.lesson;
-        let open = SessionCommand::OpenScene(Rc::new(SceneSource::BuiltIn(lesson)));
+        let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(lesson)));
         html! {
             <li key={lesson.name}>
                 <button type="button" data-kind="scene" data-testid={format!("scene-{}", lesson.name)} onclick={store.on_click(open)}>

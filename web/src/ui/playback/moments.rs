@@ -4,7 +4,7 @@
 use glassraft_base::Micros;
 use yew::prelude::*;
 
-use crate::session::SceneView;
+use crate::session::LessonView;
 use crate::ui::widgets::px;
 
 /// Where and how the moments are drawn.
@@ -18,7 +18,11 @@ pub(super) struct MomentScale {
 }
 
 /// `to_x` converts times to CSS pixels.
-pub(super) fn moments(scene: &SceneView, scale: MomentScale, to_x: impl Fn(Micros) -> f64) -> Html {
+pub(super) fn moments(
+    scene: &LessonView,
+    scale: MomentScale,
+    to_x: impl Fn(Micros) -> f64,
+) -> Html {
     let MomentScale {
         radius, end, width, ..
     } = scale;

@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::use_size;
 use crate::session::{
-    Session, SessionCommand, Story as Drawn, StoryMessage, View, use_store, use_view,
+    ChartMessage, MomentsChart as Drawn, Session, SessionCommand, View, use_store, use_view,
 };
 use crate::texts;
 use crate::ui::hooks::use_memo;
@@ -225,7 +225,7 @@ fn lane(node: usize, spans: &[TimelineSpan], y: f64, scale: &Scale<'_>) -> Html 
     }
 }
 
-fn message(drawn: &StoryMessage, lane_y: impl Fn(usize) -> f64, scale: &Scale<'_>) -> Html {
+fn message(drawn: &ChartMessage, lane_y: impl Fn(usize) -> f64, scale: &Scale<'_>) -> Html {
     let edge = |node: NodeId, other: NodeId| {
         let side = if node < other {
             BAR_PX / 2.0

@@ -39,10 +39,10 @@ pub(super) struct Scale {
 
 impl Scale {
     /// The scale of an element of this width, for a run up to `end`.
-    pub(super) fn new(width: f64, end: Micros, has_scene: bool) -> Self {
+    pub(super) fn new(width: f64, end: Micros, has_lesson: bool) -> Self {
         Self {
             width: (width - 2.0 * SIDE_PX).max(1.0),
-            window: window(end, has_scene),
+            window: window(end, has_lesson),
         }
     }
 
@@ -62,8 +62,8 @@ impl Scale {
 }
 
 /// The time that the width stands for. In a scene, there is room for the moments to come.
-pub(super) fn window(end: Micros, has_scene: bool) -> Micros {
-    if has_scene {
+pub(super) fn window(end: Micros, has_lesson: bool) -> Micros {
+    if has_lesson {
         TimelineWindow::length(end / 4 * 5)
     } else {
         TimelineWindow::length(end)

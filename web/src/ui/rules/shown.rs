@@ -7,7 +7,7 @@ use glassraft_explanation::stop::{Highlight, Stop};
 use glassraft_lessons::scene::Picture;
 use glassraft_run::RaftStep;
 
-use crate::session::{Insight, SceneView, View};
+use crate::session::{Insight, LessonView, View};
 use crate::texts::raft_rules;
 use crate::words::raft::{Reasoning, explain, explain_stop};
 use crate::words::{Phrase, keyed, stops};
@@ -15,7 +15,7 @@ use crate::words::{Phrase, keyed, stops};
 /// The rule that has decided the latest step is often the answer, or leads straight to it.
 pub(super) fn is_question_open(view: &View) -> bool {
     let scene = view.throttled.scene.as_ref();
-    scene.is_some_and(SceneView::waits_for_answer)
+    scene.is_some_and(LessonView::waits_for_answer)
 }
 
 /// What the panel explains.
@@ -112,7 +112,7 @@ pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
 }
 
 /// The sentence about the present step in the Logs view, or else about the present stop.
-pub(crate) fn headline(view: &View) -> Option<Phrase> {
+pub(crate) fn rule_caption(view: &View) -> Option<Phrase> {
     let is_worded = view.picture == Picture::Logs && view.stop().is_none_or(is_told_by_step);
     let Some(step) = present_step(view).filter(|_| is_worded) else {
         return stop_caption(view);

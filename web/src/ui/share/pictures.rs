@@ -6,8 +6,8 @@ use crate::browser;
 use crate::model::Screen;
 use crate::session::{Store, use_store};
 use crate::texts::{self, numbers::seconds, phrase};
+use crate::ui::caption::current_caption;
 use crate::ui::experiment::chart_file;
-use crate::ui::headline::headline;
 use crate::ui::widgets::{Button, Section};
 
 /// The drawing in the view, as a CSS selector.
@@ -54,7 +54,7 @@ fn picture(store: &Store) -> Option<String> {
     if let Screen::Experiment(shown) = &view.screen {
         return chart_file(shown);
     }
-    let title = headline(&view).map_or_else(
+    let title = current_caption(&view).map_or_else(
         || texts::share::picture().to_owned(),
         |sentence| sentence.text(),
     );

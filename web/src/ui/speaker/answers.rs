@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::model::{ClassReport, VotePhase};
 use crate::texts::{self, Phrase, phrase, speaker};
-use crate::ui::scenes::letter;
+use crate::ui::lessons::letter;
 use crate::ui::widgets::phrase_html;
 
 /// What the button stands for that shows answers and votes. No key does.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Mirror};
 use crate::model::{PageView, Punctuality};
-use crate::session::{SceneView, View, use_view};
+use crate::session::{LessonView, View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::lecture::Prompted;
@@ -16,7 +16,7 @@ use crate::ui::questions::KeyedQuestions;
 use crate::ui::widgets::{PtrEq, key_button, key_hint};
 use crate::words;
 
-use super::notes::{FreeNotes, SceneNotes};
+use super::notes::{FreeNotes, LessonNotes};
 use super::plan::SlideNotes;
 use super::systems::SystemsNotes;
 
@@ -57,14 +57,14 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
         (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
     let lists_questions = use_view(View::lists_questions);
     let has_view = is_presenting && systems.is_none();
-    let asks = scene.as_ref().is_some_and(SceneView::waits_for_answer);
+    let asks = scene.as_ref().is_some_and(LessonView::waits_for_answer);
     let notes = match (systems, scene) {
         (Some(source), _) => {
             let key = Rc::as_ptr(&source.0) as usize;
             html! { <><SystemsNotes {key} {source} {is_covered} /></> }
         }
         _ if shows_slide => html! { <SlideNotes /> },
-        (None, Some(scene)) => html! { <SceneNotes {scene} {is_covered} /> },
+        (None, Some(scene)) => html! { <LessonNotes {scene} {is_covered} /> },
         (None, None) => html! { <FreeNotes /> },
     };
     html! {

@@ -3,25 +3,25 @@
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
-use crate::session::{SceneView, use_store, use_view};
+use crate::session::{LessonView, use_store, use_view};
 use crate::texts::{self, speaker};
-use crate::ui::headline::headline;
+use crate::ui::caption::current_caption;
+use crate::ui::lessons::{paragraphs, remember_html, step_class, text_html};
 use crate::ui::rules::{RulesPanel, has_rule_line};
-use crate::ui::scenes::{paragraphs, remember_html, step_class, text_html};
 use crate::ui::widgets::phrase_html;
 
 use super::answers::{Answer, Next, question};
 use super::plan::{ComingParts, OwnNotes, next_turn};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct SceneNotesProps {
-    pub(super) scene: SceneView,
+pub(super) struct LessonNotesProps {
+    pub(super) scene: LessonView,
     pub(super) is_covered: bool,
 }
 
 #[component]
-pub(super) fn SceneNotes(props: &SceneNotesProps) -> Html {
-    let SceneNotesProps { scene, is_covered } = props;
+pub(super) fn LessonNotes(props: &LessonNotesProps) -> Html {
+    let LessonNotesProps { scene, is_covered } = props;
     let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
     let has_rules = use_view(|view| has_rule_line(view) && !view.asks_without_picture());
     let (is_lecture, _) = use_view(|view| (view.followed_plan().is_some(), view.page));
@@ -100,7 +100,7 @@ fn answers(question: &PlayedQuestion) -> Vec<Answer> {
 
 #[component]
 pub(super) fn FreeNotes() -> Html {
-    let sentence = use_view(headline);
+    let sentence = use_view(current_caption);
     let has_rules = use_view(|view| view.setup.system_kind().has_raft_log());
     html! {
         <>

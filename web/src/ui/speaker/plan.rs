@@ -5,7 +5,7 @@ use yew::prelude::*;
 use crate::model::Item;
 use crate::session::{Turn, View, use_store, use_view};
 use crate::texts::{self, speaker};
-use crate::ui::scenes::paragraphs;
+use crate::ui::lessons::paragraphs;
 use crate::ui::slide::SlideTexts;
 use crate::ui::widgets::phrase_html;
 use crate::words;

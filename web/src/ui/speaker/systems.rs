@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::session::{Lane, use_store, use_view};
 use crate::ui::class::{SYSTEMS_QUESTION, question_on_systems};
 use crate::ui::hooks::use_memo;
-use crate::ui::scenes::{paragraphs, text_html};
+use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::systems::{use_played, verdicts};
 use crate::ui::widgets::PtrEq;
 use crate::words;
@@ -26,7 +26,7 @@ pub(super) struct SystemsNotesProps {
 pub(super) fn SystemsNotes(props: &SystemsNotesProps) -> Html {
     let played = use_played(&props.source);
     let title = use_memo(props.source.clone(), |source| {
-        words::learn::scene_title(source)
+        words::learn::lesson_title(source)
     });
     let (report, shows_code) = use_view(|view| (view.presented_class(), view.class.shows_code()));
     let is_shown = use_view(|view| view.lecture.shows_verdicts());

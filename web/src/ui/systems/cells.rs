@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{LaneNode, LaneStep};
 use crate::texts::{self, Phrase, Voice, numbers, phrase};
-use crate::ui::scenes::{command_html, text_html};
+use crate::ui::lessons::{command_html, text_html};
 use crate::ui::views::{hatch, node_shape, text_em};
 use crate::ui::widgets::px;
 use crate::words::{self, shortened};

@@ -22,7 +22,7 @@ use crate::session::{
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
 use crate::ui::hooks::{UseStateHandle, use_effect_with, use_memo, use_state_eq};
-use crate::ui::scenes::text_html;
+use crate::ui::lessons::text_html;
 use crate::ui::widgets::{PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus};
 use crate::words;
 
@@ -282,7 +282,7 @@ fn Others(props: &OthersProps) -> Html {
         .iter()
         .filter(|(scene, _)| scene.source != props.source.text());
     let button = |(scene, title): &(&'static glassraft_lessons::scene::BuiltInScene, String)| {
-        let open = SessionCommand::OpenScene(Rc::new(SceneSource::BuiltIn(scene)));
+        let open = SessionCommand::OpenLesson(Rc::new(SceneSource::BuiltIn(scene)));
         html! { <button type="button" data-testid={format!("scene-{}", scene.name)} onclick={store.on_click(open)}>{ title }</button> }
     };
     html! {

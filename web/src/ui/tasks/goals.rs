@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, Store, TaskView};
 use crate::texts;
-use crate::ui::scenes::text_html;
+use crate::ui::lessons::text_html;
 
 /// Once the task is solved, a goal leads to the moment when it began to hold.
 pub(super) fn goals(store: &Store, task: &TaskView) -> Html {

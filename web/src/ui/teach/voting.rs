@@ -28,7 +28,7 @@ pub(super) fn Voting() -> Html {
         if let Some(lecture) = LectureSource::built_in(&name) {
             store.send(PlanCommand::Open(Rc::new(lecture)).into());
         } else if let Some(lesson) = SceneSource::built_in(&name) {
-            store.send(SessionCommand::OpenScene(Rc::new(lesson)));
+            store.send(SessionCommand::OpenLesson(Rc::new(lesson)));
         }
         store.send(ClassCommand::Open.into());
     };

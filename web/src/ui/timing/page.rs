@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Wording;
-use glassraft_lessons::timing::{Names, Outcome, Reading, Step, Timing, ms};
+use glassraft_lessons::timing::{Names, Outcome, ParsedTiming, Step, Timing, ms};
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
@@ -42,10 +42,10 @@ pub(crate) fn TimingPage(props: &TimingProps) -> Html {
     // While the line cannot be read, the form keeps the last one that could.
     let last = use_mut_ref(|| None::<Timing>);
     let reply = use_memo(Rc::clone(&props.text), |text| match Timing::read(text)? {
-        Reading::Clear(read, names) => {
+        ParsedTiming::Clear(read, names) => {
             Outcome::of(last.borrow_mut().insert(*read)).map(|found| Reply::Answer(found, names))
         }
-        Reading::Ambiguous(all) => Ok(Reply::Choice(all)),
+        ParsedTiming::Ambiguous(all) => Ok(Reply::Choice(all)),
     });
     let timing = last.borrow().clone();
     let oninput = store.on(|event: InputEvent| {

@@ -14,7 +14,7 @@ use crate::session::{Store, Studio, use_store};
 use crate::texts;
 use crate::ui::dated;
 use crate::ui::hooks::use_effect_with;
-use crate::ui::scenes::{paragraphs, text_html};
+use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::slide::SlideTexts;
 use crate::ui::widgets::{PtrEq, phrase_html};
 use crate::words::{self, plan::Staging};
@@ -105,11 +105,11 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
 fn comparison(lesson: &SceneSource) -> SlideTexts {
     let all = Scene::parse(lesson.text()).map(|scene| scene.texts());
     let question = all.into_iter().flatten().nth(1).map(|mut text| {
-        words::lessons::translation(Item::of_scene(lesson)).apply(&mut text);
+        words::lessons::translation(Item::of_lesson(lesson)).apply(&mut text);
         (None, text)
     });
     SlideTexts {
-        title: words::learn::scene_title(lesson).into(),
+        title: words::learn::lesson_title(lesson).into(),
         lines: question.into_iter().collect(),
     }
 }

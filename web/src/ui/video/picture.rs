@@ -10,8 +10,8 @@ use crate::model::Notice;
 use crate::session::{Shot, Store, Studio, View};
 use crate::texts;
 use crate::texts::Phrase;
+use crate::ui::caption::current_caption;
 use crate::ui::dated;
-use crate::ui::headline::headline;
 use crate::ui::rules::{DecidingRule, has_rule_line};
 use crate::ui::views::{DisplayKind, picture_or_chart, text_em};
 use crate::ui::widgets::px;
@@ -72,7 +72,7 @@ impl Picture {
             JsValue::from(notice.text())
         })?;
         let view = store.view();
-        let sentence = shot.text.clone().or_else(|| headline(&view));
+        let sentence = shot.text.clone().or_else(|| current_caption(&view));
         let rule = DecidingRule::of(&view).filter(|_| !leads_to_question(&view));
         let text = sentence.unwrap_or_default();
         let content = match look {

@@ -8,10 +8,10 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::StepName;
-use crate::session::{SceneView, Studio, Video, View, use_store};
+use crate::session::{LessonView, Studio, Video, View, use_store};
 use crate::texts::{Phrase, handout, phrase};
 use crate::ui::hooks::use_memo;
-use crate::ui::scenes::{paragraphs, text_html};
+use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
 use crate::words::{self, video::phrase};
 
@@ -26,7 +26,7 @@ const MAX_TYPED_CHARS: usize = 120;
 struct Content {
     intro: Html,
     steps: Vec<Step>,
-    questions: Vec<Question>,
+    questions: Vec<SheetQuestion>,
     remember: Option<Phrase>,
     /// The step that the code opens: its number, and the index of its picture in the video.
     opens: (usize, usize),
@@ -44,7 +44,7 @@ struct Step {
     text: Html,
 }
 
-struct Question {
+struct SheetQuestion {
     /// The number of its step.
     number: Option<usize>,
     /// What has to be known, if the step has no picture.
@@ -55,7 +55,7 @@ struct Question {
     explanation: Option<Phrase>,
 }
 
-fn lesson(video: &Video, drawing: &Drawing, scene: &SceneView) -> Content {
+fn lesson(video: &Video, drawing: &Drawing, scene: &LessonView) -> Content {
     let PlayedScene {
         intro,
         steps,
@@ -110,7 +110,7 @@ fn lesson(video: &Video, drawing: &Drawing, scene: &SceneView) -> Content {
             if content.questions.is_empty() {
                 content.opens = (number, picture);
             }
-            content.questions.push(Question {
+            content.questions.push(SheetQuestion {
                 number: Some(number),
                 context: if is_repeated {
                     text.clone()
@@ -158,7 +158,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
     let right = video.steps().position(|(_, name)| name == first_ok);
     let question = right
         .filter(|_| is_known && steps.len() > 1)
-        .map(|right| Question {
+        .map(|right| SheetQuestion {
             number: None,
             context: html! {},
             text: handout::when_ok(system),
@@ -259,7 +259,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
     }
 }
 
-fn question(question: &Question) -> Html {
+fn question(question: &SheetQuestion) -> Html {
     let answer = |answer: &Phrase| html! { <li>{ phrase_html(answer) }</li> };
     html! {
         <li class={classes!("asks", question.number.is_none().then_some("wide"))} data-testid="handout-question">
@@ -273,7 +273,7 @@ fn question(question: &Question) -> Html {
     }
 }
 
-fn solution(question: &Question) -> Html {
+fn solution(question: &SheetQuestion) -> Html {
     let why = question
         .explanation
         .iter()

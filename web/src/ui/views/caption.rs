@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use crate::browser::{set_style, shrink_to_fit, use_size};
 use crate::model::PageView;
-use crate::session::{SceneView, SessionCommand, use_store, use_view};
+use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::headline::{headline, step_heading, step_text};
+use crate::ui::caption::{current_caption, step_heading, step_text};
 use crate::ui::hooks::use_effect_with;
 use crate::ui::rules::stop_caption;
 use crate::ui::widgets::phrase_html;
@@ -47,7 +47,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             ))
         })
     });
-    let (told, store) = (use_view(headline), use_store());
+    let (told, store) = (use_view(current_caption), use_store());
     let heading = use_view(|view| {
         (view.page == PageView::Presenting)
             .then(|| step_heading(view))
@@ -59,7 +59,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             .throttled
             .scene
             .as_ref()
-            .is_some_and(SceneView::is_plain);
+            .is_some_and(LessonView::is_plain);
         let plain = step_heading(view).filter(|_| is_plain);
         match view.page {
             PageView::Presenting => step_text(view).or(plain.map(|_| Phrase::default())),

@@ -1,7 +1,7 @@
 //! The clients of the nodes: what they are doing, and the mark that shows it.
 
 use glassraft_base::{NodeId, RequestId};
-use glassraft_explanation::stop::Reading;
+use glassraft_explanation::stop::ReadResult;
 use glassraft_run::StreamUse;
 use glassraft_world::Outcome;
 use yew::prelude::*;
@@ -24,7 +24,7 @@ const MARKED_RADIUS_PX: f64 = 20.0;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct AtNode {
     pub(super) node: usize,
-    pub(super) user: Option<(ClientStatus, Option<Reading>)>,
+    pub(super) user: Option<(ClientStatus, Option<ReadResult>)>,
     pub(super) workload: Option<ClientStatus>,
 }
 
@@ -80,7 +80,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
 }
 
 /// What a client has read, with the newer value beside a stale one.
-pub(super) fn result(read: &Reading) -> String {
+pub(super) fn result(read: &ReadResult) -> String {
     let shown = |held: Option<&[u8]>| {
         held.map_or_else(
             || texts::views::no_such_key().to_owned(),
@@ -102,7 +102,7 @@ pub(super) fn result(read: &Reading) -> String {
 }
 
 /// A stale read is too important for a mere mark, so its value stands above its node.
-fn stale_label(of: usize, read: &Reading, node: Point, props: &ClientMarksProps) -> Html {
+fn stale_label(of: usize, read: &ReadResult, node: Point, props: &ClientMarksProps) -> Html {
     let (text, font) = (result(read), props.font);
     let (width, height) = ((bold_em(&text) + 0.8) * font, font * 1.3);
     let (x, y) = (node.x - props.radius, node.y - props.radius * 0.6 - height);
@@ -134,7 +134,7 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
 }
 
 /// The status of the clients at a node, and what was read. An open request counts more than the last reply.
-fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Option<Reading>)> {
+fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Option<ReadResult>)> {
     let is_workload = |request: &RequestId| view.frame.clients.values().any(|id| id == request);
     let open = view
         .frame

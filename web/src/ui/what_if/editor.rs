@@ -8,7 +8,7 @@ use crate::session::{TableCommand, use_store};
 use crate::texts::what_if;
 use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Alone, Button, phrase_html};
-use crate::words::{self, what_if::Story};
+use crate::words::{self, what_if::StoryPanels};
 
 use super::answers::AnswersPanel;
 use super::controls::{Actions, sources};
@@ -72,7 +72,7 @@ fn ExampleCard(props: &DraftProps) -> Html {
     let Some((asked, example)) = draft.example() else {
         return html! {};
     };
-    let story = Story::of(&draft.answered, asked, &example).labelled(draft);
+    let story = StoryPanels::of(&draft.answered, asked, &example).labelled(draft);
     let is_tall = draft.table().rows().len() > FEW_ROWS;
     let play = store.on_click(TableCommand::Play);
     html! {

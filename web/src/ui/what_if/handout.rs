@@ -14,7 +14,7 @@ use crate::ui::views::figure_svg;
 use crate::ui::widgets::Button;
 use crate::words::{
     self,
-    what_if::{Card, Story},
+    what_if::{Card, StoryPanels},
 };
 
 use super::field::DraftProps;
@@ -53,7 +53,7 @@ fn sheet(draft: &TableDraft) -> Html {
     };
     let story = draft
         .example()
-        .map(|(asked, example)| Story::of(answered, asked, &example).labelled(draft));
+        .map(|(asked, example)| StoryPanels::of(answered, asked, &example).labelled(draft));
     html! {
         <div class="printed" data-testid="table-handout">
             <div class="handout table-handout">

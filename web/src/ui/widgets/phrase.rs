@@ -13,7 +13,7 @@ pub(crate) fn phrase_html(phrase: &Phrase) -> Html {
         Piece::Node(node) => html! { <b class="node-name">{ node.to_string() }</b> },
         Piece::Code(text) => html! { <code>{ text }</code> },
         Piece::Strong(text) => html! { <b>{ text }</b> },
-        Piece::Scene(term, name) => scene_link(term, name),
+        Piece::Scene(term, name) => lesson_link(term, name),
     });
     pieces.collect()
 }
@@ -29,7 +29,7 @@ pub(crate) fn words_html(command: &str) -> Html {
 }
 
 /// In a tab of its own: a scene would replace what is shown.
-fn scene_link(term: &str, name: &str) -> Html {
+fn lesson_link(term: &str, name: &str) -> Html {
     let scene = SceneSource::built_in(name).and_then(|scene| scene.to_fragment());
     let Some(fragment) = scene else {
         return html! { <>{ term }</> };

@@ -1,6 +1,6 @@
 //! Sorts the events of a test into the slices of their lanes.
 
-use glassraft_diagnosis::{Event, Index, Request, Standing, Term, Test, What};
+use glassraft_diagnosis::{Event, Index, LaneState, Request, Term, Test, What};
 
 use super::chart::{Lane, Mark, Overview, Period, Target, Weight};
 use super::clock::Clock;
@@ -71,7 +71,7 @@ impl Draft {
     }
 
     /// Returns whether the role or the term has changed.
-    fn stand(&mut self, standing: Standing, slice: usize, line: u32) -> bool {
+    fn stand(&mut self, standing: LaneState, slice: usize, line: u32) -> bool {
         let role = Role::of(standing.role, standing.is_down);
         let is_new_role = self.role.replace(role) != Some(role);
         if is_new_role {

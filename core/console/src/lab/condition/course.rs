@@ -21,12 +21,12 @@ const MAX_ROUTES: usize = 4;
 
 /// What has to happen, on any one of several routes.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Course(
+pub struct Objective(
     /// Never empty.
     Vec<Route>,
 );
 
-/// How far a run has come in a [`Course`].
+/// How far a run has come in a [`Objective`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
     /// One for each route, once the course has looked at a moment.
@@ -86,7 +86,7 @@ struct Place {
     decided: Option<Wording>,
 }
 
-impl From<Condition> for Course {
+impl From<Condition> for Objective {
     fn from(condition: Condition) -> Self {
         Self(vec![Route(vec![Stage {
             tense: Tense::Now,
@@ -96,7 +96,7 @@ impl From<Condition> for Course {
     }
 }
 
-impl Course {
+impl Objective {
     /// Parses a whole line. It can name the nodes of `frame`.
     pub fn parse_line(line: &str, frame: &Frame) -> Result<Self, String> {
         let words = lexer::split(line)
@@ -337,7 +337,7 @@ impl Stage {
 }
 
 /// The course as it is typed.
-impl fmt::Display for Course {
+impl fmt::Display for Objective {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let routes: Vec<String> = self.0.iter().map(Route::to_string).collect();
         f.write_str(&routes.join(" or "))

@@ -80,7 +80,7 @@ impl Condition {
             }
             Self::PropertyViolated => match context.first_violation {
                 None => context
-                    .reservation()
+                    .warning()
                     .unwrap_or_else(|| "no property is violated".to_owned()),
                 Some((property, at)) => format!("event {} violated {}", at.0, property.name()),
             },

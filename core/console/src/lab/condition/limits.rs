@@ -6,7 +6,7 @@ use glassraft_maelstrom::figures::{Figure, Rating};
 use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
 
-use super::{Condition, ConditionContext, Course};
+use super::{Condition, ConditionContext, Objective};
 
 /// The figures that a line limits. Its limits and nodes may still be `{names}` of a scene.
 pub fn limited_figures(line: &str) -> Vec<Figure> {
@@ -25,7 +25,7 @@ pub fn limited_figures(line: &str) -> Vec<Figure> {
 /// condition does not hold, or if the line has no condition. An undecided property counts as uncertain.
 pub fn rate_failure(line: &str, run: &Run, observer: &RunObserver) -> Option<Rating> {
     let (words, frame) = (condition_words(line)?, run.frame());
-    let course = Course::parse(&mut Arguments::new(&words, frame)).ok()?;
+    let course = Objective::parse(&mut Arguments::new(&words, frame)).ok()?;
     let checks = observer.concluded();
     let context = ConditionContext {
         is_final: true,

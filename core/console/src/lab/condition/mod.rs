@@ -1,7 +1,7 @@
 //! Conditions: `until` waits for them, `expect` checks them, and the goals of tasks consist of them.
 //!
 //! A [`Condition`] is about one moment: a frame, and what has happened before it ([`ConditionContext`]). A
-//! [`Course`] follows conditions over time. A new kind needs a variant of [`Condition`], a case in `parse.rs`,
+//! [`Objective`] follows conditions over time. A new kind needs a variant of [`Condition`], a case in `parse.rs`,
 //! `display.rs` and `seen.rs`, and a line in the help.
 
 mod cluster;
@@ -18,7 +18,7 @@ mod progress;
 mod seen;
 
 pub use count::Past;
-pub use course::{Course, Progress};
+pub use course::{Objective, Progress};
 pub use figure::NOT_CERTAIN;
 pub use limits::{limited_figures, rate_failure};
 
@@ -78,7 +78,7 @@ impl<'a> ConditionContext<'a> {
     }
 
     /// What has to be said instead of "no property is violated", if not everything was checked.
-    pub(crate) fn reservation(self) -> Option<String> {
+    pub(crate) fn warning(self) -> Option<String> {
         let checks = self.checks.filter(|_| self.first_violation.is_none())?;
         let promise = checks
             .inconclusive(self.is_final)

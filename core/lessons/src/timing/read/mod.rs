@@ -31,7 +31,7 @@ const TABLE_WORDS: &str = "term voted commit committed commitindex index nextind
 
 /// How a text was understood.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Reading {
+pub enum ParsedTiming {
     /// The question, and what the answer should call its nodes.
     Clear(Box<Timing>, Names),
     /// The questions that may be meant, in the plain notation.
@@ -182,8 +182,8 @@ impl FromStr for Timing {
 
     fn from_str(text: &str) -> Result<Self, Wording> {
         match Self::read(text)? {
-            Reading::Clear(timing, _) => Ok(*timing),
-            Reading::Ambiguous(all) => Err(ambiguous(&all)),
+            ParsedTiming::Clear(timing, _) => Ok(*timing),
+            ParsedTiming::Ambiguous(all) => Err(ambiguous(&all)),
         }
     }
 }
@@ -193,7 +193,7 @@ impl Timing {
     ///
     /// # Errors
     /// No question fits the text.
-    pub fn read(text: &str) -> Result<Reading, Wording> {
+    pub fn read(text: &str) -> Result<ParsedTiming, Wording> {
         if text.len() > MAX_TEXT_BYTES {
             return Err(wording!(
                 "A question on timing can have at most {most} bytes.",
@@ -206,9 +206,9 @@ impl Timing {
             match <[Self; 1]>::try_from(gather(&plain, &naming)?.readings()?) {
                 Ok([only]) => {
                     let names = naming.names(only.timeouts.len());
-                    Reading::Clear(Box::new(only), names)
+                    ParsedTiming::Clear(Box::new(only), names)
                 }
-                Err(all) => Reading::Ambiguous(all.iter().map(Self::to_string).collect()),
+                Err(all) => ParsedTiming::Ambiguous(all.iter().map(Self::to_string).collect()),
             },
         )
     }
@@ -224,7 +224,7 @@ impl Timing {
         let count = said.rounds.first()?.len();
         let is_plain = count >= 3 && !words(text).iter().any(is_sentence);
         match Self::read(&format!("{count} nodes; {text}")) {
-            Ok(Reading::Clear(timing, names)) if is_plain => Some((timing, names)),
+            Ok(ParsedTiming::Clear(timing, names)) if is_plain => Some((timing, names)),
             _ => None,
         }
     }
@@ -233,7 +233,9 @@ impl Timing {
     #[must_use]
     pub fn line_in_address(text: &str) -> String {
         match Self::read(text) {
-            Ok(Reading::Ambiguous(mut all)) if all[0].ends_with(&format!(" nodes; {text}")) => {
+            Ok(ParsedTiming::Ambiguous(mut all))
+                if all[0].ends_with(&format!(" nodes; {text}")) =>
+            {
                 all.remove(0)
             }
             _ => text.to_owned(),

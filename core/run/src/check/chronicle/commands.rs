@@ -12,7 +12,7 @@ use crate::systems;
 use glassraft_base::etcd_api::KeyRange;
 use glassraft_world::{KeyAccess, SystemKind};
 
-use super::intent::{Answer, Form, Intent, Item, Reading, limited};
+use super::intent::{Answer, Form, Intent, Item, ReadIntent, limited};
 use super::redis::of_redis;
 
 pub(super) fn intent(system: SystemKind, words: &[String]) -> Option<Intent> {
@@ -43,7 +43,7 @@ pub(super) fn intent(system: SystemKind, words: &[String]) -> Option<Intent> {
 
 fn read(key: &str, form: Form, wants_past: bool) -> Intent {
     let covers = vec![KeyRange::One(Bytes::copy_from_slice(key.as_bytes()))];
-    Intent::Read(Reading {
+    Intent::Read(ReadIntent {
         covers,
         wants_past,
         form,
@@ -161,7 +161,7 @@ pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer 
 }
 
 /// `None` if the text cannot be understood.
-fn returned(system: SystemKind, reading: &Reading, text: &str) -> Option<Vec<Item>> {
+fn returned(system: SystemKind, reading: &ReadIntent, text: &str) -> Option<Vec<Item>> {
     let [KeyRange::One(asked)] = &reading.covers[..] else {
         return None;
     };

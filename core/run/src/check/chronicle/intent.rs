@@ -106,14 +106,14 @@ pub(super) fn limited(items: impl IntoIterator<Item = Item>) -> Vec<Item> {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Intent {
-    Read(Reading),
+    Read(ReadIntent),
     Write(Vec<Item>),
     /// A write with a condition: what it changes if the condition holds, and what it changes otherwise.
     Either(Vec<Item>, Vec<Item>),
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Reading {
+pub(super) struct ReadIntent {
     /// The keys that do not exist unless the response has them.
     pub(super) covers: Vec<KeyRange>,
     /// Whether it asks for old data, with etcd's `--rev` or Consul's `-stale`.

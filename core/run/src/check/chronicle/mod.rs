@@ -15,7 +15,7 @@ use glassraft_world::{
 };
 
 pub use intent::Item;
-use intent::{Answer, Effect, Form, Intent, MAX_KEYS, Reading, limited};
+use intent::{Answer, Effect, Form, Intent, MAX_KEYS, ReadIntent, limited};
 
 /// The maximum number of crashes, of elections, of rejections, and of reads and writes together. The oldest are forgotten.
 const MAX_RECORDS: usize = 1_000;
@@ -336,7 +336,7 @@ impl Chronicle {
     /// Finds out whether a read has returned a stale value, or has missed a key.
     fn judge_read(&mut self, index: usize) {
         let read = &self.accesses[index];
-        let Intent::Read(Reading {
+        let Intent::Read(ReadIntent {
             covers,
             wants_past: false,
             ..

@@ -5,7 +5,7 @@ use glassraft_base::etcd_api::{
     RequestUnion, Response, ResponseUnion, TxnRequest,
 };
 
-use super::intent::{Answer, Effect, Form, Intent, Item, MAX_KEYS, Reading, limited, text};
+use super::intent::{Answer, Effect, Form, Intent, Item, MAX_KEYS, ReadIntent, limited, text};
 
 pub(super) fn intent(request: &Request) -> Option<Intent> {
     Some(match request {
@@ -73,7 +73,7 @@ fn deleted(delete: &DeleteRangeRequest) -> Item {
     }
 }
 
-fn reading(ranges: &[&RangeRequest]) -> Reading {
+fn reading(ranges: &[&RangeRequest]) -> ReadIntent {
     let complete = ranges.iter().filter(|range| {
         let filters = [
             range.min_mod_revision,
@@ -86,7 +86,7 @@ fn reading(ranges: &[&RangeRequest]) -> Reading {
     let lacks_values = ranges
         .iter()
         .any(|range| range.keys_only || range.count_only);
-    Reading {
+    ReadIntent {
         covers: complete
             .take(MAX_KEYS)
             .map(|range| KeyRange::new(&range.key, &range.range_end))

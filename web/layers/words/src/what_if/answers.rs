@@ -1,7 +1,7 @@
 //! The report about a table as cards, and its headline.
 
 use glassraft_base::{Configuration, NodeId, Wording};
-use glassraft_lessons::what_if::{Chance, Course, Prospect, Reach};
+use glassraft_lessons::what_if::{Chance, Prospect, Reach, RepairKind};
 use glassraft_logs::{Cell, Fate, Verdict};
 
 use crate::model::{Answered, Asked, TableDraft, TableTopic, members_label};
@@ -167,7 +167,7 @@ impl Card {
         let mut notes = Vec::from_iter(repairs.iter().map(repair::paragraph));
         if repairs
             .iter()
-            .any(|it| !matches!(it.course, Course::Snapshot(_)))
+            .any(|it| !matches!(it.course, RepairKind::Snapshot(_)))
         {
             notes.push(what_if::probes().into());
         }

@@ -6,7 +6,7 @@ use crate::model::TableDraft;
 use crate::texts::{Phrase, Piece};
 
 use super::answers::Card;
-use super::story::Story;
+use super::story::StoryPanels;
 
 /// The pictures beside the answers show n1, n2 and so on, so a label comes with that number unless it ends with it.
 fn names(draft: &TableDraft) -> Names {
@@ -41,7 +41,7 @@ impl Card {
     }
 }
 
-impl Story {
+impl StoryPanels {
     pub fn labelled(mut self, draft: &TableDraft) -> Self {
         for phrase in self
             .panels

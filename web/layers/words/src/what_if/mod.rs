@@ -14,5 +14,5 @@ pub use examples::examples;
 pub use labels::labelled;
 pub use lesson::{example_lesson, vote_lesson};
 pub use repair::repair_lesson;
-pub use story::{Story, StoryPanel};
+pub use story::{StoryPanel, StoryPanels};
 pub use vote::{vote_headline, vote_topics};

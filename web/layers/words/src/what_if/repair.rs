@@ -2,7 +2,7 @@
 
 use glassraft_lessons::scene::Repair;
 use glassraft_lessons::scene::writer::LessonWriter;
-use glassraft_lessons::what_if::{Course, Repaired};
+use glassraft_lessons::what_if::{RepairKind, Repaired};
 
 use crate::model::Answered;
 use crate::texts::{Phrase, list, phrase, told, what_if};
@@ -28,9 +28,9 @@ pub(super) fn paragraph(repaired: &Repaired) -> Phrase {
     let said = outcome(&repaired.plain);
     let [plain, fast] = [&repaired.plain, &repaired.fast].map(Repair::next_indexes);
     match repaired.course {
-        Course::Snapshot(_) | Course::Accepts => said,
-        Course::BacksUpAlike => said.then(what_if::backs_up_alike(plain)),
-        Course::BacksUp => said.then(phrase!(what_if::BacksUp, plain, fast)),
+        RepairKind::Snapshot(_) | RepairKind::Accepts => said,
+        RepairKind::BacksUpAlike => said.then(what_if::backs_up_alike(plain)),
+        RepairKind::BacksUp => said.then(phrase!(what_if::BacksUp, plain, fast)),
     }
 }
 

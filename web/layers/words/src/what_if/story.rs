@@ -9,7 +9,7 @@ use crate::texts::{Phrase, list, phrase, told, what_if};
 
 /// A storyboard.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Story {
+pub struct StoryPanels {
     pub title: Phrase,
     pub panels: Vec<StoryPanel>,
 }
@@ -37,7 +37,7 @@ pub(super) fn title(answered: &Answered, asked: Asked) -> Phrase {
     }
 }
 
-impl Story {
+impl StoryPanels {
     /// Tells the example that answers a question about a table.
     pub fn of(answered: &Answered, asked: Asked, example: &Example) -> Self {
         let first_index = Figure::of(answered, |_| false, None).first_index;

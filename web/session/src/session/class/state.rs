@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::{ClassOrder, ClassReport, PageView, VotePhase};
-use crate::session::scene_view::SceneView;
+use crate::session::lesson_view::LessonView;
 
 /// A command about the class.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -71,7 +71,7 @@ impl ClassState {
     pub(in crate::session) fn execute(
         &mut self,
         command: ClassCommand,
-        scene: Option<&SceneView>,
+        scene: Option<&LessonView>,
     ) -> Vec<ClassEffect> {
         use ClassEffect::{Order, Play, PreviousPause, ShowPage};
         match command {
@@ -101,7 +101,7 @@ impl ClassState {
     pub(in crate::session) fn receive(
         &mut self,
         report: ClassReport,
-        scene: Option<&SceneView>,
+        scene: Option<&LessonView>,
     ) -> News {
         let was_open = self.report().is_some_and(|before| {
             before.question == report.question && before.phase != report.phase
@@ -121,14 +121,14 @@ impl ClassState {
     }
 
     /// Whether the class votes on the question at which the scene waits.
-    pub(in crate::session) fn is_voting(&self, scene: Option<&SceneView>) -> bool {
+    pub(in crate::session) fn is_voting(&self, scene: Option<&LessonView>) -> bool {
         let reached = self.report().and_then(|class| phase(class, scene));
         reached.is_some_and(|it| it != VotePhase::Done)
     }
 }
 
 /// How far the class has come with the question at which the scene waits.
-fn phase(class: &ClassReport, shown: Option<&SceneView>) -> Option<VotePhase> {
+fn phase(class: &ClassReport, shown: Option<&LessonView>) -> Option<VotePhase> {
     let scene = shown?;
     let waits = scene.arrived && !scene.left && !scene.pauses[scene.current].answered;
     class.phase_of(&scene.question_name()?).filter(|_| waits)

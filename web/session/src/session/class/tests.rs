@@ -3,7 +3,7 @@
 use glassraft_lessons::scene::SceneSource;
 
 use crate::model::{ClassOrder, ClassReport, Item, PageView, VotePhase};
-use crate::session::scene_view::SceneView;
+use crate::session::lesson_view::LessonView;
 use crate::session::store::Store;
 
 use super::state::ClassEffect::{Order, Play, PreviousPause, ShowPage};
@@ -27,7 +27,7 @@ fn report(phase: VotePhase) -> ClassReport {
 }
 
 /// A lesson that waits at that question, or at its answer.
-fn scene(is_answered: bool) -> SceneView {
+fn scene(is_answered: bool) -> LessonView {
     let Some(Item::Lesson(lesson)) = Item::lesson("the-leader-dies") else {
         panic!("the lesson exists");
     };

@@ -7,7 +7,7 @@ use glassraft_run::{Frame, Run};
 use glassraft_world::SystemKind;
 
 use crate::model::{Advance, Mistake, Notice, PageView, Progress, Prompt, Screen};
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 
 /// What a command can depend on, apart from the state of the tools.
 pub(in crate::session) struct ExamContext<'a> {
@@ -27,7 +27,7 @@ pub(in crate::session) enum ExamEffect {
     /// Give the shown screen these contents, without moving.
     Update(Screen),
     /// Open the lesson with this Markdown as this screen.
-    OpenLesson(String, Screen, SceneOpening),
+    OpenLesson(String, Screen, LessonOpening),
     /// Open the task with this Markdown.
     OpenTask(String),
     /// Let phones join, if the page is served for a class that is not open yet.
@@ -44,7 +44,7 @@ pub(in crate::session) enum ExamEffect {
 impl ExamEffect {
     /// Opens a lesson at its start.
     pub(super) fn play(lesson: String, screen: Screen) -> Self {
-        Self::OpenLesson(lesson, screen, SceneOpening::Start)
+        Self::OpenLesson(lesson, screen, LessonOpening::Start)
     }
 }
 

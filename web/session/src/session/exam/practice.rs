@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_practice::{Kind, LessonForm, QuestionId};
 
 use crate::model::{Advance, Exercise, Notice, PageView, PracticeLink, Screen};
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::texts::told;
 
 use super::command::PracticeCommand;
@@ -76,7 +76,7 @@ fn play_exercise(mut exercise: Exercise, form: LessonForm) -> Vec<ExamEffect> {
         LessonForm::Watch => vec![ExamEffect::OpenLesson(
             lesson,
             screen,
-            SceneOpening::SecondPause,
+            LessonOpening::SecondPause,
         )],
     }
 }

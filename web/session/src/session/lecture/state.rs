@@ -9,8 +9,8 @@ use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
 use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
 
 use crate::model::{Draft, Plan, Prompt, Screen, Talk};
-use crate::session::scene_view::SceneView;
-use crate::session::work::SceneOpening;
+use crate::session::lesson_view::LessonView;
+use crate::session::work::LessonOpening;
 use crate::words::plan::{Staging, part};
 
 use super::command::{LectureCommand, PlanCommand, Turn};
@@ -19,7 +19,7 @@ use super::command::{LectureCommand, PlanCommand, Turn};
 const MAX_WRITTEN: usize = 20;
 
 /// A lesson opens at its takeaway, or else at its last pause, if it is asked for a later one.
-const AT_END: SceneOpening = SceneOpening::Pause(usize::MAX, None);
+const AT_END: LessonOpening = LessonOpening::Pause(usize::MAX, None);
 
 /// What the store has to do for the lecture.
 pub(in crate::session) enum LectureEffect {
@@ -41,7 +41,7 @@ pub(in crate::session) struct Stop {
 
 /// What the projector shows at a stop.
 pub(in crate::session) enum Stage {
-    Lesson(Staging, SceneOpening),
+    Lesson(Staging, LessonOpening),
     /// A slide or a table of systems, neither of which has a run of its own.
     Cover(Screen),
 }
@@ -50,7 +50,7 @@ pub(in crate::session) enum Stage {
 pub(in crate::session) struct Projected<'a> {
     /// The number of the run.
     pub(in crate::session) run: u64,
-    pub(in crate::session) scene: Option<&'a SceneView>,
+    pub(in crate::session) scene: Option<&'a LessonView>,
     /// The lesson that plays on several systems side by side.
     pub(in crate::session) systems: Option<&'a SceneSource>,
     pub(in crate::session) is_presented: bool,
@@ -108,7 +108,7 @@ impl LectureState {
     pub(in crate::session) fn execute(
         &mut self,
         command: LectureCommand,
-        scene: Option<&SceneView>,
+        scene: Option<&LessonView>,
         now_ms: u64,
     ) -> Outcome {
         match command {
@@ -134,7 +134,7 @@ impl LectureState {
         match command {
             PlanCommand::Open(source) => self.open_plan(&source, LecturePlace::default()),
             PlanCommand::OpenAt(source, place) => self.open_plan(&source, place),
-            PlanCommand::GoTo(index) => self.show_part(index, SceneOpening::Start),
+            PlanCommand::GoTo(index) => self.show_part(index, LessonOpening::Start),
             PlanCommand::Return => self.return_to_plan(),
             PlanCommand::ResetClock => {
                 if let Some(plan) = &mut self.talk.plan {
@@ -165,22 +165,22 @@ impl LectureState {
 
     fn return_to_plan(&self) -> Outcome {
         match self.plan().map(|plan| plan.place) {
-            Some(place) => self.show_part(place.part, SceneOpening::Pause(place.pause, None)),
+            Some(place) => self.show_part(place.part, LessonOpening::Pause(place.pause, None)),
             None => Ok(None),
         }
     }
 
-    fn turn_onwards(&mut self, turn: Turn, scene: Option<&SceneView>) -> Outcome {
+    fn turn_onwards(&mut self, turn: Turn, scene: Option<&LessonView>) -> Outcome {
         match turn {
             Turn::Takeaway => {
                 self.talk.shows_takeaway = true;
                 Ok(None)
             }
-            Turn::Part(index) => self.show_part(index, SceneOpening::Start),
+            Turn::Part(index) => self.show_part(index, LessonOpening::Start),
             Turn::Lesson(next) => {
                 let mut earlier = self.talk.earlier.clone();
                 earlier.extend(scene.and_then(|it| it.lesson));
-                Ok(Some(show_lesson(next, SceneOpening::Start, earlier)))
+                Ok(Some(show_lesson(next, LessonOpening::Start, earlier)))
             }
             Turn::Plan => self.return_to_plan(),
             Turn::Nowhere => Ok(None),
@@ -203,7 +203,7 @@ impl LectureState {
         }
     }
 
-    fn show_part(&self, index: usize, opening: SceneOpening) -> Outcome {
+    fn show_part(&self, index: usize, opening: LessonOpening) -> Outcome {
         let Some(plan) = self.plan() else {
             return Ok(None);
         };
@@ -223,12 +223,12 @@ impl LectureState {
     pub(in crate::session) fn arrive(
         &mut self,
         stop: Stop,
-        scene: Option<&SceneView>,
+        scene: Option<&LessonView>,
         run: u64,
         now_ms: u64,
     ) {
         match stop.stage {
-            Stage::Lesson(_, SceneOpening::Pause(pause, _)) => {
+            Stage::Lesson(_, LessonOpening::Pause(pause, _)) => {
                 self.talk.shows_takeaway = scene
                     .is_some_and(|it| it.played.remember.is_some() && pause >= it.pauses.len());
             }
@@ -256,7 +256,7 @@ impl LectureState {
         self.talk.shows_takeaway &= is_presented
             && !is_covered
             && systems.is_none()
-            && scene.is_some_and(SceneView::has_ended);
+            && scene.is_some_and(LessonView::has_ended);
         if let Some(plan) = &mut self.talk.plan {
             let pause = match (&plan.part().content, systems) {
                 (Content::Lesson(own), Some(shown)) if own == shown => Some(0),
@@ -293,7 +293,7 @@ impl LectureState {
 
 fn show_lesson(
     lesson: &'static BuiltInScene,
-    opening: SceneOpening,
+    opening: LessonOpening,
     earlier: Vec<&'static BuiltInScene>,
 ) -> LectureEffect {
     let staging = Staging {

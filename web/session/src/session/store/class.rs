@@ -70,7 +70,7 @@ impl Store {
             match effect {
                 ClassEffect::Order(order) => self.order(&order),
                 ClassEffect::ShowPage(page) => view.page = page,
-                ClassEffect::Play => view.playing = !self.0.session.borrow().scene_waits(),
+                ClassEffect::Play => view.playing = !self.0.session.borrow().lesson_waits(),
                 ClassEffect::PreviousPause => {
                     view.playing = false;
                     self.0.session.borrow_mut().previous_pause()?;

@@ -14,7 +14,7 @@ use crate::session::command_properties::Properties;
 use crate::session::lecture::LectureCommand;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 
 use super::Store;
@@ -50,8 +50,8 @@ impl Store {
         self.schedule_frame();
     }
 
-    fn start_scene(&self, source: &SceneSource, view: &mut View) -> Result<(), CommandError> {
-        self.open_scene(source.clone(), SceneOpening::Start, view)
+    fn start_lesson(&self, source: &SceneSource, view: &mut View) -> Result<(), CommandError> {
+        self.open_lesson(source.clone(), LessonOpening::Start, view)
     }
 
     /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
@@ -133,13 +133,13 @@ impl Store {
             SessionCommand::OpenBackup(backup) => self.open_backup(backup, view)?,
             SessionCommand::OpenSession(saved) => self.open_session(&saved, view)?,
 
-            SessionCommand::OpenScene(source) => self.start_scene(&source, view)?,
+            SessionCommand::OpenLesson(source) => self.start_lesson(&source, view)?,
             SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
             SessionCommand::NextPause => view.playing = session().next_pause()?,
             SessionCommand::PreviousPause => session().previous_pause()?,
-            SessionCommand::ReturnToScene => session().show_pause()?,
-            SessionCommand::Guess(answer) => session().lesson.guess(answer),
-            SessionCommand::LeaveScene => self.leave_scene(view)?,
+            SessionCommand::ReturnToLesson => session().show_pause()?,
+            SessionCommand::Guess(answer) => session().coursework.guess(answer),
+            SessionCommand::LeaveLesson => self.leave_lesson(view)?,
             SessionCommand::Learn(learn) => self.learn(learn, view)?,
             SessionCommand::Assignment(assigned) => self.assignment(assigned, view)?,
             SessionCommand::Exam(exam) => self.exam(exam, view)?,
@@ -198,9 +198,9 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
     view.steps_through = false;
     if view.playing {
         view.playing = false;
-    } else if session.scene_waits() {
+    } else if session.lesson_waits() {
         view.playing = session.next_pause()?;
-    } else if !session.scene_has_ended() {
+    } else if !session.lesson_has_ended() {
         view.playing = true;
         session.aim_at_next_pause();
     }
@@ -220,7 +220,7 @@ fn write(
     view: &mut View,
 ) -> Result<(), CommandError> {
     begin_stepping(view);
-    session.begin_deed(None)?;
+    session.begin_undo_step(None)?;
     session.step_through(node, line)
 }
 

@@ -13,7 +13,7 @@ use crate::model::{
     CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen, Theme,
 };
 use crate::session::state::Session;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 
 use super::shelf::OWN_TASK;
@@ -129,9 +129,9 @@ pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
             .map_err(CommandError::Line)
             .and_then(|(source, pause)| {
                 let opening =
-                    pause.map_or(SceneOpening::Start, |at| SceneOpening::Pause(at, shown));
+                    pause.map_or(LessonOpening::Start, |at| LessonOpening::Pause(at, shown));
                 Ok(Opened::new(
-                    Session::open_scene(source, opening)?,
+                    Session::open_lesson(source, opening)?,
                     pause.is_none(),
                     None,
                 ))
@@ -229,7 +229,7 @@ pub(super) const DRAWER_KEY: &str = "glassraft.drawer";
 /// The drawer is as the user left it, except that a task needs the console, and a lesson nothing.
 pub(super) fn first_drawer(session: &Session) -> Option<Tab> {
     if session.is_guided() {
-        return session.lesson.task().map(|_| Tab::Console);
+        return session.coursework.task().map(|_| Tab::Console);
     }
     if session.origin.start().system == SystemKind::Maelstrom {
         return Some(Tab::Tables);

@@ -13,7 +13,7 @@ use crate::session::command::LearnCommand;
 use crate::session::exam::screen_behind;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::progress::record;
@@ -72,11 +72,11 @@ impl Store {
         match (item, view.progress.place(item)) {
             (Item::Task(task), _) => self.open_task(TaskSource::BuiltIn(task).into(), view),
             (Item::Lesson(lesson), None) => {
-                self.open_scene(SceneSource::BuiltIn(lesson), SceneOpening::Start, view)
+                self.open_lesson(SceneSource::BuiltIn(lesson), LessonOpening::Start, view)
             }
             (Item::Lesson(lesson), Some(place)) => {
-                let opening = SceneOpening::Pause(place.pause, None);
-                self.open_scene(SceneSource::BuiltIn(lesson), opening, view)?;
+                let opening = LessonOpening::Pause(place.pause, None);
+                self.open_lesson(SceneSource::BuiltIn(lesson), opening, view)?;
                 view.playing = false;
                 Ok(())
             }
@@ -117,20 +117,20 @@ impl Store {
                         view,
                     )
                 }
-                _ => self.leave_scene(view),
+                _ => self.leave_lesson(view),
             },
             Some(QuestionState::Playing | QuestionState::Open) | None => Ok(()),
         }
     }
 
     /// Ends the scene. The result of a quiz is shown in its place.
-    pub(super) fn leave_scene(&self, view: &mut View) -> Result<(), CommandError> {
+    pub(super) fn leave_lesson(&self, view: &mut View) -> Result<(), CommandError> {
         let screen = match screen_behind(&view.screen) {
             Some(tool) => tool,
             None if view.question().is_some() => Screen::Learn,
             None => {
                 view.playing = false;
-                self.0.session.borrow_mut().leave_scene()?;
+                self.0.session.borrow_mut().leave_lesson()?;
                 self.take_over_run(view);
                 return Ok(());
             }

@@ -8,7 +8,7 @@ use crate::model::{CommandError, Destination, PageView};
 use crate::session::lecture::{LectureCommand, LectureEffect, Stage, Stop};
 use crate::session::state::Session;
 use crate::session::view::View;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::{fresh_session, setup_of};
@@ -37,10 +37,10 @@ impl Store {
         match &stop.stage {
             Stage::Lesson(staging, opening) => {
                 // The lesson opens at once, so that the projector shows no empty cluster in between, and no key is lost.
-                let mut session = Session::open_scene(staging.lesson.clone(), *opening)?;
+                let mut session = Session::open_lesson(staging.lesson.clone(), *opening)?;
                 session.finish_opening()?;
                 self.open_guided(session, view);
-                view.playing = matches!(opening, SceneOpening::Start);
+                view.playing = matches!(opening, LessonOpening::Start);
                 view.exam.adopt_table(staging.table.clone());
                 view.screen = staging.screen.clone();
             }
@@ -50,7 +50,7 @@ impl Store {
                 view.screen = screen.clone();
             }
         }
-        let scene = self.query(Session::scene_view);
+        let scene = self.query(Session::lesson_view);
         view.lecture
             .arrive(stop, scene.as_ref(), view.runs, browser::epoch_ms());
         view.page = PageView::Presenting;

@@ -227,10 +227,10 @@ impl Store {
         session.start_newcomer();
         session.drop_stale_futures();
         session.judge_task();
-        let mut advances = session.lesson.take_advances();
+        let mut advances = session.coursework.take_advances();
         advances.extend(session.take_changed_work(&view.progress));
         let has_advanced = !advances.is_empty();
-        progress::record_advances(advances, &session.lesson, view);
+        progress::record_advances(advances, &session.coursework, view);
         let has_arrived = session.playback.wait_mut().take_pause_request();
         view.playing &= !has_arrived;
         if !view.playing && !session.needs_time() {
@@ -368,8 +368,8 @@ fn first_view(session: &Session) -> View {
 
 /// Updates what the view shows of the session.
 fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
-    session.note_deed();
-    session.lesson.follow_language();
+    session.finish_undo_step();
+    session.coursework.follow_language();
     if let Some(notice) = session.notice.take() {
         view.notice = Some(Rc::new(notice));
     }
@@ -401,7 +401,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
 }
 
 fn update_picture(view: &mut View, session: &Session) {
-    view.picture_choice.follow(session.lesson.picture());
+    view.picture_choice.follow(session.coursework.picture());
     // The members of a real cluster report neither logs nor messages.
     let is_real = session
         .remote

@@ -23,7 +23,7 @@ use crate::session::lecture::{LectureCommand, PlanCommand};
 use crate::session::open_trace::TraceSource;
 use crate::session::state::Session;
 use crate::session::view::View;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::{Opened, empty_recording, open_fragment, served_file, setup_of};
@@ -33,24 +33,24 @@ use super::shelf::key_in_history;
 
 impl Store {
     /// Opens a scene: on its system, or on several side by side.
-    pub(super) fn open_scene(
+    pub(super) fn open_lesson(
         &self,
         source: SceneSource,
-        opening: SceneOpening,
+        opening: LessonOpening,
         view: &mut View,
     ) -> Result<(), CommandError> {
         if source.is_for_several() {
             self.show_screen(Screen::SideBySide(Rc::new(source)), view);
             return Ok(());
         }
-        self.open_guided(Session::open_scene(source, opening)?, view);
+        self.open_guided(Session::open_lesson(source, opening)?, view);
         Ok(())
     }
 
     /// Opens a task, or returns to the unfinished attempt that the user has left.
     pub(super) fn open_task(&self, task: TaskToOpen, view: &mut View) -> Result<(), CommandError> {
         let begun = self.shelf().latest_task().and_then(|run| {
-            let left = run.session.lesson.task()?;
+            let left = run.session.coursework.task()?;
             let is_same = (&*left.source, left.variant, left.owner)
                 == (&task.source, task.variant, task.owner);
             (is_same && left.judge.solved().is_none()).then_some(run.key)
@@ -172,7 +172,7 @@ impl Store {
             match open_fragment(fragment) {
                 Ok(mut opened) => {
                     if let Some(Ok((_, Some(pause)))) = SceneSource::from_fragment(fragment) {
-                        opened.session.lesson.look_up(pause);
+                        opened.session.coursework.look_up(pause);
                     }
                     self.show_opened(opened, fragment, view);
                 }
@@ -251,9 +251,9 @@ impl Store {
         if is_task(text) {
             return self.open_task(TaskSource::Text(text.to_owned()).into(), view);
         }
-        if is_scene(text) {
+        if is_lesson(text) {
             let source = SceneSource::Text(text.to_owned());
-            return self.open_scene(source, SceneOpening::Start, view);
+            return self.open_lesson(source, LessonOpening::Start, view);
         }
         if let Some(fragment) = lesson_link(text) {
             if let Some(opened) = self.open_linked_plan(&fragment, view) {
@@ -294,7 +294,7 @@ impl Store {
 }
 
 /// Whether a file is a scene. One without settings counts, too, so that the error tells its author what is missing.
-fn is_scene(text: &str) -> bool {
+fn is_lesson(text: &str) -> bool {
     const MARKDOWN: [&str; 3] = ["# ", "## ", "```"];
     let is_markdown = |line: &str| MARKDOWN.iter().any(|mark| line.starts_with(mark));
     text.starts_with("---") || text.lines().any(is_markdown) && wrapped_json(text).is_none()

@@ -3,18 +3,18 @@
 use std::rc::Rc;
 
 use crate::model::{Advance, PageView, QuizAnswer};
-use crate::session::coursework::Lesson;
+use crate::session::coursework::Coursework;
 use crate::session::view::View;
 use crate::storage::store_advance;
 
-/// Stores what the student has done in a lesson.
-pub(super) fn record_advances(advances: Vec<Advance>, lesson: &Lesson, view: &mut View) {
+/// Stores what the student has done in a coursework.
+pub(super) fn record_advances(advances: Vec<Advance>, coursework: &Coursework, view: &mut View) {
     for advance in advances {
         if let Advance::Answered { question, is_right } = advance {
             if let Some(quiz) = &mut view.quiz
                 && quiz.question() == Some(question)
             {
-                let scene = lesson.scene();
+                let scene = coursework.scene();
                 Rc::make_mut(quiz).answers.push(QuizAnswer {
                     question,
                     is_right,

@@ -19,7 +19,7 @@ use super::{RunLink, Store};
 impl Session {
     /// Whether a lesson or a task is open, or being prepared.
     pub(super) fn is_guided(&self) -> bool {
-        self.lesson.is_open() || matches!(self.work, Some(Work::Scene(_)))
+        self.coursework.is_open() || matches!(self.work, Some(Work::Scene(_)))
     }
 
     /// Whether address and database get the run by themselves.
@@ -73,8 +73,8 @@ impl Store {
         }
         let fragment = if view.playing {
             session
-                .scene_fragment()
-                .or_else(|| session.lesson.with_task(self.run_fragment(session)?))
+                .lesson_fragment()
+                .or_else(|| session.coursework.with_task(self.run_fragment(session)?))
         } else {
             self.moment_fragment(session)
         };
@@ -88,7 +88,7 @@ impl Store {
 
     pub(super) fn note_run_in_history(&self, session: &Session) {
         let task = session
-            .lesson
+            .coursework
             .task()
             .filter(|task| task.owner == TaskOwner::User);
         let state = format!("{}{}", self.shelf().current, task.map_or("", |_| OWN_TASK));
@@ -129,10 +129,10 @@ impl Store {
     /// The scene at its present pause, or the run at the shown moment; `None` if it is too long for
     /// a link.
     pub(super) fn moment_fragment(&self, session: &Session) -> Option<String> {
-        session.scene_fragment().or_else(|| {
+        session.lesson_fragment().or_else(|| {
             let run = self.run_fragment(session)?;
             session
-                .lesson
+                .coursework
                 .with_task(link::with_moment(&run, session.playback.shown()))
         })
     }

@@ -8,7 +8,7 @@ use crate::browser;
 use crate::model::{CommandError, PageView, PictureChoice, Screen, SessionToOpen};
 use crate::session::state::Session;
 use crate::session::view::View;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::{first_drawer, open_fragment, stored_voice};
@@ -119,10 +119,10 @@ impl Store {
         &self,
         lesson: String,
         screen: Screen,
-        opening: SceneOpening,
+        opening: LessonOpening,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        let session = Session::open_scene(SceneSource::Text(lesson), opening)?;
+        let session = Session::open_lesson(SceneSource::Text(lesson), opening)?;
         self.replace_session(session, None, view);
         view.picture_choice.choose(None);
         view.screen = screen;

@@ -53,7 +53,7 @@ impl Shelf {
     pub(super) fn latest_task(&self) -> Option<&KeptRun> {
         self.runs
             .iter()
-            .rfind(|run| run.session.lesson.task().is_some())
+            .rfind(|run| run.session.coursework.task().is_some())
     }
 
     pub(super) fn get(&self, key: Option<RunKey>) -> Option<&KeptRun> {

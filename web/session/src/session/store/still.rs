@@ -14,7 +14,7 @@ use glassraft_world::{EventId, SystemKind};
 use crate::model::CommandError;
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 use crate::words::systems::{first_key, write_line};
 
@@ -75,7 +75,7 @@ impl Store {
     /// A store of a lesson that was played to its end, at its first pause.
     pub fn still_lesson(source: SceneSource) -> Self {
         let mut session =
-            Session::open_scene(source, SceneOpening::Start).expect("the lesson is valid");
+            Session::open_lesson(source, LessonOpening::Start).expect("the lesson is valid");
         finish(&mut session).expect("the lesson holds");
         let store = Self::detached(session);
         store.show_still_pause(0);

@@ -8,11 +8,11 @@ use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView};
-use crate::session::scene_view::SceneView;
+use crate::session::lesson_view::LessonView;
 use crate::session::state::Session;
 use crate::session::video::{self, AHEAD_US, Shot, Video};
 use crate::session::view::View;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::words::plan::Staging;
 
 use super::{Store, update};
@@ -32,7 +32,7 @@ impl Studio {
     /// `None` if `is_wanted` became false meanwhile.
     pub async fn open(page: &Store, is_wanted: &Cell<bool>) -> Result<Option<Self>, CommandError> {
         let (recording, shown, source) = page.query(|session| {
-            let source = session.lesson.scene().map(|scene| scene.source.clone());
+            let source = session.coursework.scene().map(|scene| scene.source.clone());
             (
                 session.recording().clone(),
                 session.playback.shown(),
@@ -50,7 +50,7 @@ impl Studio {
         let mut videos = video::of_run(copy.run(), shown);
         let mut lesson = None;
         if let Some(source) = source {
-            let mut scene = Session::open_scene(source, SceneOpening::Start)?;
+            let mut scene = Session::open_lesson(source, LessonOpening::Start)?;
             if !finish(&mut scene, is_wanted).await? {
                 return Ok(None);
             }
@@ -73,7 +73,7 @@ impl Studio {
 
     /// The video of a part of a lecture.
     pub fn of_part(page: &Store, staging: Staging) -> Result<Self, CommandError> {
-        let mut scene = Session::open_scene(staging.lesson, SceneOpening::Start)?;
+        let mut scene = Session::open_lesson(staging.lesson, LessonOpening::Start)?;
         scene.finish_opening()?;
         let videos = Vec::from_iter(video::of_lesson(&mut scene).map(Rc::new));
         let store = projected(scene, page, None);
@@ -89,8 +89,8 @@ impl Studio {
     }
 
     /// The scene of the lesson.
-    pub fn scene(&self) -> Option<SceneView> {
-        self.lesson.as_ref()?.query(Session::scene_view)
+    pub fn scene(&self) -> Option<LessonView> {
+        self.lesson.as_ref()?.query(Session::lesson_view)
     }
 
     /// A store that shows a picture, until the next one is asked for.
@@ -114,7 +114,7 @@ impl Studio {
     pub fn fragment(&self, shot: &Shot) -> Option<String> {
         self.store(shot).query(|session| match shot.pause {
             Some(pause) => {
-                let scene = session.lesson.scene()?.fragment.as_ref()?;
+                let scene = session.coursework.scene()?.fragment.as_ref()?;
                 Some(SceneSource::with_pause(scene, pause))
             }
             None => {

@@ -17,7 +17,7 @@ const CHARACTER_MS: u32 = 50;
 
 /// The video of the scene that a session has played. `None` without one.
 pub(in crate::session) fn of_lesson(session: &mut Session) -> Option<Video> {
-    let scene = session.scene_view()?;
+    let scene = session.lesson_view()?;
     let mut shots: Vec<Shot> = Vec::new();
     for (index, pause) in scene.pauses.iter().enumerate() {
         session.show_pause_at(index).ok()?;

@@ -9,7 +9,7 @@ use glassraft_world::{Setup, SystemKind};
 
 use crate::model::{StepName, VideoSubject};
 use crate::session::state::Session;
-use crate::session::work::SceneOpening;
+use crate::session::work::LessonOpening;
 use crate::words;
 
 use super::shots::{CAUSE_MS, MAX_MOVING, PICTURE_MS};
@@ -159,9 +159,9 @@ fn a_busy_run_makes_no_longer_video() {
 fn each_lesson_has_a_video_with_all_its_pauses_and_each_question_before_its_answer() {
     let sources = built_in_scenes().map(SceneSource::BuiltIn);
     for source in sources.filter(|source| !source.is_for_several()) {
-        let mut session = Session::open_scene(source, SceneOpening::Start).expect("it plays");
+        let mut session = Session::open_lesson(source, LessonOpening::Start).expect("it plays");
         let scene = session
-            .scene_view()
+            .lesson_view()
             .expect("without a clock, it is played at once");
         let (video, title) = (of_lesson(&mut session), &scene.played.title);
         let shots = video.expect("there is a scene").shots;

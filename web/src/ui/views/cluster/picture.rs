@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use yew::prelude::*;
 
-use crate::session::{SceneView, use_store, use_view};
+use crate::session::{LessonView, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::EntryId;
 use crate::ui::hooks::use_memo;
@@ -86,7 +86,7 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
         view.throttled
             .scene
             .as_ref()
-            .is_some_and(SceneView::waits_for_answer)
+            .is_some_and(LessonView::waits_for_answer)
     });
     let real = use_view(|view| view.report().cloned());
     let (width, height) = (layout.size.width, layout.size.height);

@@ -27,7 +27,7 @@ use glassraft_world::{EventId, PeerProgress};
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{SceneView, View, use_store, use_view};
+use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::entries::EntryId;
 use crate::ui::hooks::{use_memo, use_state_eq};
@@ -106,7 +106,7 @@ impl Shown {
             is_asking: throttled
                 .scene
                 .as_ref()
-                .is_some_and(SceneView::waits_for_answer),
+                .is_some_and(LessonView::waits_for_answer),
             modifications: view.modifications(),
             words: (view.language, view.voice),
         }

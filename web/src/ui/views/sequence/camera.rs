@@ -5,7 +5,7 @@ use std::ops::Range;
 use glassraft_base::Micros;
 use glassraft_explanation::sequence::{Chart, Extent, Scale};
 
-use crate::session::SceneView;
+use crate::session::LessonView;
 
 use super::sheet::Sheet;
 
@@ -90,7 +90,7 @@ impl Camera {
 }
 
 /// The scale at which the width has room for what happens between a lesson's previous pause and its current one.
-pub(super) fn scale(chart: &Chart, sheet: &Sheet, lesson: Option<&SceneView>) -> Scale {
+pub(super) fn scale(chart: &Chart, sheet: &Sheet, lesson: Option<&LessonView>) -> Scale {
     let Some(lesson) = lesson else {
         return NATURAL;
     };

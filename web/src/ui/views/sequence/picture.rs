@@ -8,7 +8,7 @@ use glassraft_run::BranchId;
 use yew::prelude::*;
 
 use crate::browser::Size;
-use crate::session::{SceneView, View, use_store, use_view};
+use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::entries::key_lengths;
 use crate::ui::hooks::use_memo;
@@ -54,7 +54,7 @@ struct Seen {
     /// The newest moment, if what follows the shown one may be drawn.
     newest: Option<(u64, Micros)>,
     run: (u64, BranchId),
-    lesson: Option<SceneView>,
+    lesson: Option<LessonView>,
     is_playing: bool,
     voice: Voice,
     language: &'static str,

@@ -4,7 +4,7 @@ use glassraft_base::Micros;
 use glassraft_explanation::stop::Highlight;
 use glassraft_lessons::scene::{Pause, PlayedScene, Text};
 
-use crate::session::{SceneView, View};
+use crate::session::{LessonView, View};
 use crate::ui::rules;
 use crate::words::{self, Phrase};
 
@@ -47,7 +47,7 @@ pub(crate) fn pause_text(lesson: &PlayedScene, pause: Pause) -> Option<Phrase> {
 }
 
 /// What has happened, and what follows from it.
-pub(crate) fn headline(view: &View) -> Option<Phrase> {
+pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
     if let Some(chart) = view.lesson_chart() {
         return Some(words::experiment::title(chart.kind()).into());
     }
@@ -63,7 +63,7 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
     if let Some(explained) = explained(view) {
         return Some(explained);
     }
-    let told = rules::headline(view);
+    let told = rules::rule_caption(view);
     // The sentence whose consequences for the cluster are worth adding.
     let cause = match (view.stop().map(|stop| &stop.highlights[0]), &told) {
         (Some(Highlight::Narrated(first, _)), _) if told == rules::stop_caption(view) => first,
@@ -89,7 +89,7 @@ pub(crate) fn headline(view: &View) -> Option<Phrase> {
     let consequence = words::after(system, cause, situation, has_pre_vote);
     // What follows is often the answer.
     let scene = view.throttled.scene.as_ref();
-    let after = consequence.filter(|_| !scene.is_some_and(SceneView::waits_for_answer));
+    let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
     Some(match after {
         Some(after) => sentence.then(after),
         None => sentence,

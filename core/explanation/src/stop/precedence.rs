@@ -12,7 +12,7 @@ use glassraft_world::{Action, EventKind, MessageKind, NodeEvent, ProgramEvent, S
 use super::change::{Change, narrated};
 use super::highlight::Highlight;
 use super::instant::{action, produced, redirection};
-use super::reading::Reading;
+use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use crate::narration::{Sentence, Subject, Tally, describe, last_written};
 
@@ -273,7 +273,7 @@ impl Change<'_> {
 
     fn found(&self) -> Option<Highlight> {
         let mut told = self.sentences.iter().rev();
-        told.find_map(|(id, _)| Reading::of(self.trace, *id, self.after))
+        told.find_map(|(id, _)| ReadResult::of(self.trace, *id, self.after))
             .map(Highlight::Found)
     }
 

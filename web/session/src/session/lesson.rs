@@ -14,44 +14,44 @@ use glassraft_lessons::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSo
 use glassraft_run::{Branches, RunPosition};
 use glassraft_share::{Position, RunStart, link};
 
-use crate::model::{CommandError, Item, Question, parsed, shuffle_answers};
+use crate::model::{CommandError, Item, QuizQuestion, parsed, shuffle_answers};
 use crate::words;
 
+use super::lesson_progress::LessonProgress;
+use super::lesson_view::LessonView;
 use super::pace::Pace;
-use super::scene_progress::SceneProgress;
-use super::scene_view::SceneView;
 use super::state::{FIRST_BRANCH, Session};
-use super::work::{Deferred, SceneOpening, SceneWork, Work};
+use super::work::{Deferred, LessonOpening, LessonWork, Work};
 
 impl Session {
     /// Opens a scene. It is played first, which may take some animation frames.
-    pub(super) fn open_scene(
+    pub(super) fn open_lesson(
         source: SceneSource,
-        opening: SceneOpening,
+        opening: LessonOpening,
     ) -> Result<Self, CommandError> {
         let scene = Scene::parse(source.text()).map_err(CommandError::Scene)?;
-        Self::play_scene(scene, source, opening)
+        Self::play_lesson(scene, source, opening)
     }
 
     /// Opens a question in another run than that of its lesson. `random` chooses the run and the order of the answers.
-    pub(super) fn open_question(question: Question, random: u64) -> Result<Self, CommandError> {
+    pub(super) fn open_question(question: QuizQuestion, random: u64) -> Result<Self, CommandError> {
         let scene = parsed(question.lesson);
         let seeds: Vec<u64> = CHECKED_SEEDS.filter(|seed| *seed != scene.seed()).collect();
         let index = usize::try_from(random % seeds.len() as u64).unwrap_or(0);
-        Self::play_scene(
+        Self::play_lesson(
             scene.with_seed(seeds[index]),
             SceneSource::BuiltIn(question.lesson),
-            SceneOpening::Question {
+            LessonOpening::Question {
                 step: question.step,
                 order: random,
             },
         )
     }
 
-    fn play_scene(
+    fn play_lesson(
         scene: Scene,
         source: SceneSource,
-        opening: SceneOpening,
+        opening: LessonOpening,
     ) -> Result<Self, CommandError> {
         let pictures = scene.pictures();
         let charts = scene.charts().map(|it| it.cloned().map(Rc::new)).collect();
@@ -59,7 +59,7 @@ impl Session {
         let recording = player.run().recording();
         let start = RunStart::new(&recording.setup, recording.seed);
         let mut session = Self::new(start, recording.setup.clone())?;
-        session.start_work(Work::Scene(Box::new(SceneWork {
+        session.start_work(Work::Scene(Box::new(LessonWork {
             source,
             player,
             pictures,
@@ -69,9 +69,9 @@ impl Session {
         Ok(session)
     }
 
-    pub(super) fn continue_scene(
+    pub(super) fn continue_lesson(
         &mut self,
-        mut work: Box<SceneWork>,
+        mut work: Box<LessonWork>,
         over_budget: impl FnMut() -> bool,
     ) -> Result<(), CommandError> {
         let progress = work.player.advance(over_budget);
@@ -82,7 +82,7 @@ impl Session {
         let (source, opening) = (work.source, work.opening);
         let focus = work.player.focus().map(Rc::from);
         let (mut runs, mut played) = work.player.into_runs();
-        played.translate(&words::lessons::translation(Item::of_scene(&source)));
+        played.translate(&words::lessons::translation(Item::of_lesson(&source)));
         if let Err(error) = progress {
             // Show the author the moment at which the scene fails.
             let failed = runs.swap_remove(runs.len() - 1);
@@ -101,9 +101,9 @@ impl Session {
         let pauses: Rc<[Pause]> = played.pauses().into();
         let last = pauses.len() - 1;
         let (current, asked) = match opening {
-            SceneOpening::Start | SceneOpening::SecondPause => (0, None),
-            SceneOpening::Pause(pause, _) => (pause.min(last), None),
-            SceneOpening::Question { step, order } => {
+            LessonOpening::Start | LessonOpening::SecondPause => (0, None),
+            LessonOpening::Pause(pause, _) => (pause.min(last), None),
+            LessonOpening::Question { step, order } => {
                 if let Some(question) = &mut played.steps[step].question {
                     shuffle_answers(question, order);
                 }
@@ -111,7 +111,7 @@ impl Session {
                 (first.unwrap_or(0), Some(step))
             }
         };
-        self.lesson.open_scene(SceneProgress {
+        self.coursework.open_lesson(LessonProgress {
             asked,
             counted: SortedSet::new(),
             played: Rc::new(played),
@@ -132,39 +132,43 @@ impl Session {
             pace: Pace::of(self.run().trace(), self.setup()),
         });
         match opening {
-            SceneOpening::Pause(_, None) => self.show_pause(),
-            SceneOpening::Pause(_, shown) => {
+            LessonOpening::Pause(_, None) => self.show_pause(),
+            LessonOpening::Pause(_, shown) => {
                 self.show_pause()?;
                 self.show_opened(shown)
             }
-            SceneOpening::SecondPause => {
+            LessonOpening::SecondPause => {
                 self.show_pause()?;
                 self.next_pause().map(drop)
             }
-            SceneOpening::Question { .. } if current > 0 => {
+            LessonOpening::Question { .. } if current > 0 => {
                 self.show_pause_at(current - 1)?;
                 self.next_pause().map(drop)
             }
-            SceneOpening::Start | SceneOpening::Question { .. } => self.show_run_start(),
+            LessonOpening::Start | LessonOpening::Question { .. } => self.show_run_start(),
         }
     }
 
     /// Shows the question of a quiz again, or its answer.
     pub(super) fn return_to_question(&mut self) -> Result<(), CommandError> {
-        match self.lesson.scene().and_then(SceneProgress::asked_pause) {
+        match self
+            .coursework
+            .scene()
+            .and_then(LessonProgress::asked_pause)
+        {
             Some(pause) => self.show_pause_at(pause),
             None => Ok(()),
         }
     }
 
     pub(super) fn show_pause_at(&mut self, pause: usize) -> Result<(), CommandError> {
-        self.lesson.aim_at(pause);
+        self.coursework.aim_at(pause);
         self.show_pause()
     }
 
     /// Shows the run of the present pause in place of another one. Returns whether it was another.
     fn change_run(&mut self) -> bool {
-        let is_other = self.lesson.exchange_run(&mut self.branches);
+        let is_other = self.coursework.exchange_run(&mut self.branches);
         if is_other {
             self.work = None;
             self.forget_former_run();
@@ -175,7 +179,7 @@ impl Session {
     /// Shows the moment at which the run of the present pause begins, after its preparation.
     fn show_run_start(&mut self) -> Result<(), CommandError> {
         let start = self
-            .lesson
+            .coursework
             .scene()
             .map(|scene| scene.played.start_of(scene.run))
             .map(|RunPosition { events, at, .. }| Position { events, at });
@@ -186,14 +190,14 @@ impl Session {
     /// left the script, shows that first. Returns whether the run plays.
     pub(super) fn next_pause(&mut self) -> Result<bool, CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = self.lesson.scene() else {
+        let Some(scene) = self.coursework.scene() else {
             return Ok(false);
         };
         if !scene.arrived || has_left || scene.current + 1 == scene.pauses.len() {
             self.show_pause()?;
             return Ok(false);
         }
-        self.lesson.aim_at(scene.current + 1);
+        self.coursework.aim_at(scene.current + 1);
         if self.change_run() {
             self.show_run_start()?;
         }
@@ -203,14 +207,14 @@ impl Session {
     /// Shows the pause before. If the user has left the script, returns to the present one.
     pub(super) fn previous_pause(&mut self) -> Result<(), CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = self.lesson.scene() else {
+        let Some(scene) = self.coursework.scene() else {
             return Ok(());
         };
         if scene.current == 0 && !scene.arrived {
             return self.show_run_start();
         }
         if !has_left {
-            self.lesson.aim_at(scene.current.saturating_sub(1));
+            self.coursework.aim_at(scene.current.saturating_sub(1));
         }
         self.show_pause()
     }
@@ -218,8 +222,8 @@ impl Session {
     /// Shows the present pause of the scene.
     pub(super) fn show_pause(&mut self) -> Result<(), CommandError> {
         self.change_run();
-        self.lesson.arrive();
-        let Some(scene) = self.lesson.scene() else {
+        self.coursework.arrive();
+        let Some(scene) = self.coursework.scene() else {
             return Ok(());
         };
         let RunPosition { events, at, .. } = scene.pause().position;
@@ -238,14 +242,14 @@ impl Session {
     }
 
     /// The scene, if its own run is shown.
-    pub(super) fn scripted(&self) -> Option<&SceneProgress> {
-        let scene = self.lesson.scene()?;
+    pub(super) fn scripted(&self) -> Option<&LessonProgress> {
+        let scene = self.coursework.scene()?;
         (scene.branch == self.branch()).then_some(scene)
     }
 
     /// Whether the user has acted, or moved away from the pause at which the scene waits.
     fn has_left_script(&self) -> bool {
-        let Some(scene) = self.lesson.scene() else {
+        let Some(scene) = self.coursework.scene() else {
             return false;
         };
         let is_elsewhere = self.playback.frame().events != scene.pause().position.events;
@@ -253,14 +257,14 @@ impl Session {
     }
 
     /// Whether the scene waits at a pause that is not its last.
-    pub(super) fn scene_waits(&self) -> bool {
+    pub(super) fn lesson_waits(&self) -> bool {
         self.scripted()
             .is_some_and(|scene| scene.arrived && scene.current + 1 < scene.pauses.len())
             && !self.has_left_script()
     }
 
     /// Whether the scene waits at its last pause.
-    pub(super) fn scene_has_ended(&self) -> bool {
+    pub(super) fn lesson_has_ended(&self) -> bool {
         self.scripted()
             .is_some_and(|scene| scene.arrived && scene.current + 1 == scene.pauses.len())
             && !self.has_left_script()
@@ -269,14 +273,14 @@ impl Session {
     /// Playing stops at the first pause after the shown moment.
     pub(super) fn aim_at_next_pause(&mut self) {
         if self.scripted().is_some() {
-            self.lesson.aim_after(self.playback.frame().events);
+            self.coursework.aim_after(self.playback.frame().events);
         }
     }
 
     /// Ends the scene. Its run continues from the shown moment, without the rest of the script.
-    pub(super) fn leave_scene(&mut self) -> Result<(), CommandError> {
+    pub(super) fn leave_lesson(&mut self) -> Result<(), CommandError> {
         let is_scripted = self.scripted().is_some();
-        self.lesson.leave_scene();
+        self.coursework.leave_lesson();
         if is_scripted && !self.playback.is_live() {
             self.fork(Deferred::Nothing)
         } else {
@@ -310,14 +314,14 @@ impl Session {
     }
 
     /// The virtual time per real time at this moment, if a message flies for `flight_ms`.
-    pub(super) fn scene_pace(&self, flight_ms: f64) -> Option<f64> {
+    pub(super) fn lesson_pace(&self, flight_ms: f64) -> Option<f64> {
         let scene = self.scripted()?;
         Some(scene.pace.at(self.playback.now(), flight_ms))
     }
 
-    pub(super) fn scene_view(&self) -> Option<SceneView> {
-        let scene = self.lesson.scene()?;
-        Some(SceneView {
+    pub(super) fn lesson_view(&self) -> Option<LessonView> {
+        let scene = self.coursework.scene()?;
+        Some(LessonView {
             lesson: scene.lesson(),
             played: Rc::clone(&scene.played),
             pauses: Rc::clone(&scene.pauses),
@@ -332,7 +336,7 @@ impl Session {
 
     /// The fragment of a URL that opens the scene at its present pause, or at the moment that the user has
     /// stepped to.
-    pub(super) fn scene_fragment(&self) -> Option<String> {
+    pub(super) fn lesson_fragment(&self) -> Option<String> {
         let scene = self.scripted()?;
         let fragment = scene.fragment.as_ref()?;
         let pause = SceneSource::with_pause(fragment, scene.current);

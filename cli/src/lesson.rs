@@ -21,7 +21,7 @@ use crate::lecture_file;
 use crate::list;
 use crate::output::Output;
 use crate::programs::{
-    CANNOT_TELL, End, Failure, Processes, ProgramPlayer, from_anywhere, no_scene,
+    CANNOT_TELL, End, Failure, Processes, ProgramPlayer, from_anywhere, no_lesson,
 };
 
 const USAGE: &str = "\
@@ -125,7 +125,7 @@ fn play(
 ) -> anyhow::Result<bool> {
     let source = match LectureSource::built_in(file) {
         Some(lecture) => lecture.text().to_owned(),
-        None => read_scene(file, Names::PLAYED)?,
+        None => read_lesson(file, Names::PLAYED)?,
     };
     if is_lecture(&source) {
         let (lecture, _) = lecture_file::checked(file.as_ref(), &source)?;
@@ -151,7 +151,7 @@ fn play(
 }
 
 /// The text of a built-in scene, or of a file.
-fn read_scene(file: &str, expected: Names) -> anyhow::Result<String> {
+fn read_lesson(file: &str, expected: Names) -> anyhow::Result<String> {
     let mut built_in = built_in_scenes().chain(exercises());
     Ok(match built_in.find(|scene| scene.name == file) {
         Some(scene) => scene.source.to_owned(),
@@ -190,10 +190,10 @@ fn play_programs(
     let (mut has_failed, mut has_doubt) = (false, false);
     for file in files {
         let mut scene = Scene::parse_on(
-            &read_scene(file, Names::EXERCISES)?,
+            &read_lesson(file, Names::EXERCISES)?,
             Some(SystemKind::Maelstrom),
         )
-        .with_context(|| no_scene(typed, file))?;
+        .with_context(|| no_lesson(typed, file))?;
         if let Some(seed) = seed {
             scene = scene.with_seed(seed);
         }

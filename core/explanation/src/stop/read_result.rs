@@ -10,7 +10,7 @@ use super::instant::{earlier, node_event};
 
 /// The result of reading one key in etcd or the paper's Raft.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Reading {
+pub struct ReadResult {
     /// The node beside which the client runs.
     pub node: NodeId,
     /// `None` if there is no such key.
@@ -19,7 +19,7 @@ pub struct Reading {
     pub newer: Option<(NodeId, Option<Bytes>)>,
 }
 
-impl Reading {
+impl ReadResult {
     /// The key whose current value a client asks for in an event.
     pub(crate) fn key_in(system: SystemKind, event: &Event) -> Option<Bytes> {
         match &event.kind {

@@ -6,9 +6,9 @@ use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, SystemKind};
 
 use super::ahead::{Ahead, ahead};
-use super::deed::{Deed, Line, Topic};
+use super::story_event::{Line, StoryEvent, Topic};
 
-/// After this many deeds, a story records only its outcome, to which each node contributes at most a few.
+/// After this many events, a story records only its outcome, to which each node contributes at most a few.
 const MAX_DEEDS: usize = 128;
 
 /// How long after its decision a story still draws attention to itself, in µs. A node that catches up much later does
@@ -36,14 +36,14 @@ fn is_only_member(own: &NodeFrame) -> bool {
 struct Record {
     event: EventId,
     node: NodeId,
-    deed: Deed,
+    story_event: StoryEvent,
     /// See [`AFTERMATH_US`].
     is_late: bool,
 }
 
 /// All that has been recorded of a story. It only grows.
 #[derive(Debug)]
-pub(super) struct Course {
+pub(super) struct RecordedStory {
     pub(super) start: EventId,
     pub(super) topic: Topic,
     records: Vec<Record>,
@@ -53,7 +53,7 @@ pub(super) struct Course {
     pub(super) is_retired: bool,
 }
 
-impl Course {
+impl RecordedStory {
     /// A story that begins with the last event of a frame.
     pub(super) fn new(topic: Topic, frame: &Frame) -> Self {
         Self {
@@ -67,34 +67,38 @@ impl Course {
         }
     }
 
-    /// Records a deed in the last event of a frame, unless the node has done the same since the story's last turn.
-    pub(super) fn add(&mut self, frame: &Frame, node: NodeId, deed: Deed) {
+    /// Records what a node does in the last event of a frame, unless the node has done the same since the story's last turn.
+    pub(super) fn add(&mut self, frame: &Frame, node: NodeId, story_event: StoryEvent) {
         let mut chapter = self
             .records
             .iter()
             .rev()
-            .take_while(|record| !record.deed.is_turn());
-        let is_outcome = deed.is_decision()
+            .take_while(|record| !record.story_event.is_turn());
+        let is_outcome = story_event.is_decision()
             || matches!(
-                deed,
-                Deed::Superseded
-                    | Deed::Overwritten
-                    | Deed::Applied
-                    | Deed::Learned
-                    | Deed::CaughtUp
-                    | Deed::Found(_)
-                    | Deed::Failed(_)
+                story_event,
+                StoryEvent::Superseded
+                    | StoryEvent::Overwritten
+                    | StoryEvent::Applied
+                    | StoryEvent::Learned
+                    | StoryEvent::CaughtUp
+                    | StoryEvent::Found(_)
+                    | StoryEvent::Failed(_)
             );
-        let is_link = matches!(deed, Deed::CutOff(_) | Deed::Reconnected(_));
-        if !is_link && chapter.any(|record| record.node == node && record.deed == deed)
+        let is_link = matches!(
+            story_event,
+            StoryEvent::CutOff(_) | StoryEvent::Reconnected(_)
+        );
+        if !is_link
+            && chapter.any(|record| record.node == node && record.story_event == story_event)
             || self.records.len() >= MAX_DEEDS && !is_outcome
         {
             return;
         }
         // If the leader has crashed, the news of a commit may have to wait for its successor.
-        if matches!(deed, Deed::Learned | Deed::Crashed)
+        if matches!(story_event, StoryEvent::Learned | StoryEvent::Crashed)
             && self.is_decided()
-            && !self.has(&Deed::Learned)
+            && !self.has(&StoryEvent::Learned)
         {
             self.decided_at = Some(frame.at);
         }
@@ -103,13 +107,13 @@ impl Course {
             || self
                 .decided_at
                 .is_some_and(|at| self.topic == Topic::Election || frame.at > at + AFTERMATH_US);
-        if deed.is_decision() && !matches!(self.topic, Topic::Read(_)) {
+        if story_event.is_decision() && !matches!(self.topic, Topic::Read(_)) {
             self.decided_at = Some(frame.at);
         }
         self.records.push(Record {
             event: EventId(frame.events - 1),
             node,
-            deed,
+            story_event,
             is_late,
         });
     }
@@ -118,12 +122,12 @@ impl Course {
         self.decided_at.is_some()
     }
 
-    pub(super) fn has(&self, deed: &Deed) -> bool {
-        self.deeds().any(|own| own == deed)
+    pub(super) fn has(&self, story_event: &StoryEvent) -> bool {
+        self.story_events().any(|own| own == story_event)
     }
 
-    pub(super) fn deeds(&self) -> impl Iterator<Item = &Deed> {
-        self.records.iter().map(|record| &record.deed)
+    pub(super) fn story_events(&self) -> impl Iterator<Item = &StoryEvent> {
+        self.records.iter().map(|record| &record.story_event)
     }
 
     /// The last of the first `events` events that has drawn attention to the story.
@@ -146,20 +150,20 @@ impl Course {
             let joined = records.peek().and_then(|next| self.joined(first, next));
             let Record { event, node, .. } =
                 *records.next_if(|_| joined.is_some()).unwrap_or(first);
-            let deed = joined.unwrap_or_else(|| first.deed.clone());
+            let story_event = joined.unwrap_or_else(|| first.story_event.clone());
             let mut chapter = lines
                 .iter_mut()
                 .rev()
-                .take_while(|line| !line.deed.is_turn());
+                .take_while(|line| !line.story_event.is_turn());
             if let Some(line) = chapter
-                .find(|line| line.deed == deed)
+                .find(|line| line.story_event == story_event)
                 .filter(|line| !line.nodes.contains(&node))
             {
                 line.nodes.push(node);
                 line.event = event;
             } else {
                 lines.push(Line {
-                    deed,
+                    story_event,
                     nodes: vec![node],
                     event,
                 });
@@ -173,17 +177,21 @@ impl Course {
         }
     }
 
-    /// The deed that tells two successive ones in a single line.
-    fn joined(&self, first: &Record, next: &Record) -> Option<Deed> {
+    /// The event that tells two successive ones in a single line.
+    fn joined(&self, first: &Record, next: &Record) -> Option<StoryEvent> {
         // The request of kube-apiserver has a condition to tell, and kubectl prints the response.
         let is_plain = !matches!(self.topic, Topic::Write(Subject::Object(_), _));
-        match (&first.deed, &next.deed) {
+        match (&first.story_event, &next.story_event) {
             _ if first.node != next.node => None,
-            (Deed::Asked, Deed::Appended(_)) if is_plain => Some(next.deed.clone()),
-            (Deed::Applied, Deed::Responded) if is_plain => Some(Deed::AppliedAndResponded),
-            (Deed::Acknowledged, Deed::Decided)
-            | (Deed::Stored, Deed::DecidedByDisk)
-            | (Deed::Counted(_), Deed::Elected(_)) => Some(next.deed.clone()),
+            (StoryEvent::Asked, StoryEvent::Appended(_)) if is_plain => {
+                Some(next.story_event.clone())
+            }
+            (StoryEvent::Applied, StoryEvent::Responded) if is_plain => {
+                Some(StoryEvent::AppliedAndResponded)
+            }
+            (StoryEvent::Acknowledged, StoryEvent::Decided)
+            | (StoryEvent::Stored, StoryEvent::DecidedByDisk)
+            | (StoryEvent::Counted(_), StoryEvent::Elected(_)) => Some(next.story_event.clone()),
             _ => None,
         }
     }

@@ -6,6 +6,6 @@ mod step;
 mod text;
 
 pub(crate) use fit::use_fitted_text;
-pub(crate) use question::{SceneQuestion, letter, question_html};
-pub(crate) use step::{ScenePanel, step_class};
+pub(crate) use question::{LessonQuestion, letter, question_html};
+pub(crate) use step::{LessonPanel, step_class};
 pub(crate) use text::{command_html, paragraphs, remember_html, text_html};

@@ -11,7 +11,7 @@ use glassraft_world::{
 
 /// A kind of action that a task can allow or forbid. Reading, writing, and undoing a fault are always allowed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-enum Means {
+enum ActionKind {
     Kill,
     Pause,
     Cut,
@@ -33,30 +33,30 @@ enum Means {
 }
 
 /// Each with its name, and whether a task allows it without saying so. The others would change what a task is about.
-const MEANS: [(&str, Means, bool); 18] = [
-    ("kill", Means::Kill, true),
-    ("pause", Means::Pause, true),
-    ("cut", Means::Cut, true),
-    ("link", Means::Link, true),
-    ("message", Means::Message, true),
-    ("disk", Means::Disk, true),
-    ("clock", Means::Clock, true),
-    ("campaign", Means::Campaign, true),
-    ("transfer", Means::Transfer, true),
-    ("lease", Means::Lease, true),
-    ("clients", Means::Clients, false),
-    ("member", Means::Member, false),
-    ("set", Means::Set, false),
-    ("break", Means::Break, false),
-    ("wipe", Means::Wipe, false),
-    ("restore", Means::Restore, false),
-    ("story", Means::Story, false),
-    ("hand", Means::Hand, false),
+const MEANS: [(&str, ActionKind, bool); 18] = [
+    ("kill", ActionKind::Kill, true),
+    ("pause", ActionKind::Pause, true),
+    ("cut", ActionKind::Cut, true),
+    ("link", ActionKind::Link, true),
+    ("message", ActionKind::Message, true),
+    ("disk", ActionKind::Disk, true),
+    ("clock", ActionKind::Clock, true),
+    ("campaign", ActionKind::Campaign, true),
+    ("transfer", ActionKind::Transfer, true),
+    ("lease", ActionKind::Lease, true),
+    ("clients", ActionKind::Clients, false),
+    ("member", ActionKind::Member, false),
+    ("set", ActionKind::Set, false),
+    ("break", ActionKind::Break, false),
+    ("wipe", ActionKind::Wipe, false),
+    ("restore", ActionKind::Restore, false),
+    ("story", ActionKind::Story, false),
+    ("hand", ActionKind::Hand, false),
 ];
 
 /// The kinds of actions that a task allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Allowed(SortedSet<Means>);
+pub(super) struct Allowed(SortedSet<ActionKind>);
 
 impl Default for Allowed {
     fn default() -> Self {
@@ -93,29 +93,29 @@ impl Allowed {
     /// Whether an action is allowed in a run with this setup.
     pub(super) fn has(&self, action: &Action, setup: &Setup) -> bool {
         let means = match Order::of(action) {
-            None if TimeoutRange::of(action).is_some() => Some(Means::Campaign),
-            None if NewCluster::of(action).is_some() => Some(Means::Restore),
+            None if TimeoutRange::of(action).is_some() => Some(ActionKind::Campaign),
+            None if NewCluster::of(action).is_some() => Some(ActionKind::Restore),
             // Picking among futures would replace understanding with luck.
             None if Reseed::of(action).is_some() => return false,
             None => means_of(action, setup),
-            Some(Order::Set(Setting::Break(_) | Setting::Keep(_))) => Some(Means::Break),
-            Some(Order::Set(_)) => Some(Means::Set),
-            Some(Order::Hand { .. }) => Some(Means::Hand),
+            Some(Order::Set(Setting::Break(_) | Setting::Keep(_))) => Some(ActionKind::Break),
+            Some(Order::Set(_)) => Some(ActionKind::Set),
+            Some(Order::Hand { .. }) => Some(ActionKind::Hand),
             Some(
                 Order::Stand { .. }
                 | Order::Propose { .. }
                 | Order::Replicate { .. }
                 | Order::Snapshot(_),
-            ) => Some(Means::Story),
+            ) => Some(ActionKind::Story),
             Some(
                 Order::Members(_)
                 | Order::Reconfigure(_)
                 | Order::AddMember(_)
                 | Order::RemoveMember(_),
-            ) => Some(Means::Member),
-            Some(Order::CrashInSnapshot) => Some(Means::Kill),
-            Some(Order::Timeouts(_)) => Some(Means::Campaign),
-            Some(Order::Hold { .. }) => Some(Means::Message),
+            ) => Some(ActionKind::Member),
+            Some(Order::CrashInSnapshot) => Some(ActionKind::Kill),
+            Some(Order::Timeouts(_)) => Some(ActionKind::Campaign),
+            Some(Order::Hold { .. }) => Some(ActionKind::Message),
             // A table could put the nodes into any state.
             Some(_) => return false,
         };
@@ -123,7 +123,7 @@ impl Allowed {
     }
 }
 
-fn means_of(action: &Action, setup: &Setup) -> Option<Means> {
+fn means_of(action: &Action, setup: &Setup) -> Option<ActionKind> {
     Some(match action {
         Action::WithToken { action: inner, .. } | Action::External { action: inner, .. } => {
             return means_of(inner, setup);
@@ -134,36 +134,37 @@ fn means_of(action: &Action, setup: &Setup) -> Option<Means> {
             input: ProgramAction::Line(words),
             ..
         } => return means_of_command(words).filter(|_| setup.system_kind() == SystemKind::Redis),
-        Action::Crash { .. } => Means::Kill,
+        Action::Crash { .. } => ActionKind::Kill,
         Action::Pause { .. }
         | Action::Program {
             input: ProgramAction::Pause,
             ..
-        } => Means::Pause,
-        Action::Partition { .. } => Means::Cut,
+        } => ActionKind::Pause,
+        Action::Partition { .. } => ActionKind::Cut,
         Action::Link { change, .. } => match change {
-            LinkChange::Cut(is_cut) => return is_cut.then_some(Means::Cut),
-            _ => Means::Link,
+            LinkChange::Cut(is_cut) => return is_cut.then_some(ActionKind::Cut),
+            _ => ActionKind::Link,
         },
-        Action::Message { .. } => Means::Message,
-        Action::Disk { change, .. } if *change == DiskChange::Lies(true) => Means::Break,
-        Action::Disk { .. } => Means::Disk,
-        Action::Clock { .. } => Means::Clock,
-        Action::Campaign { .. } | Action::ElectionTimeout { .. } => Means::Campaign,
-        Action::TransferLeader { .. } => Means::Transfer,
+        Action::Message { .. } => ActionKind::Message,
+        Action::Disk { change, .. } if *change == DiskChange::Lies(true) => ActionKind::Break,
+        Action::Disk { .. } => ActionKind::Disk,
+        Action::Clock { .. } => ActionKind::Clock,
+        Action::Campaign { .. } | Action::ElectionTimeout { .. } => ActionKind::Campaign,
+        Action::TransferLeader { .. } => ActionKind::Transfer,
         Action::OpenStream { request, .. } | Action::SendOnStream { request, .. } => {
-            return matches!(request, StreamRequest::LeaseKeepAlive(_)).then_some(Means::Lease);
+            return matches!(request, StreamRequest::LeaseKeepAlive(_))
+                .then_some(ActionKind::Lease);
         }
-        Action::Workload { .. } => Means::Clients,
-        Action::Join { .. } | Action::Reconfigure { .. } => Means::Member,
+        Action::Workload { .. } => ActionKind::Clients,
+        Action::Join { .. } | Action::Reconfigure { .. } => ActionKind::Member,
         Action::Options { options, .. }
             if options.all_broken_rules() == setup.options.all_broken_rules() =>
         {
-            Means::Set
+            ActionKind::Set
         }
-        Action::Options { .. } | Action::Output { .. } => Means::Break,
-        Action::Wipe { .. } => Means::Wipe,
-        Action::Restore { .. } => Means::Restore,
+        Action::Options { .. } | Action::Output { .. } => ActionKind::Break,
+        Action::Wipe { .. } => ActionKind::Wipe,
+        Action::Restore { .. } => ActionKind::Restore,
         Action::Restart { .. }
         | Action::Resume { .. }
         | Action::Heal
@@ -173,19 +174,19 @@ fn means_of(action: &Action, setup: &Setup) -> Option<Means> {
     })
 }
 
-fn means_of_request(request: &Request) -> Option<Means> {
+fn means_of_request(request: &Request) -> Option<ActionKind> {
     match request {
-        Request::MoveLeader(_) => Some(Means::Transfer),
+        Request::MoveLeader(_) => Some(ActionKind::Transfer),
         Request::LeaseGrant(_) | Request::LeaseKeepAlive(_) | Request::LeaseRevoke(_) => {
-            Some(Means::Lease)
+            Some(ActionKind::Lease)
         }
         Request::MemberList(_) => None,
-        other => other.is_about_members().then_some(Means::Member),
+        other => other.is_about_members().then_some(ActionKind::Member),
     }
 }
 
 /// Clients of Redis can stop a server, and change its role and its settings.
-fn means_of_command(words: &[String]) -> Option<Means> {
+fn means_of_command(words: &[String]) -> Option<ActionKind> {
     // What follows a read or a write is data, as in `SET config failover`. After a flag, a word may be its value.
     let is_access = |index: &usize| {
         let (before, rest) = words.split_at(*index);
@@ -201,9 +202,9 @@ fn means_of_command(words: &[String]) -> Option<Means> {
         command.iter().any(is_named)
     };
     if has(&["shutdown"]) {
-        return Some(Means::Kill);
+        return Some(ActionKind::Kill);
     }
     let changes_settings =
         has(&["config", "sentinel"]) && has(&["set", "monitor", "remove", "reset"]);
-    (changes_settings || has(&["replicaof", "slaveof", "failover"])).then_some(Means::Set)
+    (changes_settings || has(&["replicaof", "slaveof", "failover"])).then_some(ActionKind::Set)
 }

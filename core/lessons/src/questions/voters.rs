@@ -58,7 +58,7 @@ pub(super) enum Need {
 }
 
 /// A frame with the voters that work together in it.
-pub(super) struct Standing<'a> {
+pub(super) struct ConnectedVoters<'a> {
     pub(super) frame: &'a Frame,
     pub(super) setup: &'a Setup,
     members: Rc<Configuration>,
@@ -67,7 +67,7 @@ pub(super) struct Standing<'a> {
     is_timely: bool,
 }
 
-impl<'a> Standing<'a> {
+impl<'a> ConnectedVoters<'a> {
     pub(super) fn of(frame: &'a Frame, setup: &'a Setup) -> Self {
         let running = frame.nodes.iter().filter(|own| is_up(own));
         let informed = frame

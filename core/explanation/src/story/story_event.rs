@@ -7,7 +7,7 @@ use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use glassraft_world::raft_log::Subject;
 
-use crate::stop::{ReadStep, Reading};
+use crate::stop::{ReadResult, ReadStep};
 
 /// What a story is about.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,7 +26,7 @@ pub enum Topic {
 
 /// What a node does in a story, or what happens to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum StoryEvent {
     /// It receives the client's request.
     Asked,
     /// It passes the request on to the leader.
@@ -110,7 +110,7 @@ pub enum Deed {
     /// Its confirmation completes the majority.
     Convinced,
     /// Its client receives the result of a read.
-    Found(Reading),
+    Found(ReadResult),
     /// It starts with a log that ends at this index.
     Restarted(u64),
     /// Its catalog lacks writes that its log has.
@@ -133,7 +133,7 @@ pub enum Deed {
     Removed,
 }
 
-impl Deed {
+impl StoryEvent {
     /// Whether it commits the entry or ends the election.
     #[must_use]
     pub fn is_decision(&self) -> bool {
@@ -148,7 +148,7 @@ impl Deed {
         )
     }
 
-    /// Whether later deeds must not join the lines before it.
+    /// Whether later events must not join the lines before it.
     pub(super) fn is_turn(&self) -> bool {
         self.is_decision()
             || matches!(
@@ -171,7 +171,7 @@ impl Deed {
 /// The nodes that have done the same.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
-    pub deed: Deed,
+    pub story_event: StoryEvent,
     /// In the order in which they did it; never empty.
     pub nodes: Vec<NodeId>,
     /// The event in which the last of them did it.

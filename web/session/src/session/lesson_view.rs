@@ -8,7 +8,7 @@ use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
 /// The scene as the page shows it.
 #[derive(Clone, Debug)]
-pub struct SceneView {
+pub struct LessonView {
     /// `None` for a scene of the user.
     pub lesson: Option<&'static BuiltInScene>,
     pub played: Rc<PlayedScene>,
@@ -27,7 +27,7 @@ pub struct SceneView {
     pub guesses: Rc<SortedMap<usize, usize>>,
 }
 
-impl SceneView {
+impl LessonView {
     /// Whether the lesson has yet to explain roles, so that the app shows as little as it can.
     pub fn is_plain(&self) -> bool {
         self.focus
@@ -55,7 +55,7 @@ impl SceneView {
     }
 }
 
-impl PartialEq for SceneView {
+impl PartialEq for LessonView {
     fn eq(&self, other: &Self) -> bool {
         let state = |view: &Self| (view.current, view.arrived, view.left);
         Rc::ptr_eq(&self.played, &other.played)

@@ -3,19 +3,19 @@
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;
 
-use crate::session::{SceneView, SessionCommand, Store, use_store};
+use crate::session::{LessonView, SessionCommand, Store, use_store};
 use crate::texts;
 
 use super::text::text_html;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct SceneQuestionProps {
-    pub(crate) scene: SceneView,
+pub(crate) struct LessonQuestionProps {
+    pub(crate) scene: LessonView,
 }
 
 /// The question at which the scene waits, or whose answer it shows. It stays while the run plays to the answer.
 #[component]
-pub(crate) fn SceneQuestion(props: &SceneQuestionProps) -> Html {
+pub(crate) fn LessonQuestion(props: &LessonQuestionProps) -> Html {
     let store = use_store();
     let scene = &props.scene;
     let pause = scene.pauses[scene.current];

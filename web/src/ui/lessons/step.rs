@@ -8,8 +8,8 @@ use glassraft_console::ConsoleEntry;
 use glassraft_lessons::scene::PlayedPart;
 use yew::prelude::*;
 
-use crate::model::{Destination, Item, Question, Screen};
-use crate::session::{LearnCommand, SceneView, SessionCommand, Store, use_store, use_view};
+use crate::model::{Destination, Item, QuizQuestion, Screen};
+use crate::session::{LearnCommand, LessonView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::rules_on_request::use_rules_on_request;
 use crate::ui::widgets::{Button, use_lost_focus};
@@ -23,15 +23,15 @@ use super::text::{command_html, paragraphs, remember_html, text_html};
 const MAX_LINE_CHARS: usize = 80;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct ScenePanelProps {
-    pub(crate) scene: SceneView,
+pub(crate) struct LessonPanelProps {
+    pub(crate) scene: LessonView,
     /// Without the buttons, which an embedded page has below.
     #[prop_or_default]
     pub(crate) embedded: bool,
 }
 
 #[component]
-pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
+pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let store = use_store();
     let playing = use_view(|view| view.playing);
     let scene = &props.scene;
@@ -65,7 +65,7 @@ pub(crate) fn ScenePanel(props: &ScenePanelProps) -> Html {
     let remember = scene.played.remember.as_ref().filter(|_| is_at_end);
     let is_wrong = answered && guess.is_some() && guess != question.map(|asked| asked.right);
     let comes_back = scene.lesson.filter(|_| is_wrong).is_some_and(|lesson| {
-        progress.comes_back(Question {
+        progress.comes_back(QuizQuestion {
             lesson,
             step: pause.step,
         })
@@ -127,7 +127,7 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
 }
 
 /// A mark for each step: those before, the present one, and those that follow.
-fn step_marks(scene: &SceneView) -> Html {
+fn step_marks(scene: &LessonView) -> Html {
     let present = scene.pauses[scene.current].step;
     let mark = |step: usize| html! { <i key={step} class={step_class(step, present)} /> };
     html! { <span class="progress" aria-hidden="true">{ for (0..scene.played.steps.len()).map(mark) }</span> }
@@ -155,18 +155,18 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
             );
         }
     };
-    (label.to_owned(), SessionCommand::LeaveScene)
+    (label.to_owned(), SessionCommand::LeaveLesson)
 }
 
 /// `next` is what follows on the path, once the scene has ended.
-fn buttons(store: &Store, scene: &SceneView, playing: bool, next: Option<Item>) -> Html {
+fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
     let title = next.filter(|_| !scene.left).map(words::lessons::title);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),
-            SessionCommand::ReturnToScene,
+            SessionCommand::ReturnToLesson,
         ),
         (_, false, true) => (texts::scenes::skip().to_owned(), SessionCommand::NextPause),
         (_, false, false) => (texts::scenes::play().to_owned(), SessionCommand::TogglePlay),

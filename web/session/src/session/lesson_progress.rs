@@ -8,12 +8,12 @@ use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_run::{BranchId, Branches};
 
-use crate::model::{Advance, Place, Question};
+use crate::model::{Advance, Place, QuizQuestion};
 
 use super::pace::Pace;
 
 /// The scene of a session.
-pub(super) struct SceneProgress {
+pub(super) struct LessonProgress {
     pub(super) source: SceneSource,
     /// The step whose question a quiz asks; `None` for the whole scene.
     pub(super) asked: Option<usize>,
@@ -43,7 +43,7 @@ pub(super) struct SceneProgress {
     pub(super) pace: Pace,
 }
 
-impl SceneProgress {
+impl LessonProgress {
     /// `None` for a scene of the user.
     pub(super) fn lesson(&self) -> Option<&'static BuiltInScene> {
         match self.source {
@@ -71,7 +71,7 @@ impl SceneProgress {
             && self.counted.insert(step)
         {
             advances.push(Advance::Answered {
-                question: Question { lesson, step },
+                question: QuizQuestion { lesson, step },
                 is_right: *guess == question.right,
             });
         }

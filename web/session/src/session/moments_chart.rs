@@ -23,19 +23,19 @@ const CAUSE_US: Micros = 200_000;
 
 /// What a chart of the moments shows.
 #[derive(Clone, Debug, Default, PartialEq)]
-pub struct Story {
+pub struct MomentsChart {
     /// The shown parts of the run, each with its start and its end.
     pub parts: Vec<(Micros, Micros)>,
     /// The states of each node.
     pub lanes: Vec<Vec<TimelineSpan>>,
-    pub messages: Vec<StoryMessage>,
+    pub messages: Vec<ChartMessage>,
     /// The operations of clients, if no order of them explains their results.
     pub operations: Vec<ClientOperation>,
 }
 
 /// A message between two nodes.
 #[derive(Clone, Debug, PartialEq)]
-pub struct StoryMessage {
+pub struct ChartMessage {
     pub from: NodeId,
     pub to: NodeId,
     pub sent_at: Micros,
@@ -47,7 +47,7 @@ pub struct StoryMessage {
 
 impl Session {
     /// The chart for the present explanation. `None` if there is nothing to explain.
-    pub fn story(&self) -> Option<Story> {
+    pub fn story(&self) -> Option<MomentsChart> {
         let explanation = self.explanation()?;
         let run = self.run();
         let parts = parts(explanation.moments.iter().map(|moment| moment.when.at));
@@ -65,7 +65,7 @@ impl Session {
             _ => Vec::new(),
         };
         let skipped = operations.len().saturating_sub(MAX_OPERATIONS);
-        Some(Story {
+        Some(MomentsChart {
             lanes: lanes.collect(),
             messages: self.story_messages(&parts, &explanation.moments),
             operations: operations.into_iter().skip(skipped).cloned().collect(),
@@ -73,7 +73,7 @@ impl Session {
         })
     }
 
-    fn story_messages(&self, parts: &[(Micros, Micros)], moments: &[Moment]) -> Vec<StoryMessage> {
+    fn story_messages(&self, parts: &[(Micros, Micros)], moments: &[Moment]) -> Vec<ChartMessage> {
         let trace = self.run().trace();
         let causes: Vec<EventId> = moments
             .iter()
@@ -93,7 +93,7 @@ impl Session {
             let is_cause = causes.contains(&sent);
             let is_faint = messages.len() < MAX_MESSAGES && is_shown(sent_at) && is_shown(event.at);
             if is_cause || is_faint {
-                messages.push(StoryMessage {
+                messages.push(ChartMessage {
                     from: packet.from,
                     to: packet.to,
                     sent_at,

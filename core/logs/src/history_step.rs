@@ -4,7 +4,7 @@ use glassraft_base::{Configuration, NodeId, Wording};
 
 /// Something that happens to nodes which neither time out nor send by themselves. The nodes decide what follows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Deed {
+pub enum HistoryStep {
     /// A node times out until it is a candidate in a term.
     Stand {
         /// The candidate.
@@ -137,7 +137,7 @@ pub enum Sentence {
     Kept,
 }
 
-/// A few deeds of one term, which are told together.
+/// A few steps of one term, which are told together.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Passage {
     /// The highest term so far.
@@ -145,7 +145,7 @@ pub struct Passage {
     /// The node that is up and leads that term afterwards.
     pub leader: Option<NodeId>,
     /// What happens.
-    pub deeds: Vec<Deed>,
+    pub history_steps: Vec<HistoryStep>,
     /// The same in whole sentences, with what follows from it.
     pub sentences: Vec<Sentence>,
     /// The nodes afterwards. An example that is told by rounds fills in only `log`, `leads` and `is_down`.
@@ -155,7 +155,7 @@ pub struct Passage {
 impl Passage {
     /// Adds the next passage of the same term to this one.
     pub fn extend(&mut self, next: Self) {
-        self.deeds.extend(next.deeds);
+        self.history_steps.extend(next.history_steps);
         self.sentences.extend(next.sentences);
         (self.leader, self.nodes) = (next.leader, next.nodes);
     }

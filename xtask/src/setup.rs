@@ -74,6 +74,8 @@ pub(crate) struct Tools {
     etcd: Option<PathBuf>,
     /// The folder of `go` and `gofmt`.
     go: Option<PathBuf>,
+    /// The folder of Python, if the search path lacks it.
+    python: Option<PathBuf>,
     programs: Option<Programs>,
     /// The script of axe-core.
     axe: Option<PathBuf>,
@@ -96,7 +98,10 @@ impl Tools {
     fn path(&self) -> OsString {
         let rest = std::env::var_os("PATH").unwrap_or_default();
         let own = self.wasm_bindgen.iter().chain(&self.etcd).chain(&self.go);
-        let all = own.cloned().chain(std::env::split_paths(&rest));
+        let all = own
+            .chain(&self.python)
+            .cloned()
+            .chain(std::env::split_paths(&rest));
         std::env::join_paths(all).unwrap_or(rest)
     }
 }
@@ -164,7 +169,10 @@ fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Resu
         Tool::Readers => readers::find_or_install(cache, missing)?,
         Tool::Axe => tools.axe = axe::find_or_install(cache, missing)?,
         Tool::Node => npm::find_or_install(cache, missing)?,
-        Tool::Python => python::find_or_install(cache, missing)?,
+        Tool::Python => {
+            python::find_or_install(cache, missing)?;
+            tools.python = python::behind_forwarder();
+        }
         Tool::Go => tools.go = go::find_or_install(cache, missing)?,
         Tool::Etcd => tools.etcd = etcd::find_or_install(cache, missing)?,
     }

@@ -36,6 +36,16 @@ pub(super) fn is_there_or_installed(cache: &Cache) -> Result<bool> {
     Ok(is_there())
 }
 
+/// The folder of the interpreter, if `python3` on the search path only forwards to it. The scripts of version managers
+/// take five times as long to start, and some tests start hundreds of nodes.
+pub(super) fn behind_forwarder() -> Option<PathBuf> {
+    let program =
+        output(Command::new("python3").args(["-c", "import sys; print(sys.executable)"]))?;
+    let folder = PathBuf::from(program.trim()).parent()?.to_owned();
+    let is_on_path = std::env::split_paths(&std::env::var_os("PATH")?).any(|each| each == folder);
+    (!is_on_path).then_some(folder)
+}
+
 fn is_there() -> bool {
     output(Command::new("python3").args(["-m", "pip", "--version"])).is_some()
 }

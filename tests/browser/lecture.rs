@@ -98,6 +98,23 @@ fn each_question_of_the_class_takes_two_keys() -> Result<()> {
     })
 }
 
+/// Both keys arrive in one task of the browser, so the list cannot have been rendered as closed in between.
+#[test]
+fn a_key_counts_although_the_list_of_questions_has_only_just_closed() -> Result<()> {
+    with_page("what-if-at-once", PRESENTED, |page| {
+        begin(page)?;
+        press(page, "i")?;
+        page.wait_for(
+            "the list",
+            "!!document.activeElement.closest('dialog[open]')",
+        )?;
+        let both = "for (const key of ['2', ' '])
+            document.activeElement.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }))";
+        page.session().run(both, &[])?;
+        page.leader_after(1).map(drop)
+    })
+}
+
 #[test]
 fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
     with_page("what-if-buttons", "#nodes=5&seed=7", |page| {

@@ -59,8 +59,7 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     let target = event
         .target()
         .and_then(|target| target.dyn_into::<Element>().ok())
-        // A closed dialog keeps the focus until the next frame, but must not take any more keys.
-        .filter(|target| matches!(target.closest("dialog:not([open])"), Ok(None)));
+        .filter(|target| !is_in_closed_dialog(target, &store.view()));
     let is_in = |selector: &str| {
         target
             .as_ref()
@@ -120,6 +119,15 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
         return None;
     }
     Some(meaning)
+}
+
+/// A closed dialog keeps the focus until the next frame, but must not take any more keys. One that a command has closed
+/// even stays open until it is rendered again, and on a busy page the next key can come first.
+fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
+    let is_in = |selector: &str| matches!(target.closest(selector), Ok(Some(_)));
+    is_in("dialog:not([open])")
+        || !view.lists_questions() && is_in("dialog[data-testid=what-if]")
+        || view.search.is_none() && is_in("dialog.search")
 }
 
 /// Only a run that is in sight is changed.

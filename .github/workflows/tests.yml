@@ -1,4 +1,4 @@
-# Runs the tests for the other workflows, and looks for faults with a new seed every week: CONTRIBUTING.md.
+# Runs the tests for the other workflows, and looks for faults with a new seed every week: tests/README.md.
 name: tests
 
 on:

@@ -2,6 +2,16 @@
 //!
 //! Each subcommand has a module, a line in `COMMANDS` and a topic in `help`. Without one, the program serves its page. The exit
 //! status is 0, 1 if a promise was broken or a scene or task failed, 2 for invalid input, or 3 without a verdict.
+//!
+//! Scripts rely on the released output and exit statuses, so stricter statuses need `--strict`, and only a terminal gets
+//! newer wording.
+//!
+//! A new subcommand takes the common options from `arguments/`, gives its topic examples in `help/topics.rs`, and writes
+//! files with `save.rs`, which tells the user if one is replaced.
+//!
+//! `live/` runs a cluster in real time for other programs, and `live/attached/` polls a real one. `programs/` starts
+//! students' programs as nodes, and `grade/` grades them. Beside this folder, `cli/recorder/` has the Go code that
+//! `glassraft record` adds to a lab, and `cli/fixtures/` starts clusters for test suites.
 
 mod arguments;
 mod backup;

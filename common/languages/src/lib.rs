@@ -3,6 +3,8 @@
 //! A translation has the English text from which it was made beside it: as the comment above a Fluent message, and as
 //! the `msgid` in a PO file. If the English text has changed since, the translation is *stale*,
 //! and the page shows the English one.
+//!
+//! It quotes the text rather than a hash, so that a translator sees what has changed, and can renew it in any editor.
 
 mod digests;
 mod fluent;

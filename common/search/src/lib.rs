@@ -7,6 +7,9 @@
 //! nowhere weighs most, so a question on another subject finds nothing (`rank.rs`).
 //!
 //! The files in `words/` list the synonyms, the words that say little, and those that belong to our subject.
+//!
+//! A result is an address, so the app and the program share one index. `web/src/ui/search/actions.rs` decides what
+//! `#action=NAME` does at the shown moment.
 
 mod entry;
 mod index;

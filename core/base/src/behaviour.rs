@@ -1,4 +1,7 @@
 //! How the simulation behaves, by version.
+//!
+//! A run keeps the behaviour under which it was recorded. The few places where a rule has since changed consult it, so a
+//! link always shows the same run.
 
 use std::fmt;
 

@@ -2,6 +2,8 @@
 //!
 //! A broken rule changes what a node does around the raft crate; the crate itself stays as it is.
 //! Search for [`NodeOptions::breaks`](super::NodeOptions::breaks) to find the place of each.
+//!
+//! Each is one condition at the place where the rule is kept, so the broken variant cannot drift away from the real one.
 
 use serde::{Deserialize, Serialize};
 

@@ -1,4 +1,6 @@
 //! Collects the measures of numbered trials, in slices that the caller schedules.
+//!
+//! A trial runs on a bare world without a trace, and opening it repeats its actions in an ordinary run.
 
 /// Runs that differ only in their random numbers.
 pub trait Trials {

@@ -4,6 +4,9 @@
 //! - `trial.rs`: runs one future, and `fate.rs` follows a write through it;
 //! - `tally.rs`: counts the outcomes;
 //! - `safety.rs`: what is certain about a write, which no sample can tell.
+//!
+//! A future runs on a copy of the world, because replaying would cost more the longer the run is. Its other random
+//! numbers come from a recorded action (`core/world/src/reseed.rs`), so it has a link like any branch.
 
 mod fate;
 mod question;

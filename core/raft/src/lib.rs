@@ -19,7 +19,8 @@
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
 //!
 //! # Simplifications
-//! A configuration is a subset of the nodes with which the run began. A snapshot travels in one chunk. The store
+//! A configuration is a subset of the nodes with which the run began, so tables, the search and the pictures keep one
+//! row for each node, and a node outside the configuration idles until a leader adds it. A snapshot travels in one chunk. The store
 //! remembers every client for ever.
 
 mod adjusted;

@@ -9,6 +9,9 @@
 //! {"step":120,"at_us":2500000,"crash":{"node":"n1"}}
 //! {"until_us":3000000,"checkpoint":{"events":950,"hash":"6c62272e07bb014262b821756295c58d"}}
 //! ```
+//!
+//! Because each page replays the run (`core/run/src/follow.rs`), stepping back, branches and checks work there without
+//! further code, and 100 requests a second are a stream of 14 kB/s. Every second, the pages compare a hash.
 
 use std::fmt;
 

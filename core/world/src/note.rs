@@ -1,5 +1,9 @@
 //! What is recorded beside the events. Notes have no number, and are part of no text, hash or export, so new kinds of
 //! them leave old runs as they were.
+//!
+//! The Logs view and the Explain panel need facts that no event reports, such as nextIndex and the hint in a rejection. A
+//! `RaftStep` (`core/run/src/run/raft_step.rs`) gathers what one node did in response to one input, and
+//! `web/layers/words/src/raft/` derives the deciding rule from it.
 
 use std::rc::Rc;
 

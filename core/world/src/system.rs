@@ -1,4 +1,30 @@
 //! The types that a system brings to the world.
+//!
+//! # Adding a system
+//! The world knows about events, but not about any particular server. It calls nodes through the traits `Parts`, `Message`, `System`,
+//! `ProgramHandler` and `Node` (here, and in `simulation.rs` and `nodes/host.rs`), and everything above it
+//! reads events. A new system begins as a copy of the crate `core/redis/`:
+//!
+//! 1. Write its servers as state machines: a message, a client's command, a timer or a finished disk write goes in,
+//!    effects come out. The system's `node.rs` calls them for the world, and carries out the effects. Shared helpers,
+//!    such as the clock, are in `core/world/src/nodes/state.rs`.
+//! 2. Write its client programs in `clients/`, as a `ProgramHandler`. The world starts, pauses and ends them, and
+//!    reports what the user types and what they print. The console and links need nothing else.
+//! 3. Report roles, log entries and contents as the shared `NodeEvent`s. `NodeContents::facts` says what tables
+//!    show.
+//! 4. Check its properties in `promises.rs`, and add them to `Promise`.
+//! 5. Add it to `SystemKind`, to `core/run/src/systems.rs`, to the facade, to the profiles in `Cargo.toml`, to
+//!    `tests/structure/manifests.rs`, and to the numbers
+//!    in links (`core/share/src/wire/settings.rs`).
+//! 6. Add its texts: `web/texts/en/systems.ftl` has what differs between the systems, and
+//!    `web/layers/words/src/systems.rs` chooses from it.
+//! 7. Record the real one, and compare: `tests/native/systems/redis/` and `tests/native/systems/zookeeper/` repeat sessions line by line, and
+//!    failovers in the recorded order.
+//!
+//! The nodes of etcd's alternatives talk over TCP (`KEEPS_CONNECTIONS`): a cut or lossy link delays their messages
+//! and never reorders them.
+//!
+//! A lesson can play on several systems, each in a run of its own. `web/src/ui/systems/` shows them side by side.
 
 use std::fmt::Debug;
 

@@ -6,6 +6,8 @@
 //! the shell's own in this folder. Messages, quoting and exit statuses are those of bash and GNU coreutils.
 //!
 //! A run records the requests and faults of a line and not its text, so no link depends on the shell.
+//!
+//! The parser is our own, because `|`, `<` and `>` are arguments to some commands of the lab.
 
 mod advice;
 mod arithmetic;

@@ -3,6 +3,9 @@
 //! The tester disturbs a cluster on purpose, so almost anything may happen for a while. It gives up only when a fault
 //! lasts, which is why most signs count only if they last until the end. Each file goes through the events once or
 //! twice, and keeps a fixed amount of state for each node or pair of nodes.
+//!
+//! A departure blames a step, whereas an observation only states a fact about a test that is not known to have passed,
+//! and suggests causes. `Verdict::findings` and `Summary` rank both for the program and the app.
 
 mod causes;
 mod elections;

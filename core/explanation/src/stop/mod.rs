@@ -3,6 +3,9 @@
 //! A [`Stop`] is everything that the world does at once, so an action there applies to exactly the state that is shown. It has
 //! one subject, from which the app draws the caption, the meter, the message and the rule in every view. The console's `step`
 //! uses none of this.
+//!
+//! Lesson files and scripts count the console's steps, so those cannot change. While the run plays, the narrator's
+//! caption selects the stop.
 
 mod acknowledgements;
 mod change;

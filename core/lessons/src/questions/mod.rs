@@ -3,6 +3,8 @@
 //! `list.rs` has each [`WhatIf`] as data: what it needs, and a script of console lines. `voters.rs` reads from a frame
 //! which needs are met, and `arrange.rs` plays a script. The whole script is recorded in the run, so the app can show its
 //! first interesting moment and step through the rest. A [`MembershipChange`] is played in the same way.
+//!
+//! Offers depend on faults rather than roles, so they stay the same during an election.
 
 mod arrange;
 mod cast;

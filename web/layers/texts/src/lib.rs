@@ -13,6 +13,9 @@
 //! first parameter of a function, or as the field `voice` of a struct.
 //!
 //! The program has the English files inside. The page loads any other language when it is chosen (`language.rs`).
+//!
+//! The compiler reports a missing message and a missing or misnamed argument, and a test reports an unused message. The
+//! core describes goals and the data of nodes with `wording!` templates, which are translated in `core.po`.
 
 mod argument;
 mod bundle;

@@ -1,4 +1,7 @@
 //! The parts of a lecture in the user's language: their titles, and the lessons that play them.
+//!
+//! Every part is a slide or a lesson. A table, a changed rule, an experiment and a vote become generated lessons, so
+//! voting, the speaker view and handouts need nothing new for them.
 
 use std::rc::Rc;
 

@@ -1,4 +1,7 @@
 //! Undo and redo. What is done to a live cluster cannot be taken back.
+//!
+//! Undo returns to a saved copy of the branches. It needs no branch of its own, but a branch can lose actions while it
+//! keeps its id.
 
 use glassraft_base::etcd_api::Request;
 use glassraft_run::{BranchId, Branches, Replay, Run, RunPosition, SavedBranches};

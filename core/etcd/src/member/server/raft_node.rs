@@ -5,6 +5,13 @@
 //!
 //! The node's loop goes through `RawNode::ready`, because bypassing it would gain only a few per cent in
 //! `cargo xtask bench world`.
+//!
+//! The crate draws election timeouts from the thread's generator and visits peers in hash order. A member therefore sets
+//! each timeout to a function of (seed, node, term), and sorts its messages.
+//!
+//! Outside this crate, an update also concerns `core/consul/src/server/raft_node.rs`,
+//! `core/raft/src/adjusted/`, `core/raft/src/changes/levers.rs`, and
+//! `election.rs` and `copy.rs` in `core/world/src/raft_log/`.
 
 use std::collections::VecDeque;
 use std::rc::Rc;

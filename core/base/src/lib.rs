@@ -4,7 +4,8 @@
 //! because a setup holds them.
 //!
 //! Three modules add what events and commands carry: [`stdio`] has the output and the files of commands, [`etcd_api`]
-//! has etcd's requests and responses, and [`kubernetes`] reads the objects that are stored in etcd.
+//! has etcd's requests and responses, and [`kubernetes`] reads the objects that are stored in etcd. [`go`] reads
+//! flags and durations for the programs that are written in Go.
 
 mod behaviour;
 mod clock;

@@ -1,6 +1,6 @@
 //! Addresses as guides write them. Nothing here looks up a name or opens a socket.
 
-use core::net::{Ipv4Addr, Ipv6Addr};
+use core::net::Ipv6Addr;
 use std::fmt;
 
 use glassraft_base::NodeId;
@@ -227,8 +227,10 @@ fn normal_host(typed: &str) -> Option<String> {
     (is_name || parse_ipv4(host).is_some()).then(|| host.trim_end_matches('.').to_owned())
 }
 
+/// Unlike the standard library, this accepts leading zeros, which released links may contain.
 fn parse_ipv4(host: &str) -> Option<[u8; 4]> {
-    Some(host.parse::<Ipv4Addr>().ok()?.octets())
+    let parts: Option<Vec<u8>> = host.split('.').map(|part| part.parse().ok()).collect();
+    parts?.try_into().ok()
 }
 
 /// Ignores a zone, as in `fe80::1%eth0`.

@@ -67,7 +67,7 @@ pub(crate) fn command() -> Command {
     .after_help(NOTES)
 }
 
-/// Plays the given scenes, and prints each step with its verdict.
+/// Plays the given lessons, and prints each step with its verdict.
 ///
 /// # Errors
 /// The options are invalid, or a file cannot be read.
@@ -101,7 +101,7 @@ pub(crate) fn scene(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// Prints the names and titles of the built-in scenes.
+/// Prints the names and titles of the built-in lessons.
 fn print_names() -> anyhow::Result<ExitCode> {
     let mut output = Output::new();
     let for_program = Some(SystemKind::Maelstrom);
@@ -116,7 +116,7 @@ fn print_names() -> anyhow::Result<ExitCode> {
     Ok(ExitCode::SUCCESS)
 }
 
-/// Plays a scene on each of its systems. Returns whether every claim holds.
+/// Plays a lesson on each of its systems. Returns whether every claim holds.
 fn play(
     file: &str,
     seed: Option<u64>,
@@ -150,7 +150,7 @@ fn play(
     Ok(all_hold)
 }
 
-/// The text of a built-in scene, or of a file.
+/// The text of a built-in lesson, or of a file.
 fn read_lesson(file: &str, expected: Names) -> anyhow::Result<String> {
     let mut built_in = built_in_scenes().chain(exercises());
     Ok(match built_in.find(|scene| scene.name == file) {
@@ -176,7 +176,7 @@ fn play_once(
     Ok(print_end(player, &result, with_text, output))
 }
 
-/// Plays scenes in real time, with a program on each node. The status says whether every claim holds.
+/// Plays lessons in real time, with a program on each node. The status says whether every claim holds.
 fn play_programs(
     command: &str,
     files: &[String],
@@ -227,7 +227,7 @@ fn play_programs(
     })
 }
 
-/// Prints how a scene with programs has ended. Returns why they have not passed, if they have not.
+/// Prints how a lesson with programs has ended. Returns why they have not passed, if they have not.
 fn print_verdict(
     player: ProgramPlayer,
     result: &Result<bool, SceneError>,
@@ -339,7 +339,7 @@ fn print_steps(
     ended
 }
 
-/// Prints why a scene has failed, or what to remember. Returns whether every claim holds.
+/// Prints why a lesson has failed, or what to remember. Returns whether every claim holds.
 fn print_end(
     player: ScenePlayer,
     result: &Result<bool, SceneError>,

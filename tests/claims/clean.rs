@@ -47,7 +47,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
     let mut wrong = Vec::new();
     for lesson in built_in_scenes() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.scene.clone().expect("it is open");
+        let scene = store.view().throttled.lesson.clone().expect("it is open");
         for pause in 0..scene.pauses.len() {
             let hides_roles = scene
                 .focus

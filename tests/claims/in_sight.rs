@@ -250,13 +250,13 @@ fn each_pause_of_each_lesson_shows_what_its_text_names() {
     let (mut wrong, mut kinds) = (Vec::new(), Vec::new());
     for lesson in built_in_scenes() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.scene.clone().expect("it is open");
+        let scene = store.view().throttled.lesson.clone().expect("it is open");
         for pause in 0..scene.pauses.len() {
             store.show_still_pause(pause);
             let view = store.view();
             let named = names(
                 &store,
-                &texts(view.throttled.scene.as_ref().expect("it is open")),
+                &texts(view.throttled.lesson.as_ref().expect("it is open")),
             );
             let moment = format!("{}, pause {}", lesson.name, pause + 1);
             wrong.extend(mistakes(&store, &named, &moment, pause + lesson.name.len()));

@@ -9,7 +9,7 @@
 //! - `claim`: words and conditions, and how a text is read;
 //! - `moment`: what the nodes hold when a sentence appears;
 //! - `named`: how sentences name an entry or a request;
-//! - `sentences`: the claims of the headline, by topic;
+//! - `sentences`: the claims of the caption, by topic;
 //! - `marks`: the claims of the picture, by what they are about;
 //! - `rules`: the claims about steps of Raft and their rules;
 //! - `sequence`: the claims of the Sequence view;
@@ -105,7 +105,7 @@ fn conclude(runs: &str, findings: Findings) {
         wrong,
     } = findings;
     println!(
-        "{runs}: {texts} headlines, {} claims, {pictures} pictures",
+        "{runs}: {texts} captions, {} claims, {pictures} pictures",
         claims.len()
     );
     assert!(

@@ -18,7 +18,7 @@ use super::marks::element::texts;
 /// For each pause, the texts of some elements on the projector.
 fn projected(source: SceneSource, selector: &str) -> Vec<Vec<String>> {
     let store = Store::still_lesson(source);
-    let scene = store.view().throttled.scene.clone().expect("it is open");
+    let scene = store.view().throttled.lesson.clone().expect("it is open");
     let at = |pause| {
         store.show_still_pause(pause);
         texts(

@@ -308,7 +308,7 @@ fn real_nodes_end_with_the_last_table_of_the_storyboard() {
             let pauses = store
                 .view()
                 .throttled
-                .scene
+                .lesson
                 .as_ref()
                 .map_or(0, |scene| scene.pauses.len());
             store.show_still_pause(pauses - 1);
@@ -347,7 +347,7 @@ fn a_vote_has_one_right_answer_among_different_ones() {
         let view = Store::still_lesson(SceneSource::Text(lesson)).view();
         let steps = &view
             .throttled
-            .scene
+            .lesson
             .as_ref()
             .expect("the lesson is open")
             .played

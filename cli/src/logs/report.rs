@@ -251,7 +251,7 @@ fn repair(repaired: &Repaired) -> String {
     let plain = &repaired.plain;
     let entry = |(index, term): &(u64, u64)| format!("({index},{term})");
     let (node, accepted, log) = (plain.follower(), entry(&plain.accepted()), plain.log());
-    match &repaired.course {
+    match &repaired.repair_kind {
         RepairKind::Snapshot(story) => story.to_string(),
         RepairKind::Accepts => format!("{node} accepts {accepted} and ends with {log}."),
         RepairKind::BacksUp | RepairKind::BacksUpAlike => format!(

@@ -61,7 +61,7 @@ impl Test {
     /// One sentence on an event of this test.
     #[must_use]
     pub fn describe(&self, event: &Event) -> String {
-        let deed = match event.what {
+        let did = match event.what {
             What::Start => "starts".to_owned(),
             What::Crash => "crashes".to_owned(),
             What::Send { call } => format!(
@@ -103,12 +103,12 @@ impl Test {
             What::Snapshot { index } => format!("applies a snapshot up to index {index}"),
             What::Save { number } => self.describe_save(number),
         };
-        format!("Node {} {deed}.", event.node)
+        format!("Node {} {did}.", event.node)
     }
 
     fn describe_reply(&self, call: usize, reply: Reply) -> String {
         let of = &self.calls[call];
-        let deed = match (&of.request, reply.is_accepted) {
+        let did = match (&of.request, reply.is_accepted) {
             (Request::Vote { .. }, Some(true)) => format!("grants node {} its vote", of.from),
             (Request::Vote { .. }, Some(false)) => format!("refuses node {} its vote", of.from),
             (
@@ -125,7 +125,7 @@ impl Test {
             (request, Some(false)) => format!("rejects node {}'s {}", of.from, request.name()),
             (request, None) => format!("answers node {}'s {}", of.from, request.name()),
         };
-        deed + &reply
+        did + &reply
             .term
             .map(|term| format!(", replying with term {term}"))
             .unwrap_or_default()

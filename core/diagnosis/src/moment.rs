@@ -78,7 +78,7 @@ impl<'a> Replay<'a> {
         }
     }
 
-    fn standing(&self, number: usize) -> LaneState {
+    fn lane_state(&self, number: usize) -> LaneState {
         let node = &self.judge.nodes[number];
         let term = node
             .saved_term
@@ -100,13 +100,15 @@ impl<'a> Replay<'a> {
 impl Test {
     /// How the nodes stand after each of these ascending lines. This takes as long as one [`Self::moment`].
     #[must_use]
-    pub fn standings(&self, lines: &[u32]) -> Vec<Vec<LaneState>> {
+    pub fn lane_states(&self, lines: &[u32]) -> Vec<Vec<LaneState>> {
         let (mut replay, mut events) = (Replay::new(self), self.events.iter().peekable());
         let after = |line: &u32| {
             while let Some(event) = events.next_if(|next| next.line <= *line) {
                 replay.take(event);
             }
-            (0..self.nodes).map(|node| replay.standing(node)).collect()
+            (0..self.nodes)
+                .map(|node| replay.lane_state(node))
+                .collect()
         };
         lines.iter().map(after).collect()
     }
@@ -116,7 +118,7 @@ impl Test {
         let mut replay = Replay::new(self);
         self.events.iter().map(move |event| {
             replay.take(event);
-            (event, replay.standing(event.node))
+            (event, replay.lane_state(event.node))
         })
     }
 
@@ -132,7 +134,7 @@ impl Test {
                 is_down,
                 role,
                 term,
-            } = replay.standing(number);
+            } = replay.lane_state(number);
             let saved_vote = node.saved_vote.filter(|_| node.saved_term == term);
             let vote = match saved_vote {
                 Some(saved) => usize::try_from(saved)

@@ -9,7 +9,7 @@ use glassraft_raft::{Envelope, Input, NodeState, Reaction, SteppedNode, Stepper}
 use crate::error::ExploreError;
 use crate::goal::Goal;
 use crate::model::{Address, Gap, Model, Outlook, Transition};
-use crate::past::{Deeds, Past};
+use crate::past::{Evidence, Past};
 use crate::question::{Bounds, SearchProblem};
 use crate::start::earlier_messages;
 use crate::state::{Cluster, cluster_of};
@@ -77,8 +77,8 @@ impl Learner {
         let mut past = Past::default();
         for (at, start) in starts.iter().enumerate() {
             learner.start[at] = learner.add_node(&start.state);
-            for deeds in learner.deeds(None, start) {
-                past.record(&deeds);
+            for evidence in learner.evidence(None, start) {
+                past.record(&evidence);
             }
         }
         learner.start[nodes.len()] = learner.add_past(&past);
@@ -124,8 +124,8 @@ impl Learner {
             }
             Gap::Recorded(key @ [past, done]) => {
                 let mut next = self.model.pasts[past].clone();
-                for deeds in &self.model.deeds[done] {
-                    next.record(deeds);
+                for evidence in &self.model.evidence[done] {
+                    next.record(evidence);
                 }
                 let result = self.add_past(&next);
                 self.model.recorded.set(key, result);
@@ -149,7 +149,7 @@ impl Learner {
             self.spare.pop_first();
         }
         self.spare.insert(next, real);
-        let done = self.deeds(Some(&self.model.nodes[node]), &reaction);
+        let done = self.evidence(Some(&self.model.nodes[node]), &reaction);
         let has_unawaited_write = reaction.has_unawaited_write;
         let interrupted = match &self.model.inputs[input] {
             Input::Receive(message) if reaction.can_be_interrupted => {
@@ -163,10 +163,10 @@ impl Learner {
             .map(|message| self.add_message(message))
             .collect();
         let model = &mut self.model;
-        let deeds = if done.is_empty() {
+        let evidence = if done.is_empty() {
             NONE
         } else {
-            model.deeds.add(&done, &model.symmetry)
+            model.evidence.add(&done, &model.symmetry)
         };
         for renaming in 0..model.symmetry.renamings.len() {
             let key = [
@@ -178,7 +178,7 @@ impl Learner {
             }
             let transition = Transition {
                 next: model.nodes.image(next, renaming),
-                deeds: model.deeds.image(deeds, renaming),
+                evidence: model.evidence.image(evidence, renaming),
                 sent: id(model.sent.len()),
                 interrupted: model.inputs.image(interrupted, renaming),
                 has_unawaited_write,
@@ -222,7 +222,7 @@ impl Learner {
         self.stepper.step(real, &self.model.inputs[input])
     }
 
-    fn deeds(&self, before: Option<&NodeState>, reaction: &Reaction) -> Vec<Deeds> {
+    fn evidence(&self, before: Option<&NodeState>, reaction: &Reaction) -> Vec<Evidence> {
         let is_watched = |index, term| {
             self.goal
                 .as_ref()
@@ -230,12 +230,12 @@ impl Learner {
         };
         let mut all = match &reaction.before_crash {
             Some(last) => vec![
-                Deeds::between(before, last, is_watched),
-                Deeds::between(None, &reaction.state, is_watched),
+                Evidence::between(before, last, is_watched),
+                Evidence::between(None, &reaction.state, is_watched),
             ],
-            None => vec![Deeds::between(before, &reaction.state, is_watched)],
+            None => vec![Evidence::between(before, &reaction.state, is_watched)],
         };
-        all.retain(|deeds| *deeds != Deeds::default());
+        all.retain(|evidence| *evidence != Evidence::default());
         all
     }
 

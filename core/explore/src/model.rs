@@ -6,7 +6,7 @@ use hashbrown::HashTable;
 
 use glassraft_raft::{Input, NodeState};
 
-use crate::past::{Deeds, Past};
+use crate::past::{Evidence, Past};
 use crate::state::{Cluster, Delayed, MAX_NODES, State, hash};
 use crate::symmetry::{Id, NONE, Pool, Symmetry};
 
@@ -66,7 +66,7 @@ pub(crate) enum Gap {
 /// How a node in some state reacts to an input.
 pub(crate) struct Transition {
     pub(crate) next: Id,
-    pub(crate) deeds: Id,
+    pub(crate) evidence: Id,
     pub(crate) sent: Id,
     /// If the node replies before its disk has synced, or saves a snapshot, the input in which it crashes halfway.
     pub(crate) interrupted: Id,
@@ -100,7 +100,7 @@ pub(crate) struct Model {
     pub(crate) nodes: Pool<NodeState>,
     pub(crate) inputs: Pool<Input>,
     /// What a node does in one transition, before and after a crash.
-    pub(crate) deeds: Pool<Vec<Deeds>>,
+    pub(crate) evidence: Pool<Vec<Evidence>>,
     pub(crate) pasts: Pool<Past>,
     /// One for each of `nodes`, `inputs` and `pasts`.
     pub(crate) outlooks: Vec<Outlook>,
@@ -114,7 +114,7 @@ pub(crate) struct Model {
     pub(crate) transitions: Memo<Transition>,
     /// What can still matter of a message, by the stance of its receiver and the message.
     pub(crate) essences: Vec<Vec<Option<Id>>>,
-    /// The next past, by a past and deeds.
+    /// The next past, by a past and evidence.
     pub(crate) recorded: Memo<Id>,
     /// What remains of a past, by the past and the lowest term that a node can lead.
     pub(crate) forgotten: Memo<Id>,
@@ -128,8 +128,8 @@ impl Model {
             size,
             nodes: Pool::new(&symmetry, NodeState::renamed),
             inputs: Pool::new(&symmetry, Input::renamed),
-            deeds: Pool::new(&symmetry, |all: &Vec<Deeds>, names| {
-                all.iter().map(|deeds| deeds.renamed(names)).collect()
+            evidence: Pool::new(&symmetry, |all: &Vec<Evidence>, names| {
+                all.iter().map(|evidence| evidence.renamed(names)).collect()
             }),
             pasts: Pool::new(&symmetry, Past::renamed),
             symmetry,
@@ -252,7 +252,7 @@ impl Model {
 
     pub(crate) fn bytes(&self) -> u64 {
         let pools =
-            self.nodes.bytes() + self.inputs.bytes() + self.deeds.bytes() + self.pasts.bytes();
+            self.nodes.bytes() + self.inputs.bytes() + self.evidence.bytes() + self.pasts.bytes();
         let memos = self.transitions.bytes + self.recorded.bytes + self.forgotten.bytes;
         self.value_bytes + pools + memos + 4 * self.sent.capacity() as u64
     }

@@ -19,7 +19,7 @@ pub(crate) const PROPERTIES: [Promise; 5] = [
 
 /// What a node has done that its later states may no longer show.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub(crate) struct Deeds {
+pub(crate) struct Evidence {
     /// The term that it has begun to lead, and its name.
     won: Option<(u64, NodeId)>,
     /// If its commitIndex has risen, the entries up to there, each with the node's term.
@@ -32,7 +32,7 @@ pub(crate) struct Deeds {
     watched: Vec<(u64, u64)>,
 }
 
-impl Deeds {
+impl Evidence {
     /// What has led from one state to another without a crash. `before` is `None` if the node has just started.
     pub(crate) fn between(
         before: Option<&NodeState>,
@@ -81,24 +81,24 @@ pub(crate) struct Past {
     pub(crate) committed: Vec<(EntryId, u64)>,
     /// The first entry that was applied at each index.
     applied: BTreeMap<u64, EntryId>,
-    /// See [`Deeds::watched`].
+    /// See [`Evidence::watched`].
     pub(crate) watched: BTreeSet<(u64, u64)>,
     violated: BTreeSet<Promise>,
 }
 
 impl Past {
-    pub(crate) fn record(&mut self, deeds: &Deeds) {
-        if let Some((term, node)) = deeds.won
+    pub(crate) fn record(&mut self, evidence: &Evidence) {
+        if let Some((term, node)) = evidence.won
             && *self.leaders.entry(term).or_insert(node) != node
         {
             self.violated.insert(Promise::ElectionSafety);
         }
-        if deeds.has_overwritten {
+        if evidence.has_overwritten {
             self.violated.insert(Promise::LeaderAppendOnly);
         }
         self.committed
-            .extend(deeds.committed.iter().skip(self.committed.len()));
-        for &(index, entry) in &deeds.applied {
+            .extend(evidence.committed.iter().skip(self.committed.len()));
+        for &(index, entry) in &evidence.applied {
             if *self.applied.entry(index).or_insert(entry) != entry {
                 self.violated.insert(Promise::StateMachineSafety);
             }
@@ -110,7 +110,7 @@ impl Past {
         if self.violated.contains(&Promise::StateMachineSafety) {
             self.applied.clear();
         }
-        self.watched.extend(&deeds.watched);
+        self.watched.extend(&evidence.watched);
     }
 
     /// Forgets what no longer matters once no node can lead a term below this one, so that more states are equal.

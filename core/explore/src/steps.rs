@@ -138,9 +138,9 @@ impl<'a, V: Visitor> Steps<'a, V> {
             self.gaps.push(Gap::Transition([node, input]));
             return None;
         };
-        if transition.deeds != NONE {
-            let Some(next) = model.recorded.get([past, transition.deeds]) else {
-                self.gaps.push(Gap::Recorded([past, transition.deeds]));
+        if transition.evidence != NONE {
+            let Some(next) = model.recorded.get([past, transition.evidence]) else {
+                self.gaps.push(Gap::Recorded([past, transition.evidence]));
                 return None;
             };
             self.state.cluster[model.size] = *next;

@@ -191,7 +191,7 @@ fn check_log(
     node: &NodeFrame,
     columns: &[Column],
 ) -> Result<(), String> {
-    let lesson = rendered.view.throttled.scene.as_ref();
+    let lesson = rendered.view.throttled.lesson.as_ref();
     let is_asking = lesson.is_some_and(LessonView::waits_for_answer);
     let mut chips = inside(row, ".chip:not(.deleted)").into_iter();
     for column in columns {

@@ -49,7 +49,7 @@ const OF_LOGS_VIEW: &[Check] = &[
 pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     let html = Html::parse_fragment(html);
     let rendered = Rendered::new(&html, view, run);
-    // The headline has claims of its own.
+    // The caption has claims of its own.
     rendered.read("header");
     let checks = match view.picture {
         Picture::Logs => OF_LOGS_VIEW,

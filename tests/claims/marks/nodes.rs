@@ -39,7 +39,7 @@ fn check_shape(
     rendered: &Rendered<'_>,
     node: &NodeFrame,
 ) -> Result<(), String> {
-    let lesson = rendered.view.throttled.scene.as_ref();
+    let lesson = rendered.view.throttled.lesson.as_ref();
     let focus = lesson.and_then(|scene| scene.focus.as_ref()?.get(scene.current));
     let (frame, role) = (
         rendered.frame,

@@ -1,4 +1,4 @@
-//! The claims of the headline.
+//! The claims of the caption.
 
 mod actions;
 mod clients;

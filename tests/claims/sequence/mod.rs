@@ -147,7 +147,7 @@ fn diagrams_of_lessons_show_what_they_are_about() {
     };
     for lesson in built_in_scenes().filter(chooses) {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-        let scene = store.view().throttled.scene.clone().expect("it is open");
+        let scene = store.view().throttled.lesson.clone().expect("it is open");
         for (place, pause) in scene.pauses.iter().enumerate() {
             store.show_still_pause(place);
             if store.view().picture != Picture::Sequence {

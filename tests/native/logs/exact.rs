@@ -128,7 +128,7 @@ fn a_history_that_the_nodes_do_not_confirm_is_no_yes() {
     assert!(matches!(answers.possible(), Possibility::Undecided { .. }));
 }
 
-/// Between them, these histories need every kind of deed.
+/// Between them, these histories need every kind of step.
 #[test]
 fn the_lesson_of_a_history_ends_in_the_table() {
     for text in [

@@ -69,10 +69,13 @@ fn the_report_claims_no_more_than_is_known() {
 #[test]
 fn a_repair_tells_whether_the_fast_back_up_or_a_snapshot_matters() {
     let repairs = report("1144 1222 11 114 ?; n1 leads; first index 3").repairs;
-    assert_eq!(repairs[0].course, RepairKind::BacksUp);
-    assert_eq!(repairs[2].course, RepairKind::BacksUpAlike);
+    assert_eq!(repairs[0].repair_kind, RepairKind::BacksUp);
+    assert_eq!(repairs[2].repair_kind, RepairKind::BacksUpAlike);
     let behind = report("snapshot(5,2)3 11222 11; n1 leads").repairs.pop();
-    assert!(matches!(behind.unwrap().course, RepairKind::Snapshot(_)));
+    assert!(matches!(
+        behind.unwrap().repair_kind,
+        RepairKind::Snapshot(_)
+    ));
 }
 
 #[test]

@@ -337,7 +337,7 @@ fn each_node_counts_by_its_own_configuration() {
         .flat_map(|passage| &passage.sentences)
         .map(|sentence| match sentence {
             Sentence::Worded(wording) => wording.to_string(),
-            other => panic!("{other:?} does not tell a deed"),
+            other => panic!("{other:?} does not tell a step"),
         })
         .collect();
     assert!(

@@ -74,11 +74,11 @@ fn Page() -> Html {
     let _language = use_view(|view| view.language);
     let is_real = use_view(|view| view.report().is_some());
     let screen = use_view(|view| view.screen.clone());
-    let has_lesson = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some()) && screen.shows_run();
     let has_task = use_view(|view| view.throttled.task.is_some()) && screen.shows_run();
     let is_plain = use_view(|view| {
         view.throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(LessonView::is_plain)
     });
@@ -117,7 +117,9 @@ fn Page() -> Html {
     let is_network = use_view(is_mesh);
     let sends_to_phones = use_view(|view| {
         let is_open = view.class.opened().is_some();
-        is_open && view.screen.shows_run() && (view.throttled.scene.is_some() || view.shows_slide())
+        is_open
+            && view.screen.shows_run()
+            && (view.throttled.lesson.is_some() || view.shows_slide())
     });
     let joining = use_view(|view| {
         let class = view.presented_class()?;

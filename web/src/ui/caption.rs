@@ -13,7 +13,7 @@ pub(crate) const BROKEN_SHOWN_US: Micros = 1_000_000;
 
 /// The heading of the lesson's current step, which states its point, unless the user has left the lesson's script.
 pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
-    let scene = view.throttled.scene.as_ref().filter(|it| !it.left)?;
+    let scene = view.throttled.lesson.as_ref().filter(|it| !it.left)?;
     let heading = &scene.played.steps[scene.pauses[scene.current].step].heading;
     // The sentence above a generated question is part of the question.
     let is_about_run = view.posed_question().is_none();
@@ -24,7 +24,7 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
 pub(crate) fn step_text(view: &View) -> Option<Phrase> {
     let scene = view
         .throttled
-        .scene
+        .lesson
         .as_ref()
         .filter(|scene| scene.arrived)?;
     step_heading(view).and(pause_text(&scene.played, scene.pauses[scene.current]))
@@ -88,7 +88,7 @@ pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
     let situation = &view.throttled.situation;
     let consequence = words::after(system, cause, situation, has_pre_vote);
     // What follows is often the answer.
-    let scene = view.throttled.scene.as_ref();
+    let scene = view.throttled.lesson.as_ref();
     let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
     Some(match after {
         Some(after) => sentence.then(after),
@@ -131,7 +131,7 @@ mod tests {
                 .filter_map(|part| Staging::of(part).unwrap())
             {
                 let store = Store::still_lesson(staging.lesson);
-                let scene = store.view().throttled.scene.clone().unwrap();
+                let scene = store.view().throttled.lesson.clone().unwrap();
                 for (index, pause) in scene.pauses.iter().enumerate() {
                     store.show_still_pause(index);
                     let step = &scene.played.steps[pause.step];

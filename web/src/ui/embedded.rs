@@ -1,4 +1,4 @@
-//! The page in a frame of another page: the view, a few buttons, and the text of a scene or a task.
+//! The page in a frame of another page: the view, a few buttons, and the text of a lesson or a task.
 
 use yew::prelude::*;
 
@@ -15,7 +15,7 @@ use crate::ui::widgets::Button;
 
 #[component]
 pub(crate) fn Embedded() -> Html {
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let task = use_view(|view| view.throttled.task.clone());
     let is_guided = scene.is_some() || task.is_some();
     // A lesson or a task offers the rules in its own panel.
@@ -48,11 +48,11 @@ pub(crate) fn Embedded() -> Html {
     }
 }
 
-/// Steps of a scene, or else of the run.
+/// Steps of a lesson, or else of the run.
 #[component]
 fn Buttons() -> Html {
     let store = use_store();
-    let (playing, has_lesson) = use_view(|view| (view.playing, view.throttled.scene.is_some()));
+    let (playing, has_lesson) = use_view(|view| (view.playing, view.throttled.lesson.is_some()));
     let (back, next) = if has_lesson {
         (SessionCommand::PreviousPause, SessionCommand::NextPause)
     } else {
@@ -75,7 +75,7 @@ fn Buttons() -> Html {
 fn OpenFull() -> Html {
     let store = use_store();
     let _moment = use_view(|view| {
-        let scene = view.throttled.scene.as_ref();
+        let scene = view.throttled.lesson.as_ref();
         let pause = scene.map(|scene| scene.current);
         (view.throttled.frame.events, view.throttled.now, pause)
     });

@@ -38,7 +38,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     } else {
         texts::header::back_to_live_cluster()
     };
-    let has_lesson = use_view(|view| view.throttled.scene.is_some()) && screen.shows_run();
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some()) && screen.shows_run();
     let has_lecture = use_view(|view| view.lecture.plan().is_some());
     let may_vote = use_view(|view| view.class.report().is_some() && view.question().is_none());
     let (voice, theme) = use_view(|view| (view.voice, view.theme));
@@ -71,7 +71,7 @@ pub(crate) fn Header(props: &HeaderProps) -> Html {
     let is_folded = has_lesson && screen == Screen::Run;
     let is_plain = use_view(|view| {
         view.throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(LessonView::is_plain)
     }) && is_folded;
@@ -155,7 +155,7 @@ fn destinations(store: &Store, current: Destination) -> Html {
     html! { <nav class="destinations" aria-label={texts::header::name()}>{ for buttons }</nav> }
 }
 
-/// The quiz, scene, task, table or practice that is open.
+/// The quiz, lesson, task, table or practice that is open.
 #[derive(Clone, PartialEq)]
 struct Subject {
     title: String,
@@ -211,7 +211,7 @@ impl Subject {
     }
 
     fn of_lesson(view: &View) -> Option<Self> {
-        let scene = view.throttled.scene.as_ref()?;
+        let scene = view.throttled.lesson.as_ref()?;
         let step = scene.pauses[scene.current].step + 1;
         let asked = view
             .quiz

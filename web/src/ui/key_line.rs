@@ -55,7 +55,7 @@ fn use_is_asked() -> bool {
 pub(super) fn KeyLine() -> Html {
     let store = use_store();
     let (playing, has_lesson, nodes) = use_view(|view| {
-        let has_lesson = view.throttled.scene.is_some();
+        let has_lesson = view.throttled.lesson.is_some();
         (view.playing, has_lesson, view.frame.nodes.len())
     });
     let (prompt, paused) =
@@ -79,7 +79,7 @@ pub(super) fn KeyLine() -> Html {
     // A lesson has one row of keys, so those for improvising replace others once the lecturer has acted.
     let has_left = use_view(|view| {
         view.throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(|scene| scene.left)
     });

@@ -231,7 +231,7 @@ fn is_waiting(view: &View) -> bool {
     view.busy || view.throttled.wait_status != WaitStatus::Idle
 }
 
-/// The answer that a letter chooses, while the question of a scene is open.
+/// The answer that a letter chooses, while the question of a lesson is open.
 fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
     let pause = scene.pauses[scene.current];
     let asked = scene.played.steps[pause.step].question.as_ref();
@@ -243,18 +243,18 @@ fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
 }
 
 /// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
-/// land there, and so would the keys that go on with the scene.
+/// land there, and so would the keys that go on with the lesson.
 fn letters_type(view: &View) -> bool {
     let asks = |scene: &LessonView| {
         let step = &scene.played.steps[scene.pauses[scene.current].step];
         step.question.is_some() && !scene.left
     };
-    view.page == PageView::Full && !view.throttled.scene.as_ref().is_some_and(asks)
+    view.page == PageView::Full && !view.throttled.lesson.as_ref().is_some_and(asks)
 }
 
-/// In a scene, arrows and a slide remote move between its pauses.
+/// In a lesson, arrows and a slide remote move between its pauses.
 fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
-    let scene = view.throttled.scene.as_ref()?;
+    let scene = view.throttled.lesson.as_ref()?;
     Some(match key {
         "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp" if scene.left && view.steps_through => {
             return None;

@@ -23,7 +23,7 @@ use crate::ui::widgets::{key_button, phrase_html, use_lost_focus};
 #[component]
 pub(crate) fn Presenting() -> Html {
     let store = use_store();
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
     let class = use_view(|view| view.class.opened().cloned());
     let is_prompted = use_view(|view| view.lecture.prompt().is_some());

@@ -24,7 +24,7 @@ const FIRST_NUMBER: u64 = 10_000_000;
 #[component]
 pub(crate) fn ViewsWithActions() -> Html {
     let shows_all = use_view(|view| view.shows_all);
-    let has_lesson = use_view(|view| view.throttled.scene.is_some());
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some());
     let (store, inspection) = (use_store(), use_inspection());
     if let Some(other) = inspected(&store, inspection) {
         return other;

@@ -14,7 +14,7 @@ use crate::ui::widgets::use_lost_focus;
 
 #[component]
 pub(crate) fn Panel() -> Html {
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let task = use_view(|view| view.throttled.task.clone());
     let quiz = use_view(|view| view.question().and(view.quiz.clone()));
     let tool = use_view(|view| view.drawer.filter(|tab| *tab != Tab::Console));

@@ -23,7 +23,7 @@ impl SlideTexts {
     /// `None` unless a slide is shown.
     pub(crate) fn shown(view: &View) -> Option<Self> {
         if view.lecture.talk().shows_takeaway {
-            let scene = view.throttled.scene.as_ref()?;
+            let scene = view.throttled.lesson.as_ref()?;
             let mut takeaway = scene.played.remember.clone()?;
             // A phone may have another language than the projector.
             words::lessons::translation(scene.lesson.map(Item::Lesson)).apply(&mut takeaway);

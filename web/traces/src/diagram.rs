@@ -38,8 +38,8 @@ fn columns(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Column> {
         .into_iter()
         .chain(events.iter().map(|event| event.line))
         .collect();
-    let standings = test.standings(&lines);
-    let changes = events.iter().zip(standings.windows(2));
+    let lane_states = test.lane_states(&lines);
+    let changes = events.iter().zip(lane_states.windows(2));
     changes
         .map(|(event, pair)| {
             let (old, new) = (pair[0][event.node].term, pair[1][event.node].term);

@@ -79,11 +79,11 @@ pub(crate) fn expect(args: &mut Arguments<'_>) -> LabResult {
         args.end()?;
         return Ok(LabCommand::ExpectExit(exit));
     }
-    let course = Objective::parse(args)?;
+    let objective = Objective::parse(args)?;
     args.end()?;
-    let Some(condition) = course.as_plain().cloned() else {
+    let Some(condition) = objective.as_plain().cloned() else {
         return Err(LabError::usage(format!(
-            "`{course}' covers a span of time, but `expect' checks a single moment; use `until'"
+            "`{objective}' covers a span of time, but `expect' checks a single moment; use `until'"
         )));
     };
     if condition.needs_earlier_frame() {

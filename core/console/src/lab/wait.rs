@@ -21,7 +21,7 @@ pub(crate) const DEFAULT_WAIT_US: Micros = 60_000_000;
 /// A wait for a condition, with a deadline.
 #[derive(Clone, Debug)]
 pub struct ConditionWait {
-    course: Objective,
+    objective: Objective,
     progress: Progress,
     /// The frame at the start of the wait.
     before: Frame,
@@ -39,9 +39,9 @@ pub enum WaitResult {
 }
 
 impl ConditionWait {
-    pub(crate) fn new(course: Objective, within_us: Micros, frame: &Frame, now: Micros) -> Self {
+    pub(crate) fn new(objective: Objective, within_us: Micros, frame: &Frame, now: Micros) -> Self {
         Self {
-            course,
+            objective,
             progress: Progress::default(),
             before: frame.clone(),
             started_at: now,
@@ -56,7 +56,7 @@ impl ConditionWait {
     /// The condition is invalid, or one frame does not tell whether it holds. The text says why.
     pub fn parse(line: &str, frame: &Frame, now: Micros) -> Result<Self, String> {
         let wait = Self::parse_course(line, frame, now)?;
-        if wait.course.as_plain().is_none_or(Condition::needs_past) {
+        if wait.objective.as_plain().is_none_or(Condition::needs_past) {
             return Err(format!(
                 "`{wait}' covers more than one moment; use it with `until' in the console"
             ));
@@ -70,8 +70,8 @@ impl ConditionWait {
             .and_then(|split| words::words_and_symbols(&split.tokens))
             .map_err(|error| error.to_string())?;
         let parsed = parse_until(&mut Arguments::new(&words, frame));
-        let (course, within_us) = parsed.map_err(|error| error.message)?;
-        Ok(Self::new(course, within_us, frame, now))
+        let (objective, within_us) = parsed.map_err(|error| error.message)?;
+        Ok(Self::new(objective, within_us, frame, now))
     }
 
     /// Returns how the wait has ended, if it has. `now` is in µs.
@@ -95,7 +95,7 @@ impl ConditionWait {
                 since: EventId(0),
             },
         };
-        let is_met = self.course.advance(&mut Progress::default(), context);
+        let is_met = self.objective.advance(&mut Progress::default(), context);
         self.result(is_met, context)
     }
 
@@ -107,7 +107,7 @@ impl ConditionWait {
         observer: &RunObserver,
     ) -> Option<WaitResult> {
         let context = ConditionContext::of(&self.before, frame, now, observer);
-        let is_met = self.course.advance(&mut self.progress, context);
+        let is_met = self.objective.advance(&mut self.progress, context);
         self.result(is_met, context)
     }
 
@@ -116,9 +116,9 @@ impl ConditionWait {
             return Some(WaitResult::Met);
         }
         (context.at >= self.deadline()).then(|| {
-            let actual = match self.course.as_plain() {
+            let actual = match self.objective.as_plain() {
                 Some(condition) => condition.describe_actual(context),
-                None => self.course.seen(&self.progress, context).to_string(),
+                None => self.objective.seen(&self.progress, context).to_string(),
             };
             let within = short_seconds(self.within_us);
             WaitResult::TimedOut(format!("`{self}' was not met within {within}: {actual}"))
@@ -128,7 +128,7 @@ impl ConditionWait {
     /// The time of the next check if no event happens before, in µs.
     #[must_use]
     pub fn next_check_at(&self, now: Micros) -> Micros {
-        let next = self.course.next_check_at(&self.progress, now);
+        let next = self.objective.next_check_at(&self.progress, now);
         next.map_or(self.deadline(), |next| next.min(self.deadline()))
     }
 
@@ -148,20 +148,20 @@ impl ConditionWait {
 /// The condition as it is typed.
 impl fmt::Display for ConditionWait {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        self.course.fmt(f)
+        self.objective.fmt(f)
     }
 }
 
 /// Parses `CONDITION [within TIME]`.
 pub(crate) fn parse_until(args: &mut Arguments<'_>) -> Result<(Objective, Micros), LabError> {
-    let course = Objective::parse(args)?;
-    if course.has_prohibition() {
+    let objective = Objective::parse(args)?;
+    if objective.has_prohibition() {
         let message = "`never' and `always' apply to the whole run, so only tasks can use them";
         return Err(LabError::usage(message));
     }
     let within_us = parse_within(args)?;
     args.end()?;
-    Ok((course, within_us))
+    Ok((objective, within_us))
 }
 
 /// Parses `[within TIME]`.

@@ -102,7 +102,7 @@ impl Judge<'_> {
 
     pub(super) fn announce_commit(&mut self, call: usize) {
         let of = &self.test.calls[call];
-        let (term, index, deed) = match of.request {
+        let (term, index, did) = match of.request {
             Request::Append {
                 term,
                 leader_commit: Some(index),
@@ -117,12 +117,12 @@ impl Judge<'_> {
         let announced = &mut self.leadership(term, of.from).announced;
         *announced = index.max(*announced);
         if self.checks_commits() {
-            self.claim_commit(of.from, term, index, deed);
+            self.claim_commit(of.from, term, index, did);
         }
     }
 
     /// The leader of a term treats an index as committed.
-    fn claim_commit(&mut self, node: usize, term: Term, index: Index, deed: &str) {
+    fn claim_commit(&mut self, node: usize, term: Term, index: Index, did: &str) {
         let is_new = self.claim.is_none_or(|claim| claim.entry.index < index);
         if index <= self.committable && !is_new {
             return;
@@ -166,11 +166,11 @@ impl Judge<'_> {
                 node,
                 Rule::CommitRule,
                 Some(change),
-                format!("As leader of term {term}, node {node} {deed} {index}, although {reason}."),
+                format!("As leader of term {term}, node {node} {did} {index}, although {reason}."),
             );
         } else if is_unsaved && of_entry == Some(term) && holders.len() < self.majority() {
             let text = format!(
-                "As leader of term {term}, node {node} {deed} {index}. It counted its own replica towards the majority, although it had not saved that entry."
+                "As leader of term {term}, node {node} {did} {index}. It counted its own replica towards the majority, although it had not saved that entry."
             );
             self.blame(node, Rule::PersistLog, Some("acknowledge-unsynced"), text);
         }

@@ -39,7 +39,7 @@ impl Judge<'_> {
         &mut self,
         node: usize,
         term: Term,
-        deed: impl FnOnce() -> String,
+        did: impl FnOnce() -> String,
     ) {
         if self.is_unsaved(node, term) {
             let saved = match self.nodes[node].saved_term {
@@ -50,7 +50,7 @@ impl Judge<'_> {
                 node,
                 Rule::PersistTerm,
                 Some("forget-term"),
-                format!("Node {node} {}, although {saved}.", deed()),
+                format!("Node {node} {}, although {saved}.", did()),
             );
         }
     }

@@ -189,7 +189,7 @@ fn last_act(run: &Run<'_>, life: &Life) -> (String, Causes) {
         .find(|event| between(event, &latest) <= AFTERMATH_US)
         .unwrap_or(latest);
     let name = rpc(run, &act);
-    let (deed, causes) = match act.what {
+    let (did, causes) = match act.what {
         What::Apply { index, .. } => (format!("apply index {index}"), causes::DEADLOCK_AFTER_APPLY),
         What::Snapshot { index } => (
             format!("deliver the snapshot up to index {index}"),
@@ -218,7 +218,7 @@ fn last_act(run: &Run<'_>, life: &Life) -> (String, Causes) {
     };
     (
         format!(
-            " {subject} before falling silent was to {deed} in trace line {}.",
+            " {subject} before falling silent was to {did} in trace line {}.",
             act.line
         ),
         causes,

@@ -78,14 +78,14 @@ pub(super) fn story_event(
 pub(super) fn begins(story_event: &StoryEvent, latest: Option<&RecordedStory>) -> bool {
     match story_event {
         StoryEvent::Crashed => true,
-        StoryEvent::Polled | StoryEvent::Stood(_) => latest.is_none_or(|course| {
+        StoryEvent::Polled | StoryEvent::Stood(_) => latest.is_none_or(|recorded_story| {
             let is_much_earlier = |earlier: &StoryEvent| match (earlier, story_event) {
                 (StoryEvent::Stood(Some(first)), StoryEvent::Stood(Some(term))) => {
                     first + MAX_TERMS <= *term
                 }
                 _ => false,
             };
-            course.is_decided() || course.story_events().any(is_much_earlier)
+            recorded_story.is_decided() || recorded_story.story_events().any(is_much_earlier)
         }),
         _ => story_event.is_decision() && latest.is_none_or(RecordedStory::is_decided),
     }

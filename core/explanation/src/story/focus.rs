@@ -41,25 +41,32 @@ pub(super) fn is_by_user(first: &Event) -> bool {
 /// news, unless that had ended before the action.
 pub(super) fn choose<'a>(
     system: SystemKind,
-    courses: impl Iterator<Item = &'a RecordedStory>,
+    recorded_stories: impl Iterator<Item = &'a RecordedStory>,
     action: Range<u64>,
     events: u64,
 ) -> (Option<Story>, Vec<Story>) {
-    let is_own = |course: &RecordedStory| {
-        course
+    let is_own = |recorded_story: &RecordedStory| {
+        recorded_story
             .last_news(action.end.min(events))
             .is_some_and(|news| news.0 >= action.start)
     };
     let mut recent =
-        Vec::from_iter(courses.filter_map(|course| Some((course.last_news(events)?, course))));
+        Vec::from_iter(recorded_stories.filter_map(|recorded_story| {
+            Some((recorded_story.last_news(events)?, recorded_story))
+        }));
     // The other stories mention an election that interrupts them.
-    let rank = |course: &RecordedStory| (course.topic != Topic::Election, course.start);
-    recent.sort_dyn_by_key(|(news, course)| Reverse((*news, rank(course))));
+    let rank = |recorded_story: &RecordedStory| {
+        (
+            recorded_story.topic != Topic::Election,
+            recorded_story.start,
+        )
+    };
+    recent.sort_dyn_by_key(|(news, recorded_story)| Reverse((*news, rank(recorded_story))));
     recent.truncate(MAX_CANDIDATES);
     let mut stories = Vec::from_iter(
         recent
             .iter()
-            .map(|(_, course)| course.story(system, events)),
+            .map(|(_, recorded_story)| recorded_story.story(system, events)),
     );
     let is_open = |place: &usize| !stories[*place].ahead.is_empty();
     let own = (0..recent.len())

@@ -11,7 +11,7 @@ use crate::stop::{Acknowledgement, ReadResult, ReadStep, redirection};
 
 #[derive(Debug)]
 pub(super) struct Read {
-    pub(super) course: RecordedStory,
+    pub(super) recorded_story: RecordedStory,
     client: RequestId,
     node: NodeId,
     /// What its entry says, if it goes through the log.
@@ -35,10 +35,10 @@ impl Read {
             return None;
         };
         let command = format!("get {}", String::from_utf8_lossy(&key));
-        let mut course = RecordedStory::new(Topic::Read(key), frame);
-        course.add(frame, node, StoryEvent::Asked);
+        let mut recorded_story = RecordedStory::new(Topic::Read(key), frame);
+        recorded_story.add(frame, node, StoryEvent::Asked);
         Some(Self {
-            course,
+            recorded_story,
             client,
             node,
             command,
@@ -56,10 +56,12 @@ impl Read {
             from, is_majority, ..
         } = step
         else {
-            return self.course.add(frame, node, StoryEvent::Read(step.clone()));
+            return self
+                .recorded_story
+                .add(frame, node, StoryEvent::Read(step.clone()));
         };
-        let decides = *is_majority && !self.course.has(&StoryEvent::Convinced);
-        self.course.add(
+        let decides = *is_majority && !self.recorded_story.has(&StoryEvent::Convinced);
+        self.recorded_story.add(
             frame,
             *from,
             if decides {
@@ -74,7 +76,8 @@ impl Read {
         if self.entry.as_ref().is_some_and(|(entry, leader)| {
             *leader == ack.leader && *leader != ack.from && ack.entries.contains(&entry.index())
         }) {
-            self.course.add(frame, ack.from, StoryEvent::Acknowledged);
+            self.recorded_story
+                .add(frame, ack.from, StoryEvent::Acknowledged);
         }
     }
 
@@ -125,15 +128,15 @@ impl Read {
             .then(|| ReadResult::of(trace, id, frame))
             .flatten();
         let mut since = trace
-            .since(self.course.start)
+            .since(self.recorded_story.start)
             .take_while(|(each, _)| *each <= id)
             .skip(1);
         if found.is_some() && !since.any(|(_, later)| later.is_first_of_step()) {
-            self.course
+            self.recorded_story
                 .add(frame, node, StoryEvent::Read(ReadStep::Local));
         }
         if let Some(last) = found.map(StoryEvent::Found).or(story_event) {
-            self.course.add(frame, node, last);
+            self.recorded_story.add(frame, node, last);
         }
     }
 
@@ -167,7 +170,7 @@ impl Read {
             }
             NodeEvent::Synced { through } => (*through >= held?).then_some(StoryEvent::Stored),
             NodeEvent::Committed { index } => {
-                (led && *index >= held? && !self.course.has(&StoryEvent::Committed))
+                (led && *index >= held? && !self.recorded_story.has(&StoryEvent::Committed))
                     .then_some(StoryEvent::Committed)
             }
             NodeEvent::Crashed(_) => Some(StoryEvent::Crashed),

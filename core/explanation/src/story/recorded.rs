@@ -9,7 +9,7 @@ use super::ahead::{Ahead, ahead};
 use super::story_event::{Line, StoryEvent, Topic};
 
 /// After this many events, a story records only its outcome, to which each node contributes at most a few.
-const MAX_DEEDS: usize = 128;
+const MAX_STORY_EVENTS: usize = 128;
 
 /// How long after its decision a story still draws attention to itself, in µs. A node that catches up much later does
 /// not bring it back.
@@ -91,7 +91,7 @@ impl RecordedStory {
         );
         if !is_link
             && chapter.any(|record| record.node == node && record.story_event == story_event)
-            || self.records.len() >= MAX_DEEDS && !is_outcome
+            || self.records.len() >= MAX_STORY_EVENTS && !is_outcome
         {
             return;
         }

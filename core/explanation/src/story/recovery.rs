@@ -13,7 +13,7 @@ const MAX_USUAL_LAG: u64 = 1;
 
 #[derive(Debug)]
 pub(super) struct Recovery {
-    pub(super) course: RecordedStory,
+    pub(super) recorded_story: RecordedStory,
     pub(super) node: NodeId,
     /// The highest commit index when it began. Under a workload, a follower is never quite level with its leader.
     goal: u64,
@@ -47,7 +47,7 @@ impl Recovery {
             _ => return None,
         };
         Some(Self {
-            course: RecordedStory::new(Topic::Recovery(is.node), frame),
+            recorded_story: RecordedStory::new(Topic::Recovery(is.node), frame),
             node: is.node,
             goal: frame.max_commit(),
             told,
@@ -78,7 +78,7 @@ impl Recovery {
         };
         if let Some(story_event) = story_event {
             self.has_ended = matches!(story_event, StoryEvent::Crashed | StoryEvent::Won);
-            self.course.add(frame, event.node(), story_event);
+            self.recorded_story.add(frame, event.node(), story_event);
         }
         let is_last = trace
             .get(EventId(frame.events))
@@ -115,7 +115,7 @@ impl Recovery {
             NodeEvent::Appended { entries } => {
                 let first = entries.first()?.index();
                 if first <= last {
-                    self.course
+                    self.recorded_story
                         .add(frame, self.node, StoryEvent::Truncated(first));
                 }
                 StoryEvent::Received(first..=entries.last()?.index())
@@ -126,7 +126,7 @@ impl Recovery {
 
     /// Tells how far the node has come at the end of a stop.
     fn sum_up(&mut self, is: &NodeFrame, frame: &Frame) {
-        let mut add = |story_event| self.course.add(frame, self.node, story_event);
+        let mut add = |story_event| self.recorded_story.add(frame, self.node, story_event);
         match self.told.replace((is.last_index(), is.applied)) {
             None => {
                 add(StoryEvent::Restarted(is.last_index()));

@@ -95,7 +95,7 @@ impl Stories {
         let action = self.actions.iter().rfind(|action| action.start < events);
         focus::choose(
             self.system,
-            self.courses(),
+            self.recorded_stories(),
             action.cloned().unwrap_or_default(),
             events,
         )
@@ -104,8 +104,10 @@ impl Stories {
     /// Brings an earlier story up to date with the first `events` events.
     #[must_use]
     pub fn continued(&self, story: &Story, events: u64) -> Option<Story> {
-        let begun = self.courses().filter(|course| course.start == story.start);
-        let mut told = begun.map(|course| course.story(self.system, events));
+        let begun = self
+            .recorded_stories()
+            .filter(|recorded_story| recorded_story.start == story.start);
+        let mut told = begun.map(|recorded_story| recorded_story.story(self.system, events));
         told.find(|later| later.topic == story.topic)
     }
 
@@ -115,10 +117,13 @@ impl Stories {
         &self.survival
     }
 
-    fn courses(&self) -> impl Iterator<Item = &RecordedStory> {
-        let writes = self.writes.iter().map(|write| &write.course);
-        let reads = self.reads.iter().map(|read| &read.course);
-        let recoveries = self.recoveries.iter().map(|recovery| &recovery.course);
+    fn recorded_stories(&self) -> impl Iterator<Item = &RecordedStory> {
+        let writes = self.writes.iter().map(|write| &write.recorded_story);
+        let reads = self.reads.iter().map(|read| &read.recorded_story);
+        let recoveries = self
+            .recoveries
+            .iter()
+            .map(|recovery| &recovery.recorded_story);
         writes
             .chain(reads)
             .chain(recoveries)
@@ -160,7 +165,7 @@ impl Stories {
             .writes
             .extract_if(.., |write| write.has_ended(&self.frame))
         {
-            push(&mut self.ended, write.course, MAX_ENDED);
+            push(&mut self.ended, write.recorded_story, MAX_ENDED);
         }
         self.tell_split_vote(event);
         if is_by_user && self.reads.len() < MAX_OPEN {
@@ -178,7 +183,7 @@ impl Stories {
             read.observe(trace, event, was, &self.frame);
         }
         for read in self.reads.extract_if(.., |read| read.has_ended) {
-            push(&mut self.ended, read.course, MAX_ENDED);
+            push(&mut self.ended, read.recorded_story, MAX_ENDED);
         }
         self.follow_recoveries(trace, event);
         for ack in acks {
@@ -211,12 +216,12 @@ impl Stories {
             .writes
             .iter_mut()
             .filter(|write| write.awaits_election());
-        for course in writes
-            .map(|write| &mut write.course)
+        for recorded_story in writes
+            .map(|write| &mut write.recorded_story)
             .chain(&mut self.election)
         {
-            if !course.has(&story_event) {
-                course.add(&self.frame, event.node(), story_event.clone());
+            if !recorded_story.has(&story_event) {
+                recorded_story.add(&self.frame, event.node(), story_event.clone());
             }
         }
     }
@@ -236,7 +241,7 @@ impl Stories {
         }
         if is_repair {
             for write in &mut self.writes {
-                write.course.is_retired |= write.course.has(&StoryEvent::Learned);
+                write.recorded_story.is_retired |= write.recorded_story.has(&StoryEvent::Learned);
             }
         }
         for recovery in &mut self.recoveries {
@@ -246,7 +251,7 @@ impl Stories {
             .recoveries
             .extract_if(.., |recovery| recovery.has_ended)
         {
-            push(&mut self.ended, recovery.course, MAX_ENDED);
+            push(&mut self.ended, recovery.recorded_story, MAX_ENDED);
         }
     }
 
@@ -257,14 +262,15 @@ impl Stories {
             }
             self.election = Some(RecordedStory::new(Topic::Election, &self.frame));
         }
-        if let Some(course) = &mut self.election {
-            course.add(&self.frame, node, story_event);
+        if let Some(recorded_story) = &mut self.election {
+            recorded_story.add(&self.frame, node, story_event);
         }
-        let is_over = |course: &mut RecordedStory| {
-            !course.is_decided() && is_called_off(&course.story(self.system, u64::MAX).lines)
+        let is_over = |recorded_story: &mut RecordedStory| {
+            !recorded_story.is_decided()
+                && is_called_off(&recorded_story.story(self.system, u64::MAX).lines)
         };
-        if let Some(course) = self.election.take_if(is_over) {
-            push(&mut self.ended, course, MAX_ENDED);
+        if let Some(recorded_story) = self.election.take_if(is_over) {
+            push(&mut self.ended, recorded_story, MAX_ENDED);
         }
     }
 
@@ -305,7 +311,9 @@ impl Stories {
     fn request(&mut self, subject: Subject, client: RequestId, node: NodeId) {
         if let Some(mut write) = Write::new(self.system, subject, node, &self.frame) {
             write.client = Some(client);
-            write.course.add(&self.frame, node, StoryEvent::Asked);
+            write
+                .recorded_story
+                .add(&self.frame, node, StoryEvent::Asked);
             self.follow(write);
         }
     }
@@ -334,9 +342,11 @@ impl Stories {
                 .find(|write| write.may_retry(&subject))
         {
             if first.is_held_by(leader) {
-                return first
-                    .course
-                    .add(&self.frame, leader, StoryEvent::Retried(entry.index()));
+                return first.recorded_story.add(
+                    &self.frame,
+                    leader,
+                    StoryEvent::Retried(entry.index()),
+                );
             }
             client = first.client.take();
         }
@@ -350,9 +360,12 @@ impl Stories {
     /// If there are too many writes, it gives up the oldest one, preferably among those that have been committed.
     fn follow(&mut self, write: Write) {
         if self.writes.len() == MAX_OPEN {
-            let decided = self.writes.iter().position(|old| old.course.is_decided());
+            let decided = self
+                .writes
+                .iter()
+                .position(|old| old.recorded_story.is_decided());
             let dropped = self.writes.remove(decided.unwrap_or(0));
-            push(&mut self.ended, dropped.course, MAX_ENDED);
+            push(&mut self.ended, dropped.recorded_story, MAX_ENDED);
         }
         self.writes.push(write);
     }

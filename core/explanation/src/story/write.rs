@@ -15,7 +15,7 @@ use crate::stop::{Acknowledgement, redirection};
 
 #[derive(Debug)]
 pub(super) struct Write {
-    pub(super) course: RecordedStory,
+    pub(super) recorded_story: RecordedStory,
     system: SystemKind,
     /// The request or the client program that waits for the response.
     pub(super) client: Option<RequestId>,
@@ -43,7 +43,7 @@ impl Write {
         frame: &Frame,
     ) -> Option<Self> {
         Some(Self {
-            course: RecordedStory::new(topic(subject, node, frame)?, frame),
+            recorded_story: RecordedStory::new(topic(subject, node, frame)?, frame),
             system,
             client: None,
             appended: None,
@@ -60,13 +60,13 @@ impl Write {
     /// Whether it is a request for this that no leader has appended yet.
     pub(super) fn asks_for(&self, subject: &Subject) -> bool {
         self.appended.is_none()
-            && matches!(&self.course.topic, Topic::Write(own, _) | Topic::Members(own) if own == subject)
+            && matches!(&self.recorded_story.topic, Topic::Write(own, _) | Topic::Members(own) if own == subject)
     }
 
     /// Whether its client still waits, and would send this if it tried again.
     pub(super) fn may_retry(&self, subject: &Subject) -> bool {
         self.client.is_some()
-            && matches!(&self.course.topic, Topic::Write(own, _) if own == subject)
+            && matches!(&self.recorded_story.topic, Topic::Write(own, _) if own == subject)
     }
 
     pub(super) fn is_held_by(&self, node: NodeId) -> bool {
@@ -77,14 +77,14 @@ impl Write {
         self.appended = Some((entry.clone(), leader));
         self.holders.insert(leader);
         if self.system != SystemKind::Redis {
-            self.course
+            self.recorded_story
                 .add(frame, leader, StoryEvent::Appended(entry.index()));
         }
     }
 
     /// Whether the entry may still be either committed or lost.
     pub(super) fn is_open(&self) -> bool {
-        self.appended.is_some() && !self.course.is_decided() && !self.is_superseded
+        self.appended.is_some() && !self.recorded_story.is_decided() && !self.is_superseded
     }
 
     /// Whether the next election is a part of this story.
@@ -95,8 +95,8 @@ impl Write {
     /// Whether the entry is committed, but only its leader knows.
     fn is_unannounced(&self) -> bool {
         self.system.has_raft_log()
-            && self.course.is_decided()
-            && !self.course.has(&StoryEvent::Learned)
+            && self.recorded_story.is_decided()
+            && !self.recorded_story.has(&StoryEvent::Learned)
     }
 
     /// Whether the node still has the entry, although it is lost.
@@ -136,7 +136,8 @@ impl Write {
         if is_news && ack.entries.contains(&entry.index()) && self.holders.contains(&ack.leader) {
             self.counted = is_own.then(|| ack.clone());
             if ack.from != ack.leader {
-                self.course.add(frame, ack.from, StoryEvent::Acknowledged);
+                self.recorded_story
+                    .add(frame, ack.from, StoryEvent::Acknowledged);
             }
         }
     }
@@ -165,12 +166,15 @@ impl Write {
                 .and_then(|is| self.at_node(inner, was, is, frame)),
             EventKind::Sent { packet, .. } => {
                 let is_own = packet.kind == MessageKind::Proposal
-                    && event.cause() == Some(self.course.start);
+                    && event.cause() == Some(self.recorded_story.start);
                 is_own.then_some(StoryEvent::Forwarded)
             }
             EventKind::Responded { id, result, .. } if self.client == Some(*id) => {
                 self.client = None;
-                let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
+                let is_object = matches!(
+                    self.recorded_story.topic,
+                    Topic::Write(Subject::Object(_), _)
+                );
                 match &**result {
                     Ok(Response::Txn(txn)) if is_object && !txn.succeeded => None,
                     Ok(_) => Some(StoryEvent::Responded),
@@ -196,13 +200,13 @@ impl Write {
                 self.client = None;
                 Some(StoryEvent::Failed(String::new()))
             }
-            EventKind::Acted { action, .. } if !self.course.is_decided() => {
+            EventKind::Acted { action, .. } if !self.recorded_story.is_decided() => {
                 self.on_network(action, frame)
             }
             _ => None,
         };
         if let Some(story_event) = story_event {
-            self.course.add(frame, event.node(), story_event);
+            self.recorded_story.add(frame, event.node(), story_event);
         }
     }
 
@@ -212,9 +216,10 @@ impl Write {
             let is_cut = frame.links.get(leader, node).cut || frame.links.get(node, leader).cut;
             let cuts = node != leader && (action.cuts(leader, node) || action.cuts(node, leader));
             if cuts && self.awaits_election() && self.cut.insert(node) {
-                self.course.add(frame, node, StoryEvent::CutOff(leader));
+                self.recorded_story
+                    .add(frame, node, StoryEvent::CutOff(leader));
             } else if !is_cut && self.cut.remove(&node) && *action != Action::Heal {
-                self.course
+                self.recorded_story
                     .add(frame, node, StoryEvent::Reconnected(leader));
             }
         }
@@ -231,7 +236,7 @@ impl Write {
         let (entry, _) = self.appended.as_ref()?;
         let (node, index) = (is.node, entry.index());
         let had = self.holders.contains(&node);
-        let is_change = matches!(self.course.topic, Topic::Members(_));
+        let is_change = matches!(self.recorded_story.topic, Topic::Members(_));
         let has = || {
             is.entry(index)
                 .map_or(had && index < is.first_index, |own| own == entry)
@@ -262,7 +267,7 @@ impl Write {
                 ))
             }
             NodeEvent::Restored(_) | NodeEvent::LogReset { .. }
-                if !self.course.is_decided() && is.entry(index).is_none() =>
+                if !self.recorded_story.is_decided() && is.entry(index).is_none() =>
             {
                 self.forget(node).then_some(StoryEvent::Replaced)
             }
@@ -278,7 +283,10 @@ impl Write {
                 index: last,
                 changes,
             } if had && *last >= index => {
-                let is_object = matches!(self.course.topic, Topic::Write(Subject::Object(_), _));
+                let is_object = matches!(
+                    self.recorded_story.topic,
+                    Topic::Write(Subject::Object(_), _)
+                );
                 let story_event = self.apply(is)?;
                 Some(if is_object && changes.is_empty() {
                     StoryEvent::Refused
@@ -353,7 +361,7 @@ impl Write {
                 }
                 None => (is.node, StoryEvent::Committed),
             };
-            self.course.add(frame, node, story_event);
+            self.recorded_story.add(frame, node, story_event);
         }
         // The other systems report no separate event when they apply an entry.
         if self.system.has_raft_log() {

@@ -15,13 +15,13 @@ use super::voters::{ConnectedVoters, Need, newcomer};
 /// The questions that work from this moment on, the most obvious first. It only reads the frame.
 #[must_use]
 pub fn offered(frame: &Frame, setup: &Setup) -> Vec<WhatIf> {
-    let standing = ConnectedVoters::of(frame, setup);
+    let connected = ConnectedVoters::of(frame, setup);
     let all = WhatIf::ALL.iter().copied();
-    all.filter(|question| fits(*question, &standing)).collect()
+    all.filter(|question| fits(*question, &connected)).collect()
 }
 
-fn fits(question: WhatIf, standing: &ConnectedVoters<'_>) -> bool {
-    question.needs().iter().all(|need| standing.has(*need))
+fn fits(question: WhatIf, connected: &ConnectedVoters<'_>) -> bool {
+    question.needs().iter().all(|need| connected.has(*need))
 }
 
 /// What takes one click, but several actions with waits between them.
@@ -43,10 +43,10 @@ impl Arrangement {
         match self {
             Self::Members(change) => change.play(&mut stage)?,
             Self::Question(question) => {
-                if question.needs_leader() && stage.standing().has(Need::Steady) {
+                if question.needs_leader() && stage.connected().has(Need::Steady) {
                     stage.settle()?;
                 }
-                if !fits(question, &stage.standing()) {
+                if !fits(question, &stage.connected()) {
                     return Err(Obstacle::Unfit);
                 }
                 let mut cast = Cast::of(stage.run);
@@ -61,7 +61,7 @@ impl Arrangement {
     /// # Errors
     /// It does not work now, or needs more than lines.
     pub fn lines(self, run: &Run) -> Result<(NodeId, String), Obstacle> {
-        let (standing, mut cast) = (ConnectedVoters::of(run.frame(), run.setup()), Cast::of(run));
+        let (connected, mut cast) = (ConnectedVoters::of(run.frame(), run.setup()), Cast::of(run));
         let lines = match self {
             Self::Members(change) => match change.accepted_at(run)?.saturating_sub(run.now()) {
                 0 => vec![change.line()],
@@ -73,8 +73,8 @@ impl Arrangement {
             Self::Question(asked) if asked.needs_leader() && run.frame().leader().is_none() => {
                 return Err(Obstacle::NoLeader);
             }
-            Self::Question(asked) if asked.is_portable() && fits(asked, &standing) => {
-                lines_of(asked.script(), &standing, &mut cast)
+            Self::Question(asked) if asked.is_portable() && fits(asked, &connected) => {
+                lines_of(asked.script(), &connected, &mut cast)
             }
             Self::Question(_) => return Err(Obstacle::Unfit),
         };
@@ -90,7 +90,7 @@ fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<
             Step::Repeat(count, line) => {
                 (0..count).try_for_each(|_| stage.type_line(&cast.fill(line)))?;
             }
-            Step::If(need, then) if stage.standing().has(need) => play_steps(then, stage, cast)?,
+            Step::If(need, then) if stage.connected().has(need) => play_steps(then, stage, cast)?,
             Step::If(..) => {}
             Step::Settle => stage.settle()?,
             Step::Show => stage.show(),
@@ -106,10 +106,10 @@ fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<
     Ok(())
 }
 
-fn lines_of(steps: &[Step], standing: &ConnectedVoters<'_>, cast: &mut Cast) -> Vec<String> {
+fn lines_of(steps: &[Step], connected: &ConnectedVoters<'_>, cast: &mut Cast) -> Vec<String> {
     let lines = steps.iter().flat_map(|step| match *step {
         Step::Line(line) | Step::Try(line) => vec![cast.fill(line)],
-        Step::If(need, then) if standing.has(need) => lines_of(then, standing, cast),
+        Step::If(need, then) if connected.has(need) => lines_of(then, connected, cast),
         _ => Vec::new(),
     });
     lines.collect()

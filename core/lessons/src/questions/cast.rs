@@ -34,15 +34,16 @@ pub(super) struct Cast {
 impl Cast {
     pub(super) fn of(run: &Run) -> Self {
         let (frame, setup) = (run.frame(), run.setup());
-        let (standing, system) = (ConnectedVoters::of(frame, setup), setup.system_kind());
+        let (connected, system) = (ConnectedVoters::of(frame, setup), setup.system_kind());
         let leader = frame.leader().map_or(prompt_node(frame), |own| own.node);
         let without =
-            |node| Vec::from_iter(standing.working.iter().copied().filter(|it| *it != node));
+            |node| Vec::from_iter(connected.working.iter().copied().filter(|it| *it != node));
         let followers = without(leader);
         let from_end = |place| followers.iter().copied().nth_back(place).unwrap_or(leader);
-        let (spare, most) = followers.split_at(followers.len().saturating_sub(standing.majority()));
+        let (spare, most) =
+            followers.split_at(followers.len().saturating_sub(connected.majority()));
         let (key, latency) = (first_key(system), setup.network.latency);
-        let line = write_line(system, key, "{value}", !standing.has(Need::Value));
+        let line = write_line(system, key, "{value}", !connected.has(Need::Value));
         // With its name, the client of the paper's Raft ends after one command.
         let (client, write) = match system {
             SystemKind::Raft => ("kv", format!("kv {line}")),
@@ -59,10 +60,10 @@ impl Cast {
             ("{others}", notation::nodes(&without(from_end(0)))),
             ("{minority}", notation::nodes(&[&[leader], spare].concat())),
             ("{most}", notation::nodes(most)),
-            ("{quorum}", standing.majority().to_string()),
+            ("{quorum}", connected.majority().to_string()),
             (
                 "{outsider}",
-                standing.outsider().unwrap_or(from_end(0)).to_string(),
+                connected.outsider().unwrap_or(from_end(0)).to_string(),
             ),
             ("{key}", key.to_owned()),
             ("{client}", client.to_owned()),

@@ -15,10 +15,12 @@ const MARGIN_US: Micros = 10_000;
 
 /// Waits until both have sent their requests, and delays those that would give one of them a majority.
 pub(super) fn split_votes(stage: &mut Stage<'_>) -> Result<(), Obstacle> {
-    let standing = stage.standing();
-    let majority = standing.majority();
-    let stands = |node: &NodeId| standing.frame.nodes[node.index()].role() == Some(Role::Candidate);
-    let (candidates, voters): (Vec<_>, Vec<_>) = standing.working.iter().copied().partition(stands);
+    let connected = stage.connected();
+    let majority = connected.majority();
+    let stands =
+        |node: &NodeId| connected.frame.nodes[node.index()].role() == Some(Role::Candidate);
+    let (candidates, voters): (Vec<_>, Vec<_>) =
+        connected.working.iter().copied().partition(stands);
     let [one, other] = candidates[..] else {
         return Err(Obstacle::Unfit);
     };

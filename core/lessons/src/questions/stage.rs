@@ -31,7 +31,7 @@ impl<'a> Stage<'a> {
         }
     }
 
-    pub(super) fn standing(&self) -> ConnectedVoters<'_> {
+    pub(super) fn connected(&self) -> ConnectedVoters<'_> {
         ConnectedVoters::of(self.run.frame(), self.run.setup())
     }
 
@@ -68,10 +68,10 @@ impl<'a> Stage<'a> {
         let limit = self.run.now() + MAX_WAIT_US;
         let mut first_index = None;
         while self.run.now() < limit {
-            let standing = self.standing();
-            if let Some(leader) = standing.frame.followed_leader() {
+            let connected = self.connected();
+            if let Some(leader) = connected.frame.followed_leader() {
                 let index = *first_index.get_or_insert(leader.last_index());
-                if standing.is_settled(index) || !standing.has(Need::Steady) {
+                if connected.is_settled(index) || !connected.has(Need::Steady) {
                     return Ok(());
                 }
             }

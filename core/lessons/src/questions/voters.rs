@@ -74,18 +74,18 @@ impl<'a> ConnectedVoters<'a> {
             .leader()
             .or(running.max_by_key(|own| own.last_index()));
         let members = informed.map(|own| Rc::clone(&own.configuration));
-        let mut standing = Self {
+        let mut connected = Self {
             frame,
             setup,
             members: members.unwrap_or_default(),
             working: Vec::new(),
             is_timely: true,
         };
-        if standing.is_raft() {
-            standing.working = standing.find_working().unwrap_or_default();
-            standing.is_timely = standing.check_timing();
+        if connected.is_raft() {
+            connected.working = connected.find_working().unwrap_or_default();
+            connected.is_timely = connected.check_timing();
         }
-        standing
+        connected
     }
 
     pub(super) fn majority(&self) -> usize {

@@ -98,7 +98,7 @@ pub(super) fn stand_line(node: NodeId, term: u64, asks: &[NodeId]) -> String {
     }
 }
 
-/// The actions that bring a deed about, each with the console lines that do the same.
+/// The actions that bring a step about, each with the console lines that do the same.
 pub(super) fn actions(history_step: &HistoryStep) -> Vec<(Action, String)> {
     let crash = |node| (Action::Crash { node }, format!("kill {node}\n"));
     match *history_step {

@@ -101,7 +101,7 @@ impl Story {
             .iter()
             .enumerate()
             .map(|(index, passage)| {
-                // Addresses and the JSON depend on the lines of a round, which are shorter than those of its deeds.
+                // Addresses and the JSON depend on the lines of a round, which are shorter than those of its steps.
                 if example.is_told_by_rounds() {
                     teller.beat(example, index, passage)
                 } else {

@@ -18,10 +18,10 @@ pub(super) fn caption(run: &Run, before: &Frame, step: &ScriptStep) -> Vec<Wordi
         before,
         step,
     };
-    let deeds = events
+    let action_texts = events
         .all
         .iter()
-        .filter_map(|(_, event)| events.deed(event));
+        .filter_map(|(_, event)| events.action_text(event));
     let pairs = before.nodes.iter().zip(&step.frame.nodes);
     let effects = [role_change, saving, loss, advance, adoption]
         .into_iter()
@@ -31,7 +31,7 @@ pub(super) fn caption(run: &Run, before: &Frame, step: &ScriptStep) -> Vec<Wordi
         .iter()
         .filter_map(|(id, event)| events.delay(*id, event));
     let mut sentences = Vec::new();
-    for sentence in deeds.chain(effects).chain(delays) {
+    for sentence in action_texts.chain(effects).chain(delays) {
         if !sentences.contains(&sentence) {
             sentences.push(sentence);
         }
@@ -59,7 +59,7 @@ impl Events<'_> {
         self.any(|event| matches!(event, EventKind::Acted { action, .. } if Order::of(action).as_ref().is_some_and(&fits)))
     }
 
-    fn deed(&self, event: &EventKind) -> Option<Wording> {
+    fn action_text(&self, event: &EventKind) -> Option<Wording> {
         match event {
             EventKind::Acted { node, action } => match Order::of(action)? {
                 Order::Stand { term, .. } if term == self.before.node(*node)?.term => {

@@ -33,7 +33,7 @@ enum ActionKind {
 }
 
 /// Each with its name, and whether a task allows it without saying so. The others would change what a task is about.
-const MEANS: [(&str, ActionKind, bool); 18] = [
+const ACTION_KINDS: [(&str, ActionKind, bool); 18] = [
     ("kill", ActionKind::Kill, true),
     ("pause", ActionKind::Pause, true),
     ("cut", ActionKind::Cut, true),
@@ -60,7 +60,7 @@ pub(super) struct Allowed(SortedSet<ActionKind>);
 
 impl Default for Allowed {
     fn default() -> Self {
-        let usual = MEANS.iter().filter(|(.., is_usual)| *is_usual);
+        let usual = ACTION_KINDS.iter().filter(|(.., is_usual)| *is_usual);
         Self(usual.map(|(_, means, _)| *means).collect())
     }
 }
@@ -69,8 +69,8 @@ impl Allowed {
     /// Allows or forbids what a list names.
     pub(super) fn change(&mut self, names: &str, is_allowed: bool) -> Result<(), String> {
         for name in names.split([' ', ',']).filter(|name| !name.is_empty()) {
-            let Some((_, means, _)) = MEANS.iter().find(|(known, ..)| *known == name) else {
-                let all = MEANS.map(|(known, ..)| known).join(", ");
+            let Some((_, means, _)) = ACTION_KINDS.iter().find(|(known, ..)| *known == name) else {
+                let all = ACTION_KINDS.map(|(known, ..)| known).join(", ");
                 return Err(format!(
                     "`{name}' is not a kind of action; the kinds are {all}"
                 ));
@@ -85,7 +85,7 @@ impl Allowed {
     }
 
     pub(super) fn has_named(&self, name: &str) -> bool {
-        MEANS
+        ACTION_KINDS
             .iter()
             .any(|(known, means, _)| *known == name && self.0.contains(means))
     }

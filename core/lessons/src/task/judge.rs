@@ -60,7 +60,7 @@ pub struct Judge {
     chronicle: Chronicle,
     /// Only if a goal asks for promises, because their checks take time.
     observer: Option<RunObserver>,
-    /// For each course of each goal.
+    /// For each objective of each goal.
     progress: Vec<Vec<Progress>>,
     /// When a goal can change even if no event happens.
     next_check_at: Option<Micros>,
@@ -96,17 +96,17 @@ impl Judge {
     pub fn new(task: Rc<PreparedTask>) -> Self {
         let setup = &task.preparation.setup;
         let needs_observer = task
-            .courses
+            .objectives
             .iter()
             .flatten()
             .any(Objective::is_about_promises);
-        let untouched = |courses: &Vec<Objective>| vec![Progress::default(); courses.len()];
+        let untouched = |objectives: &Vec<Objective>| vec![Progress::default(); objectives.len()];
         Self {
             frame: Frame::new(setup.nodes),
             before: None,
             chronicle: Chronicle::default(),
             observer: needs_observer.then(|| RunObserver::of_system(setup.system_kind())),
-            progress: task.courses.iter().map(untouched).collect(),
+            progress: task.objectives.iter().map(untouched).collect(),
             next_check_at: None,
             changes: Vec::new(),
             best: 0,
@@ -369,19 +369,19 @@ impl Judge {
             },
         };
         let mut states = Vec::new();
-        for (courses, progress) in self.task.courses.iter().zip(&mut self.progress) {
+        for (objectives, progress) in self.task.objectives.iter().zip(&mut self.progress) {
             let mut first_unmet = None;
-            for (index, (course, reached)) in courses.iter().zip(&mut *progress).enumerate() {
-                if !course.advance(reached, context) {
+            for (index, (objective, reached)) in objectives.iter().zip(&mut *progress).enumerate() {
+                if !objective.advance(reached, context) {
                     first_unmet.get_or_insert(index);
                 }
-                let next = course.next_check_at(reached, at);
+                let next = objective.next_check_at(reached, at);
                 self.next_check_at = self.next_check_at.into_iter().chain(next).min();
             }
-            let shown = first_unmet.unwrap_or(courses.len() - 1);
+            let shown = first_unmet.unwrap_or(objectives.len() - 1);
             states.push(GoalState {
                 holds: first_unmet.is_none(),
-                seen: courses[shown].seen(&progress[shown], context),
+                seen: objectives[shown].seen(&progress[shown], context),
                 since: None,
             });
         }

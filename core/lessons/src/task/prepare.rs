@@ -29,7 +29,7 @@ pub struct PreparedTask {
     /// The run up to `start`.
     pub(super) preparation: Recording,
     /// For each goal, all that has to hold.
-    pub(super) courses: Vec<Vec<Objective>>,
+    pub(super) objectives: Vec<Vec<Objective>>,
     pub(super) allowed: Allowed,
     /// It gets its facts when the task is solved.
     pub(super) why: Vec<LocatedText>,
@@ -105,13 +105,16 @@ impl Task {
         let frame = run.frame();
         let fill = |text: &LocatedText| names.fill_located(text, frame).map_err(about_task);
         let labels = self.goals.iter().map(|goal| fill(&goal.label));
-        let courses = self.goals.iter().map(|goal| courses(goal, &names, frame));
+        let objectives = self
+            .goals
+            .iter()
+            .map(|goal| objectives(goal, &names, frame));
         let decisive = self.goals.iter().position(|goal| goal.is_decisive);
         let prepared = PreparedTask {
             title: Text::renamed(self.written_title(), &self.renaming),
             intro: self.intro.iter().map(fill).collect::<Result<_, _>>()?,
             goals: labels.collect::<Result<_, _>>()?,
-            courses: courses.collect::<Result<_, _>>()?,
+            objectives: objectives.collect::<Result<_, _>>()?,
             decisive: decisive.unwrap_or_default(),
             hints: self.hints.iter().map(fill).collect::<Result<_, _>>()?,
             remark: self.remark.as_ref().map(fill).transpose()?,
@@ -165,13 +168,13 @@ fn sign(run: &mut Run, signature: u64) -> Result<(), SceneError> {
     Ok(())
 }
 
-fn courses(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Objective>, SceneError> {
+fn objectives(goal: &Goal, names: &Names, frame: &Frame) -> Result<Vec<Objective>, SceneError> {
     // A goal can name a node that has yet to join.
     let all_nodes = Frame::new(MAX_NODES);
     let parsed = goal.conditions.iter().map(|(line, text)| {
         let filled = names.fill(text, frame);
-        let course = filled.and_then(|words| Objective::parse_line(&words, &all_nodes));
-        course.map_err(|reason| about_task(SceneError::new(*line, reason)))
+        let objective = filled.and_then(|words| Objective::parse_line(&words, &all_nodes));
+        objective.map_err(|reason| about_task(SceneError::new(*line, reason)))
     });
     parsed.collect()
 }

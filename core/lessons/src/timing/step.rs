@@ -21,9 +21,9 @@ pub struct Reign {
 /// Two inputs that reach a node at the same time, and whose order changes what it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tie {
-    /// That time.
+    /// When both arrive, in µs from the start of the question.
     pub at_us: Micros,
-    /// That node.
+    /// The node that has to take one of them first.
     pub node: NodeId,
     /// The sender of the message that the run takes first; `None` for the node's election timer.
     pub first: Option<NodeId>,

@@ -215,7 +215,7 @@ impl Commit {
 pub struct Repaired {
     pub plain: Repair,
     pub fast: Repair,
-    pub course: RepairKind,
+    pub repair_kind: RepairKind,
 }
 
 /// What there is to tell about a repair.
@@ -236,7 +236,7 @@ impl Repaired {
         // Both lists have the same followers.
         let both = std::iter::zip(Repair::all(table, false), Repair::all(table, true));
         let all = both.map(|(plain, fast)| Self {
-            course: match plain.snapshot_story() {
+            repair_kind: match plain.snapshot_story() {
                 Some(story) => RepairKind::Snapshot(story),
                 None if plain.refused().is_empty() => RepairKind::Accepts,
                 None if plain.next_indexes() == fast.next_indexes() => RepairKind::BacksUpAlike,

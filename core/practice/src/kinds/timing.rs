@@ -28,7 +28,7 @@ const GRID_MS: u64 = 10;
 /// The number of consecutive times among which a student chooses.
 const CHOICES: u64 = 6;
 
-/// The most sets of numbers that are drawn in search of one with the chosen course.
+/// The most sets of numbers that are drawn in search of one with the chosen kind.
 const MAX_DRAWS: usize = 500;
 
 /// How the election goes. The *first* and *second* nodes are those with the two shortest timeouts.
@@ -65,7 +65,7 @@ impl Case for ElectionKind {
             Self::FirstArrivesFirst | Self::SecondArrivesFirst => 2,
         };
         let mut race = Race {
-            course: self,
+            election_kind: self,
             nodes,
             log,
             outdated,
@@ -91,7 +91,7 @@ impl Case for ElectionKind {
 /// Three nodes, each known by its *place* in the order of their timeouts.
 #[derive(Debug)]
 struct Race {
-    course: ElectionKind,
+    election_kind: ElectionKind,
     nodes: Vec<NodeId>,
     log: Vec<u64>,
     /// A less up-to-date log.
@@ -119,7 +119,7 @@ impl Race {
 
     fn winner(&self) -> usize {
         usize::from(matches!(
-            self.course,
+            self.election_kind,
             ElectionKind::SecondArrivesFirst | ElectionKind::FirstIsBehind
         ))
     }
@@ -132,7 +132,7 @@ impl Race {
 
     /// The delay between the winner and the node whose vote decides.
     fn deciding_delay(&self) -> u64 {
-        match self.course {
+        match self.election_kind {
             ElectionKind::Unopposed | ElectionKind::FirstIsBehind => {
                 self.distances(self.winner()).0
             }
@@ -149,7 +149,7 @@ impl Race {
     /// No comparison may be a tie, the third node must not stand, and the first must not stand twice.
     fn takes_its_course(&self) -> bool {
         let (winner, [first, second, third]) = (self.winner(), self.timeouts);
-        let fits = match self.course {
+        let fits = match self.election_kind {
             ElectionKind::Unopposed | ElectionKind::FirstIsBehind => self.arrival(0, 1) < second,
             ElectionKind::FirstArrivesFirst | ElectionKind::SecondArrivesFirst => {
                 second < self.arrival(0, 1) && self.arrival(winner, 2) < self.arrival(1 - winner, 2)
@@ -189,7 +189,7 @@ impl Race {
         let (first, second, winner) = (self.nodes[0], self.nodes[1], self.winner());
         let sum = |from: usize, to| format!("{} + {}", self.timeouts[from], self.delay(from, to));
         let in_time = format!("{} < {}", sum(0, 1), self.timeouts[1]);
-        match self.course {
+        match self.election_kind {
             ElectionKind::Unopposed => Reason::new(
                 wording!(
                     "The requests of {first} arrive before another node times out.",
@@ -288,7 +288,7 @@ impl Subject for Race {
         let (winner, loser) = (self.winner(), 1 - self.winner());
         let (near, far) = self.distances(winner);
         let after = |place: usize, wait| self.answer(place, self.timeouts[place] + wait);
-        let wrong_winner = match self.course {
+        let wrong_winner = match self.election_kind {
             ElectionKind::FirstIsBehind if self.outdated.len() > self.log.len() => {
                 misconception::described(RuleChange::VoteForLongestLog)
             }

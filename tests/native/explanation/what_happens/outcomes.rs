@@ -42,7 +42,7 @@ pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
     }
     let start = run.action(first).ok_or("no action")?.1.events.start;
     let frame = |events| run.frame_after(events).expect("it is recorded");
-    let course = Aftermath {
+    let aftermath = Aftermath {
         run,
         before: frame(start),
         shown: frame(arranged.shown.events),
@@ -54,7 +54,7 @@ pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
         observer.catch_up(run.trace()).is_ok(),
         observer.violations() == 0
     );
-    Ok(course.check_faults(question)?)
+    Ok(aftermath.check_faults(question)?)
 }
 
 fn count(frame: &Frame, fits: impl Fn(&NodeFrame) -> bool) -> usize {

@@ -119,7 +119,7 @@ pub enum CommandError {
     OnlyWatches,
     /// The programs of students run only in the present, so a node in the past cannot respond.
     NoPrograms,
-    /// A scene cannot be read or played.
+    /// A lesson cannot be read or played.
     Scene(SceneError),
     /// The file of a lecture has a mistake.
     Lecture(SceneError),

@@ -219,7 +219,7 @@ impl Item {
         }
     }
 
-    /// `None` for a scene of the user.
+    /// `None` for a lesson of the user.
     pub fn of_lesson(source: &SceneSource) -> Option<Self> {
         match source {
             SceneSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),

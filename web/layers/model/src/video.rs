@@ -11,7 +11,7 @@ pub enum VideoSubject {
     Election,
     /// The last seconds.
     Recent,
-    /// The scene that is open.
+    /// The lesson that is open.
     Lesson,
 }
 

@@ -1,4 +1,4 @@
-//! Marks in texts: `` `code` ``, `*a value*` and `[a term](the scene that explains it)`, as in Markdown.
+//! Marks in texts: `` `code` ``, `*a value*` and `[a term](the lesson that explains it)`, as in Markdown.
 //!
 //! An argument can have such signs in itself, so it is enclosed in characters that mean nothing else.
 

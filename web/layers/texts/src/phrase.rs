@@ -13,7 +13,7 @@ pub enum Piece {
     Code(String),
     /// What the sentence is about: a value.
     Strong(String),
-    /// A term that a scene explains: the term, and the name of the scene.
+    /// A term that a lesson explains: the term, and the name of the lesson.
     Scene(String, String),
 }
 

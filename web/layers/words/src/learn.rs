@@ -34,7 +34,7 @@ pub fn terms(topic: Topic) -> Option<&'static str> {
     })
 }
 
-/// The title of a scene; empty if it is invalid.
+/// The title of a lesson; empty if it is invalid.
 pub fn lesson_title(source: &SceneSource) -> String {
     let own = || Some(Scene::parse(source.text()).ok()?.title().to_owned());
     let built_in = Item::of_lesson(source).map(crate::lessons::title);

@@ -27,7 +27,7 @@ pub fn missing(subject: VideoSubject) -> &'static str {
     }
 }
 
-/// The title of a video. `written` is the subject of its write, and `lesson` the title of its scene.
+/// The title of a video. `written` is the subject of its write, and `lesson` the title of its lesson.
 pub fn title(subject: VideoSubject, written: Option<&Subject>, lesson: &str) -> Phrase {
     match (subject, written) {
         (_, Some(written)) => video::way_of(named(written)),
@@ -78,7 +78,7 @@ pub fn format_note(format: VideoFormat) -> &'static str {
     }
 }
 
-/// A text of a scene.
+/// A text of a lesson.
 pub fn phrase(text: &Text) -> Phrase {
     let pieces = text.spans.iter().map(|span| match span.style {
         SpanStyle::Plain => Piece::Text(span.text.clone()),

@@ -25,7 +25,7 @@ impl Session {
         self.act(vec![action])
     }
 
-    /// Takes actions in order, up to the first that fails. In the past and in a scene this starts a branch.
+    /// Takes actions in order, up to the first that fails. In the past and in a lesson this starts a branch.
     pub(super) fn act(&mut self, actions: Vec<Action>) -> Result<(), CommandError> {
         if actions.is_empty() {
             return Ok(());
@@ -72,7 +72,7 @@ impl Session {
         result.map_err(CommandError::Action)
     }
 
-    /// Runs a line at the prompt of a node. In the past and in a scene this starts a branch.
+    /// Runs a line at the prompt of a node. In the past and in a lesson this starts a branch.
     pub(super) fn submit(&mut self, node: NodeId, line: String) -> Result<(), CommandError> {
         self.finish_step();
         if let Some(remote) = self.remote_to_act_on() {

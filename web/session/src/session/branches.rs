@@ -36,7 +36,7 @@ impl Session {
                 break;
             }
         }
-        // The panels of scenes and tasks have their own way back.
+        // The panels of lessons and tasks have their own way back.
         if self.coursework.is_open() {
             return;
         }
@@ -53,7 +53,7 @@ impl Session {
         }
     }
 
-    /// Shows the newest moment of another branch, or the present pause of the scene.
+    /// Shows the newest moment of another branch, or the present pause of the lesson.
     pub(super) fn switch_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
         if self.coursework.lesson_branch() == Some(branch) {
             self.playback.wait_mut().request_pause();

@@ -76,16 +76,16 @@ pub enum SessionCommand {
     OpenBackup(Rc<Backup>),
     OpenSession(Rc<SessionToOpen>),
 
-    // Scenes.
-    /// Open a scene and play it to its first pause.
+    // Lessons.
+    /// Open a lesson and play it to its first pause.
     OpenLesson(Rc<SceneSource>),
-    /// Continue the scene, or return to it.
+    /// Continue the lesson, or return to it.
     NextPause,
-    /// Show the pause before, or return to the scene.
+    /// Show the pause before, or return to the lesson.
     PreviousPause,
-    /// Show the present pause of the scene again.
+    /// Show the present pause of the lesson again.
     ReturnToLesson,
-    /// Choose an answer to the question of the scene.
+    /// Choose an answer to the question of the lesson.
     Guess(usize),
     LeaveLesson,
     /// Show a moment of a recorded run, and go on from there.

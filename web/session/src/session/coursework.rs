@@ -1,4 +1,4 @@
-//! The scene or the task of a session, and what the student has achieved in it.
+//! The lesson or the task of a session, and what the student has achieved in it.
 
 use std::rc::Rc;
 
@@ -18,16 +18,16 @@ use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
 /// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
 const WAITED_FOR_US: Micros = 120_000_000;
 
-/// What is taught on a run. Others can read the scene and the task, but only the methods here change them, so no
-/// achievement goes unrecorded. A method about a scene or a task does nothing if none is open.
+/// What is taught on a run. Others can read the lesson and the task, but only the methods here change them, so no
+/// achievement goes unrecorded. A method about a lesson or a task does nothing if none is open.
 pub(super) struct Coursework {
-    scene: Option<LessonProgress>,
+    lesson: Option<LessonProgress>,
     task: Option<TaskProgress>,
-    /// The tag of the language of the scene and the task.
+    /// The tag of the language of the lesson and the task.
     language: &'static str,
     /// What the student has done, until the store has recorded it.
     advances: Vec<Advance>,
-    /// The pause at which the search has opened the scene, until the student moves to another.
+    /// The pause at which the search has opened the lesson, until the student moves to another.
     looked_up: Option<usize>,
 }
 
@@ -39,10 +39,10 @@ pub(super) struct Solution {
 }
 
 impl Coursework {
-    /// A lesson with neither a scene nor a task, in the language of the page.
+    /// Neither a lesson nor a task is open yet. Their texts will be in the language of the page.
     pub(super) fn new() -> Self {
         Self {
-            scene: None,
+            lesson: None,
             task: None,
             language: texts::language(),
             advances: Vec::new(),
@@ -50,27 +50,27 @@ impl Coursework {
         }
     }
 
-    pub(super) fn scene(&self) -> Option<&LessonProgress> {
-        self.scene.as_ref()
+    pub(super) fn lesson(&self) -> Option<&LessonProgress> {
+        self.lesson.as_ref()
     }
 
     pub(super) fn task(&self) -> Option<&TaskProgress> {
         self.task.as_ref()
     }
 
-    /// The view that the scene wants at its current pause, or that the task wants.
+    /// The view that the lesson wants at its current pause, or that the task wants.
     pub(super) fn picture(&self) -> Option<Picture> {
         let of_lesson = self
-            .scene
+            .lesson
             .as_ref()
             .map(|scene| scene.pictures[scene.current]);
         let wanted = of_lesson.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
         Some(wanted.unwrap_or_default())
     }
 
-    /// The branch of the scene's own run.
+    /// The branch of the lesson's own run.
     pub(super) fn lesson_branch(&self) -> Option<BranchId> {
-        self.scene().map(|scene| scene.branch)
+        self.lesson().map(|scene| scene.branch)
     }
 
     /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
@@ -115,9 +115,9 @@ impl Coursework {
         }
     }
 
-    /// Whether a scene or a task is open.
+    /// Whether a lesson or a task is open.
     pub(super) fn is_open(&self) -> bool {
-        self.scene.is_some() || self.task.is_some()
+        self.lesson.is_some() || self.task.is_some()
     }
 
     /// Looking up an answer neither finishes its lesson nor moves the student's place in the course.
@@ -127,7 +127,7 @@ impl Coursework {
 
     /// What the student has done since the last call.
     pub(super) fn take_advances(&mut self) -> Vec<Advance> {
-        if let Some(scene) = &self.scene {
+        if let Some(scene) = &self.lesson {
             self.looked_up.take_if(|pause| *pause != scene.current);
             if self.looked_up.is_some() {
                 self.advances.clear();
@@ -136,12 +136,12 @@ impl Coursework {
         std::mem::take(&mut self.advances)
     }
 
-    /// Translates the open scene or task, if the page has another language than at the last call.
+    /// Translates the open lesson or task, if the page has another language than at the last call.
     pub(super) fn follow_language(&mut self) {
         if std::mem::replace(&mut self.language, texts::language()) == texts::language() {
             return;
         }
-        if let Some(scene) = &mut self.scene {
+        if let Some(scene) = &mut self.lesson {
             let translation = words::lessons::translation(Item::of_lesson(&scene.source));
             Rc::make_mut(&mut scene.played).translate(&translation);
         }
@@ -152,16 +152,16 @@ impl Coursework {
     }
 
     pub(super) fn open_lesson(&mut self, scene: LessonProgress) {
-        self.scene = Some(scene);
+        self.lesson = Some(scene);
     }
 
     pub(super) fn leave_lesson(&mut self) {
-        self.scene = None;
+        self.lesson = None;
     }
 
     /// Makes a pause the present one. The run has yet to come to it.
     pub(super) fn aim_at(&mut self, pause: usize) {
-        if let Some(scene) = &mut self.scene {
+        if let Some(scene) = &mut self.lesson {
             scene.current = pause;
             scene.arrived = false;
         }
@@ -169,7 +169,7 @@ impl Coursework {
 
     /// Aims at the first pause of the shown run after `shown` events, unless the present one is still ahead.
     pub(super) fn aim_after(&mut self, shown: u64) {
-        let Some(scene) = &self.scene else {
+        let Some(scene) = &self.lesson else {
             return;
         };
         let was_passed = scene.arrived || scene.pause().position.events < shown;
@@ -181,14 +181,14 @@ impl Coursework {
 
     /// Records that the present pause is shown, and what this means for the student's progress.
     pub(super) fn arrive(&mut self) {
-        if let Some(scene) = &mut self.scene {
+        if let Some(scene) = &mut self.lesson {
             self.advances.extend(scene.arrive());
         }
     }
 
     /// Chooses an answer to the question of the present step.
     pub(super) fn guess(&mut self, answer: usize) {
-        if let Some(scene) = &mut self.scene {
+        if let Some(scene) = &mut self.lesson {
             let step = scene.pause().step;
             Rc::make_mut(&mut scene.guesses).insert(step, answer);
         }
@@ -196,7 +196,7 @@ impl Coursework {
 
     /// Exchanges the shown run for that of the present pause, and keeps it for later. Returns whether it was another.
     pub(super) fn exchange_run(&mut self, shown: &mut Branches) -> bool {
-        let Some(scene) = &mut self.scene else {
+        let Some(scene) = &mut self.lesson else {
             return false;
         };
         let run = scene.pause().run;

@@ -60,7 +60,7 @@ impl View {
     pub fn destination(&self) -> Destination {
         let run = &self.throttled;
         match self.screen {
-            Screen::Run if run.scene.is_none() && run.task.is_none() => Destination::Cluster,
+            Screen::Run if run.lesson.is_none() && run.task.is_none() => Destination::Cluster,
             Screen::Run
             | Screen::Learn
             | Screen::SideBySide(_)

@@ -11,7 +11,7 @@ use crate::{texts, words};
 use super::state::Session;
 
 impl Session {
-    /// The faults up to the broken promise as a scene, for `glassraft soak --program`.
+    /// The faults up to the broken promise as a lesson, for `glassraft soak --program`.
     pub fn recorded_test(&self) -> String {
         let run = self.run();
         let Some((promise, at)) = to_explain(self.console.observer()) else {

@@ -1,10 +1,10 @@
-//! A scene on the page.
+//! A lesson on the page.
 //!
-//! The scene was played as a whole, and the session moves along its recorded run: it plays to the
+//! The lesson was played as a whole, and the session moves along its recorded run: it plays to the
 //! next [`Pause`], and waits there. An action of the user starts a branch, as it does anywhere in
-//! the past, and the scene's own branch stays as it is.
+//! the past, and the lesson's own branch stays as it is.
 //!
-//! A step can begin the run anew. Then the scene has several runs, and the session shows that of the present pause.
+//! A step can begin the run anew. Then the lesson has several runs, and the session shows that of the present pause.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ use super::state::{FIRST_BRANCH, Session};
 use super::work::{Deferred, LessonOpening, LessonWork, Work};
 
 impl Session {
-    /// Opens a scene. It is played first, which may take some animation frames.
+    /// Opens a lesson. It is played first, which may take some animation frames.
     pub(super) fn open_lesson(
         source: SceneSource,
         opening: LessonOpening,
@@ -84,7 +84,7 @@ impl Session {
         let (mut runs, mut played) = work.player.into_runs();
         played.translate(&words::lessons::translation(Item::of_lesson(&source)));
         if let Err(error) = progress {
-            // Show the author the moment at which the scene fails.
+            // Show the author the moment at which the lesson fails.
             let failed = runs.swap_remove(runs.len() - 1);
             self.set_branches(Branches::new(failed, FIRST_BRANCH)?);
             self.show_newest();
@@ -125,7 +125,7 @@ impl Session {
             current,
             arrived: false,
             furthest: None,
-            // The link to a scene would open it with its own seed.
+            // The link to a lesson would open it with its own seed.
             fragment: source.to_fragment().filter(|_| asked.is_none()),
             source,
             guesses: Rc::default(),
@@ -153,7 +153,7 @@ impl Session {
     pub(super) fn return_to_question(&mut self) -> Result<(), CommandError> {
         match self
             .coursework
-            .scene()
+            .lesson()
             .and_then(LessonProgress::asked_pause)
         {
             Some(pause) => self.show_pause_at(pause),
@@ -180,7 +180,7 @@ impl Session {
     fn show_run_start(&mut self) -> Result<(), CommandError> {
         let start = self
             .coursework
-            .scene()
+            .lesson()
             .map(|scene| scene.played.start_of(scene.run))
             .map(|RunPosition { events, at, .. }| Position { events, at });
         self.show_opened(start.filter(|start| start.events > 0))
@@ -190,7 +190,7 @@ impl Session {
     /// left the script, shows that first. Returns whether the run plays.
     pub(super) fn next_pause(&mut self) -> Result<bool, CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = self.coursework.scene() else {
+        let Some(scene) = self.coursework.lesson() else {
             return Ok(false);
         };
         if !scene.arrived || has_left || scene.current + 1 == scene.pauses.len() {
@@ -207,7 +207,7 @@ impl Session {
     /// Shows the pause before. If the user has left the script, returns to the present one.
     pub(super) fn previous_pause(&mut self) -> Result<(), CommandError> {
         let has_left = self.has_left_script();
-        let Some(scene) = self.coursework.scene() else {
+        let Some(scene) = self.coursework.lesson() else {
             return Ok(());
         };
         if scene.current == 0 && !scene.arrived {
@@ -219,11 +219,11 @@ impl Session {
         self.show_pause()
     }
 
-    /// Shows the present pause of the scene.
+    /// Shows the present pause of the lesson.
     pub(super) fn show_pause(&mut self) -> Result<(), CommandError> {
         self.change_run();
         self.coursework.arrive();
-        let Some(scene) = self.coursework.scene() else {
+        let Some(scene) = self.coursework.lesson() else {
             return Ok(());
         };
         let RunPosition { events, at, .. } = scene.pause().position;
@@ -241,29 +241,29 @@ impl Session {
         }
     }
 
-    /// The scene, if its own run is shown.
+    /// The lesson, if its own run is shown.
     pub(super) fn scripted(&self) -> Option<&LessonProgress> {
-        let scene = self.coursework.scene()?;
+        let scene = self.coursework.lesson()?;
         (scene.branch == self.branch()).then_some(scene)
     }
 
-    /// Whether the user has acted, or moved away from the pause at which the scene waits.
+    /// Whether the user has acted, or moved away from the pause at which the lesson waits.
     fn has_left_script(&self) -> bool {
-        let Some(scene) = self.coursework.scene() else {
+        let Some(scene) = self.coursework.lesson() else {
             return false;
         };
         let is_elsewhere = self.playback.frame().events != scene.pause().position.events;
         scene.branch != self.branch() || (scene.arrived && is_elsewhere)
     }
 
-    /// Whether the scene waits at a pause that is not its last.
+    /// Whether the lesson waits at a pause that is not its last.
     pub(super) fn lesson_waits(&self) -> bool {
         self.scripted()
             .is_some_and(|scene| scene.arrived && scene.current + 1 < scene.pauses.len())
             && !self.has_left_script()
     }
 
-    /// Whether the scene waits at its last pause.
+    /// Whether the lesson waits at its last pause.
     pub(super) fn lesson_has_ended(&self) -> bool {
         self.scripted()
             .is_some_and(|scene| scene.arrived && scene.current + 1 == scene.pauses.len())
@@ -277,7 +277,7 @@ impl Session {
         }
     }
 
-    /// Ends the scene. Its run continues from the shown moment, without the rest of the script.
+    /// Ends the lesson. Its run continues from the shown moment, without the rest of the script.
     pub(super) fn leave_lesson(&mut self) -> Result<(), CommandError> {
         let is_scripted = self.scripted().is_some();
         self.coursework.leave_lesson();
@@ -288,7 +288,7 @@ impl Session {
         }
     }
 
-    /// Shows the newest moment, or the latest pause of a scene.
+    /// Shows the newest moment, or the latest pause of a lesson.
     pub(super) fn show_latest(&mut self) -> Result<(), CommandError> {
         let Some(scene) = self.scripted() else {
             self.show_newest();
@@ -299,13 +299,13 @@ impl Session {
         self.show_pause_at(furthest)
     }
 
-    /// The position at which playing has to stop for the scene.
+    /// The position at which playing has to stop for the lesson.
     pub(super) fn next_stop(&self) -> Option<RunPosition> {
         let scene = self.scripted()?;
         (!scene.arrived).then(|| scene.pause().position)
     }
 
-    /// The newest time that may be seen. A scene does not give away what follows.
+    /// The newest time that may be seen. A lesson does not give away what follows.
     pub(super) fn visible_end(&self) -> Micros {
         match self.scripted() {
             None => self.end(),
@@ -320,7 +320,7 @@ impl Session {
     }
 
     pub(super) fn lesson_view(&self) -> Option<LessonView> {
-        let scene = self.coursework.scene()?;
+        let scene = self.coursework.lesson()?;
         Some(LessonView {
             lesson: scene.lesson(),
             played: Rc::clone(&scene.played),
@@ -334,7 +334,7 @@ impl Session {
         })
     }
 
-    /// The fragment of a URL that opens the scene at its present pause, or at the moment that the user has
+    /// The fragment of a URL that opens the lesson at its present pause, or at the moment that the user has
     /// stepped to.
     pub(super) fn lesson_fragment(&self) -> Option<String> {
         let scene = self.scripted()?;

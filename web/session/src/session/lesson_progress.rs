@@ -1,4 +1,4 @@
-//! How far a scene has come.
+//! How far a lesson has come.
 
 use std::rc::Rc;
 
@@ -12,39 +12,39 @@ use crate::model::{Advance, Place, QuizQuestion};
 
 use super::pace::Pace;
 
-/// The scene of a session.
+/// The lesson of a session.
 pub(super) struct LessonProgress {
     pub(super) source: SceneSource,
-    /// The step whose question a quiz asks; `None` for the whole scene.
+    /// The step whose question a quiz asks; `None` for the whole lesson.
     pub(super) asked: Option<usize>,
     /// The steps whose first answer has counted.
     pub(super) counted: SortedSet<usize>,
     pub(super) played: Rc<PlayedScene>,
     pub(super) pauses: Rc<[Pause]>,
-    /// What the views keep in sight at each pause, if the scene declares it.
+    /// What the views keep in sight at each pause, if the lesson declares it.
     pub(super) focus: Option<Rc<[Named]>>,
     /// For each pause, the experiment whose chart takes the place of the view.
     pub(super) charts: Rc<[Option<Rc<Experiment>>]>,
-    /// The view that the scene chooses for each pause.
+    /// The view that the lesson chooses for each pause.
     pub(super) pictures: Vec<Option<Picture>>,
     /// The number of the run that the session shows: a step can begin the run anew.
     pub(super) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.
     pub(super) other_runs: SortedMap<usize, Branches>,
-    /// The branch of the scene's own run.
+    /// The branch of the lesson's own run.
     pub(super) branch: BranchId,
     pub(super) current: usize,
     pub(super) arrived: bool,
     /// The latest pause that was shown; `None` before the first.
     pub(super) furthest: Option<usize>,
-    /// The fragment of a URL that opens the scene, without its pause.
+    /// The fragment of a URL that opens the lesson, without its pause.
     pub(super) fragment: Option<String>,
     pub(super) guesses: Rc<SortedMap<usize, usize>>,
     pub(super) pace: Pace,
 }
 
 impl LessonProgress {
-    /// `None` for a scene of the user.
+    /// `None` for a lesson of the user.
     pub(super) fn lesson(&self) -> Option<&'static BuiltInScene> {
         match self.source {
             SceneSource::BuiltIn(lesson) => Some(lesson),

@@ -1,4 +1,4 @@
-//! The part of the view that shows the open scene.
+//! The part of the view that shows the open lesson.
 
 use std::rc::Rc;
 
@@ -6,14 +6,14 @@ use glassraft_collections::SortedMap;
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
-/// The scene as the page shows it.
+/// The lesson as the page shows it.
 #[derive(Clone, Debug)]
 pub struct LessonView {
-    /// `None` for a scene of the user.
+    /// `None` for a lesson of the user.
     pub lesson: Option<&'static BuiltInScene>,
     pub played: Rc<PlayedScene>,
     pub pauses: Rc<[Pause]>,
-    /// What the views keep in sight at each pause, if the scene declares it.
+    /// What the views keep in sight at each pause, if the lesson declares it.
     pub focus: Option<Rc<[Named]>>,
     /// For each pause, the experiment whose chart takes the place of the view.
     pub charts: Rc<[Option<Rc<Experiment>>]>,
@@ -35,7 +35,7 @@ impl LessonView {
             .is_some_and(|focus| focus[self.current].hides_roles)
     }
 
-    /// Whether the scene has asked a question, and not yet answered it.
+    /// Whether the lesson has asked a question, and not yet answered it.
     pub fn waits_for_answer(&self) -> bool {
         let pause = self.pauses[self.current];
         let has_question = self.played.steps[pause.step].question.is_some();
@@ -47,7 +47,7 @@ impl LessonView {
         self.arrived && !self.left && self.current + 1 == self.pauses.len()
     }
 
-    /// The name of the present step's question, unique in the scene.
+    /// The name of the present step's question, unique in the lesson.
     pub fn question_name(&self) -> Option<String> {
         let step = self.pauses[self.current].step;
         let has_question = self.played.steps[step].question.is_some();

@@ -7,7 +7,7 @@ use super::view::View;
 impl View {
     /// Whether a mistake can be switched on and off in the run. A lesson or a task has its own rules.
     pub fn can_switch(&self, mistake: Mistake) -> bool {
-        let is_free = self.throttled.scene.is_none() && self.throttled.task.is_none();
+        let is_free = self.throttled.lesson.is_none() && self.throttled.task.is_none();
         is_free && mistake.is_of(self.setup.system_kind())
     }
 
@@ -51,7 +51,7 @@ impl View {
     /// Whether a built-in lesson has restored the rules to show them at work. Marks of the earlier harm would then contradict
     /// its text, whereas any other run keeps them because more harm may follow.
     pub fn shows_safeguard(&self) -> bool {
-        let scene = self.throttled.scene.as_ref();
+        let scene = self.throttled.lesson.as_ref();
         scene.is_some_and(|open| open.lesson.is_some() && !open.left) && self.has_restored_rules()
     }
 }

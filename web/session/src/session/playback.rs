@@ -228,7 +228,7 @@ impl Playback {
         self.live |= self.picture.frame.events == run.trace().len();
     }
 
-    /// Names the last step in the headline, by the narrator's last sentence about it if there is one.
+    /// Names the last step in the caption, by the narrator's last sentence about it if there is one.
     pub(super) fn describe_step(&mut self, run: &Run, by: StepBy) {
         let events = self.picture.frame.events;
         let Some(last) = events.checked_sub(1).map(EventId) else {

@@ -65,7 +65,7 @@ impl Session {
             });
             whole_us(passed_ms * 1_000.0 * pace).max(1)
         });
-        // The last pause of a scene can be at the newest moment.
+        // The last pause of a lesson can be at the newest moment.
         if !self.playback.is_live() || self.next_stop().is_some() {
             let at = start + passed_us.unwrap_or(MAX_SPEED_FRAME_US / 4);
             return self.play_recorded(at, over_budget);

@@ -1,4 +1,4 @@
-//! A scene on several systems, each in a run of its own.
+//! A lesson on several systems, each in a run of its own.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -19,7 +19,7 @@ use crate::words;
 /// The signs with which a verdict begins.
 const VERDICTS: [char; 2] = ['✓', '✕'];
 
-/// The scene on one system.
+/// The lesson on one system.
 #[derive(Debug, PartialEq)]
 pub struct Lane {
     pub system: SystemKind,
@@ -35,7 +35,7 @@ pub struct LaneStep {
     pub heading: Text,
     pub texts: Vec<Text>,
     pub nodes: Vec<LaneNode>,
-    /// Whether the scene follows the value of a key. If not, the commands tell more than the nodes.
+    /// Whether the lesson follows the value of a key. If not, the commands tell more than the nodes.
     pub has_key: bool,
     /// What clients did.
     pub entries: Vec<Rc<ConsoleEntry>>,
@@ -152,7 +152,7 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
     nodes
 }
 
-/// Plays a scene on one system after the other.
+/// Plays a lesson on one system after the other.
 pub struct LanePlayer {
     source: Rc<SceneSource>,
     waiting: VecDeque<SystemKind>,

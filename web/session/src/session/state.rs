@@ -179,7 +179,7 @@ impl Session {
             ..
         } = self.playback.picture();
         let record = self.run().trace();
-        // What a scene does next begins at the time of its pause.
+        // What a lesson does next begins at the time of its pause.
         let timeline_end = match self.scripted() {
             Some(_) => self.visible_end().saturating_sub(1),
             None => self.end(),
@@ -225,7 +225,7 @@ impl Session {
             recorded: record.len(),
             wait_status: self.wait_status(),
             findings: Rc::clone(self.findings.of_branches()),
-            scene: self.lesson_view(),
+            lesson: self.lesson_view(),
             task: self.coursework.task_view(self.playback.shown()),
             cluster: self.remote.as_ref().map(|remote| FollowedCluster {
                 may_act: remote.may_act && self.follows(),

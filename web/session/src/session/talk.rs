@@ -20,7 +20,7 @@ impl View {
 
     /// Whether a lecture is open, but something else is shown.
     pub fn is_improvising(&self) -> bool {
-        let has_left = self.throttled.scene.as_ref().is_some_and(|it| it.left);
+        let has_left = self.throttled.lesson.as_ref().is_some_and(|it| it.left);
         let shows_run = !self.shows_slide() && self.side_by_side().is_none();
         self.lecture.plan().is_some() && (self.followed_plan().is_none() || shows_run && has_left)
     }
@@ -38,7 +38,7 @@ impl View {
 
     /// The experiment whose chart the lesson shows in place of its run. The run is shown on its way to that pause.
     pub fn lesson_chart(&self) -> Option<Rc<Experiment>> {
-        let scene = self.throttled.scene.as_ref().filter(|it| !it.left)?;
+        let scene = self.throttled.lesson.as_ref().filter(|it| !it.left)?;
         let is_there = self.throttled.frame.events == scene.pauses[scene.current].position.events;
         scene.charts[scene.current].clone().filter(|_| is_there)
     }
@@ -48,7 +48,7 @@ impl View {
         if !self.can_turn() {
             return None;
         }
-        let scene = self.throttled.scene.as_ref();
+        let scene = self.throttled.lesson.as_ref();
         if !self.shows_slide() && self.side_by_side().is_none() {
             let ended = scene.filter(|it| it.has_ended())?;
             if ended.played.remember.is_some() {
@@ -70,7 +70,7 @@ impl View {
         if self.lecture.talk().shows_takeaway {
             return Some(Turn::Takeaway);
         }
-        let scene = self.throttled.scene.as_ref();
+        let scene = self.throttled.lesson.as_ref();
         let is_at_start = scene.is_some_and(|it| it.current == 0 && !it.left);
         if !self.can_turn() || !(is_at_start || self.shows_slide() || self.side_by_side().is_some())
         {
@@ -103,7 +103,7 @@ impl View {
         let systems = self.side_by_side().cloned();
         let projected = Projected {
             run: self.runs,
-            scene: self.throttled.scene.as_ref(),
+            scene: self.throttled.lesson.as_ref(),
             systems: systems.as_deref(),
             is_presented: self.page == PageView::Presenting,
             is_covered: self.is_covered(),

@@ -112,7 +112,7 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
 
 /// An election and two writes play in slow motion, with one frame for every 100 µs.
 #[test]
-fn each_headline_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
+fn each_caption_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
     let session = fresh();
     let (run, mut told) = (session.run(), Vec::new());
     narrate(run, 0, run.trace().len(), |id, sentence| {

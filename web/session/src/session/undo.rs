@@ -184,7 +184,7 @@ impl Session {
     }
 
     fn lesson_pause(&self) -> Option<usize> {
-        self.coursework.scene().map(|scene| scene.current)
+        self.coursework.lesson().map(|scene| scene.current)
     }
 
     /// After a reload or in a link, only the recording knows what was done, so the actions of one instant count as one
@@ -192,7 +192,7 @@ impl Session {
     fn last_recorded(&self) -> Option<(Undoable, usize)> {
         let system = self.setup().system_kind();
         if self.remote.is_some()
-            || self.coursework.scene().is_some()
+            || self.coursework.lesson().is_some()
             || system == SystemKind::Maelstrom
         {
             return None;

@@ -163,8 +163,8 @@ pub struct ThrottledView {
     pub branch: BranchId,
     pub wait_status: WaitStatus,
     pub findings: Rc<BranchFindings>,
-    /// The scene that is open.
-    pub scene: Option<LessonView>,
+    /// The lesson that is open.
+    pub lesson: Option<LessonView>,
     /// The task that is open.
     pub task: Option<Rc<TaskView>>,
     /// The cluster of the process that the page follows.
@@ -237,7 +237,7 @@ impl View {
             .table()
             .filter(|_| self.screen == Screen::TableVote)?;
         // The run must not show through while the lesson is still being prepared.
-        let scene = self.throttled.scene.as_ref();
+        let scene = self.throttled.lesson.as_ref();
         let pause = scene.map(|scene| scene.pauses[scene.current]);
         let topic = *draft.voted.get(pause.map_or(0, |pause| pause.step))?;
         Some((
@@ -256,7 +256,7 @@ impl View {
     /// The practice question that is drawn in place of the run: on its own, or at the first pause of its lesson.
     pub fn posed_question(&self) -> Option<Rc<glassraft_practice::Question>> {
         let exercise = self.exercise()?;
-        let scene = self.throttled.scene.as_ref();
+        let scene = self.throttled.lesson.as_ref();
         let is_posed =
             exercise.lesson.is_none() || scene.is_none_or(|it| it.current == 0 && !it.left);
         is_posed.then(|| Rc::clone(&exercise.question))
@@ -296,7 +296,7 @@ impl View {
 
     /// How far that question has come.
     pub fn question_state(&self) -> Option<QuestionState> {
-        let (question, scene) = (self.question()?, self.throttled.scene.as_ref()?);
+        let (question, scene) = (self.question()?, self.throttled.lesson.as_ref()?);
         let pause = scene.pauses[scene.current];
         Some(if scene.left || pause.step != question.step {
             QuestionState::Left

@@ -28,7 +28,7 @@ pub(super) enum Work {
     Restore(Box<RestoreWork>),
     /// A replay for *Undo* or *Redo*.
     Return(Box<Replay>, Box<Checkpoint>),
-    /// Playing a scene before it is shown.
+    /// Playing a lesson before it is shown.
     Scene(Box<LessonWork>),
     Compare(Box<ComparisonWork>),
     Hash(Box<HashWork>),
@@ -66,7 +66,7 @@ pub(super) struct LessonWork {
     pub(super) opening: LessonOpening,
 }
 
-/// Where a scene opens.
+/// Where a lesson opens.
 #[derive(Clone, Copy)]
 pub(super) enum LessonOpening {
     /// It plays to its first pause.

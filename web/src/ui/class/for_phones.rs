@@ -37,7 +37,7 @@ const SIZE: Size = Size {
 pub(crate) fn ForPhones() -> Html {
     let store = use_store();
     let shown = use_view(|view| {
-        let scene = view.throttled.scene.clone();
+        let scene = view.throttled.lesson.clone();
         let moment = (view.runs, view.throttled.frame.events, view.picture);
         let look = (view.theme, languages(view));
         (
@@ -99,10 +99,10 @@ async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
     browser::draw_at_once(&root, content, read).await
 }
 
-/// `None` without a scene.
+/// `None` without a lesson.
 fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let view = store.view();
-    let scene = view.throttled.scene.as_ref()?;
+    let scene = view.throttled.lesson.as_ref()?;
     let item = scene.lesson.map(Item::Lesson);
     let mut played = (*scene.played).clone();
     played.translate(&words::lessons::translation(item));
@@ -149,7 +149,7 @@ fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
 /// The name under which the votes are kept. Generated lessons often share a title, so that is the last resort.
 fn name_for_votes(view: &View) -> String {
     let plan = view.lecture.plan().filter(|it| it.run.is_some());
-    match (plan, view.exercise(), &view.throttled.scene) {
+    match (plan, view.exercise(), &view.throttled.lesson) {
         (Some(plan), ..) => format!("{} {}", plan.place.part, plan.lecture.title()),
         (_, Some(exercise), _) => exercise.question.id().to_string(),
         (.., Some(scene)) => scene

@@ -26,7 +26,7 @@ pub(crate) const SYSTEMS_QUESTION: &str = "systems";
 pub(crate) struct SystemsVoteProps {
     pub(crate) class: Rc<ClassReport>,
     pub(crate) source: PtrEq<SceneSource>,
-    /// What the scene asks of each system.
+    /// What the lesson asks of each system.
     pub(crate) topic: Option<Text>,
     /// The systems, each with the verdict on it.
     pub(crate) systems: Vec<(SystemKind, bool)>,

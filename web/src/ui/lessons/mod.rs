@@ -1,4 +1,4 @@
-//! The panel of the scene that plays.
+//! The panel of the lesson that plays.
 
 mod fit;
 mod question;

@@ -13,7 +13,7 @@ pub(crate) struct LessonQuestionProps {
     pub(crate) scene: LessonView,
 }
 
-/// The question at which the scene waits, or whose answer it shows. It stays while the run plays to the answer.
+/// The question at which the lesson waits, or whose answer it shows. It stays while the run plays to the answer.
 #[component]
 pub(crate) fn LessonQuestion(props: &LessonQuestionProps) -> Html {
     let store = use_store();

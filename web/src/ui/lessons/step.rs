@@ -1,4 +1,4 @@
-//! The panel of the scene that plays: the present step with its text, commands and question.
+//! The panel of the lesson that plays: the present step with its text, commands and question.
 //!
 //! Question, reply, sentence to remember and buttons are always in sight. The text between them gives way.
 
@@ -52,7 +52,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let guess = scene.guesses.get(&pause.step).copied();
     let explanation = &if answered { part } else { &step.part }.text;
     let is_first = pause.step == 0 && !pause.answered;
-    // With a question, there is no room for the heading beside the topic of the scene.
+    // With a question, there is no room for the heading beside the topic of the lesson.
     let has_topic = is_first && !scene.played.intro.is_empty();
     let has_heading = !(has_topic && shown_question.is_some());
     let asked = shown_question.map(|shown| question_html(&store, shown, guess, answered));
@@ -158,7 +158,7 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
     (label.to_owned(), SessionCommand::LeaveLesson)
 }
 
-/// `next` is what follows on the path, once the scene has ended.
+/// `next` is what follows on the path, once the lesson has ended.
 fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();

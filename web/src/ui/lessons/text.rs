@@ -1,4 +1,4 @@
-//! The texts and commands of a scene as HTML.
+//! The texts and commands of a lesson as HTML.
 
 use glassraft_base::stdio::StdStream;
 use glassraft_console::ConsoleEntry;

@@ -12,7 +12,7 @@ use crate::words;
 pub(crate) fn ManualMode() -> Html {
     let store = use_store();
     let told = use_view(|view| {
-        let is_free = view.throttled.scene.is_none();
+        let is_free = view.throttled.lesson.is_none();
         words::paper::manual_mode(view.frame.raft_settings()).filter(|_| is_free)
     });
     let may_leave = use_view(|view| view.allows("set"));

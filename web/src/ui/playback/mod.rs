@@ -49,7 +49,7 @@ pub(crate) fn Playback() -> Html {
     // A lesson has buttons of its own, until the user leaves its script.
     let is_scripted = use_view(|view| {
         view.throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(|scene| !scene.left)
     });
@@ -160,7 +160,7 @@ fn Place() -> Html {
     let store = use_store();
     let (branches, active, _) = use_branches();
     let (busy, live) = use_view(|view| (view.busy, view.live));
-    let has_lesson = use_view(|view| view.throttled.scene.is_some());
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some());
     let ids: Vec<BranchId> = branches.iter().map(|branch| branch.id).collect();
     let on_choose = store.on(move |index: usize| SessionCommand::SwitchBranch(ids[index]));
     let cancel = store.on_click(SessionCommand::Cancel);
@@ -177,7 +177,7 @@ fn Place() -> Html {
     let end = if busy {
         html! { <Button test_id="cancel" label={texts::playback::cancel()} onclick={cancel} /> }
     } else if !live && !has_lesson {
-        // A scene has its own way to the newest moment.
+        // A lesson has its own way to the newest moment.
         html! {
             <Button test_id="to-live" title={texts::playback::go_to_newest()} label={texts::playback::newest()}
                 onclick={store.on_click(SessionCommand::ToLive)} />

@@ -1,4 +1,4 @@
-//! The numbered moments of a scene on a timeline. Those to come have a number only, so that nothing
+//! The numbered moments of a lesson on a timeline. Those to come have a number only, so that nothing
 //! is given away.
 
 use glassraft_base::Micros;

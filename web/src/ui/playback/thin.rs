@@ -1,4 +1,4 @@
-//! The timeline of the presenter mode: only the bar, and the moments of a scene.
+//! The timeline of the presenter mode: only the bar, and the moments of a lesson.
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub(crate) fn ThinTimeline() -> Html {
         let past = Rc::clone(&view.throttled.timeline);
         (past, step(view.window_start), step(view.end))
     });
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let window = window(end, scene.is_some());
     // The first and the last moment need room at the ends.
     let (side, bar) = match scene {

@@ -61,7 +61,7 @@ impl Scale {
     }
 }
 
-/// The time that the width stands for. In a scene, there is room for the moments to come.
+/// The time that the width stands for. In a lesson, there is room for the moments to come.
 pub(super) fn window(end: Micros, has_lesson: bool) -> Micros {
     if has_lesson {
         TimelineWindow::length(end / 4 * 5)
@@ -90,7 +90,7 @@ pub(super) fn use_times() -> (Micros, Micros, Micros) {
 pub(super) fn Timeline() -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let past = use_view(|view| Rc::clone(&view.throttled.timeline));
     let (now, start, end) = use_times();
     let scale = Scale::new(size.width, end, scene.is_some());

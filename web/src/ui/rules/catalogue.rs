@@ -38,7 +38,7 @@ impl Choice {
             marked: Mistake::all().filter(is_marked).collect(),
             shown,
             language: view.language,
-            offers: view.is_covered() || throttled.scene.is_none() && throttled.task.is_none(),
+            offers: view.is_covered() || throttled.lesson.is_none() && throttled.task.is_none(),
         }
     }
 }

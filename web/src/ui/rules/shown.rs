@@ -14,7 +14,7 @@ use crate::words::{Phrase, keyed, stops};
 
 /// The rule that has decided the latest step is often the answer, or leads straight to it.
 pub(super) fn is_question_open(view: &View) -> bool {
-    let scene = view.throttled.scene.as_ref();
+    let scene = view.throttled.lesson.as_ref();
     scene.is_some_and(LessonView::waits_for_answer)
 }
 
@@ -28,7 +28,7 @@ pub(crate) enum Explained<'a> {
 impl<'a> Explained<'a> {
     pub(crate) fn of(view: &'a View, insight: &'a Insight) -> Option<Self> {
         let latest = || view.throttled.step.as_deref().map(Self::Step);
-        let shows_steps = view.picture == Picture::Logs || view.throttled.scene.is_some();
+        let shows_steps = view.picture == Picture::Logs || view.throttled.lesson.is_some();
         if insight.stop.is_none() && shows_steps {
             return latest();
         }
@@ -60,7 +60,7 @@ pub(super) fn reasoning(view: &View, insight: &Insight) -> Option<Reasoning> {
 /// The caption of the present stop. Some stops keep theirs while the run plays on, because no single event tells the point.
 pub(crate) fn stop_caption(view: &View) -> Option<Phrase> {
     let lasts = |stop: &&Stop| {
-        view.throttled.scene.is_none()
+        view.throttled.lesson.is_none()
             && stop.events.end <= view.frame.events
             && stop.highlights.iter().any(|highlight| {
                 matches!(

@@ -32,7 +32,7 @@ impl Target {
     /// Why it cannot be opened. That is not yet known if the user's own run has to be brought back first.
     pub(super) fn obstacle(&self, store: &Store) -> Option<Unavailable> {
         let view = store.view();
-        let is_guided = view.throttled.scene.is_some()
+        let is_guided = view.throttled.lesson.is_some()
             || view.throttled.task.is_some()
             || view.followed_plan().is_some();
         match self.plan(store).err() {

@@ -46,7 +46,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
         shows_all_keys,
     } = props.state;
     let is_covered = use_one_screen() && !was_uncovered;
-    let scene = use_view(|view| view.throttled.scene.clone());
+    let scene = use_view(|view| view.throttled.lesson.clone());
     let systems = use_view(|view| view.side_by_side().cloned().map(PtrEq));
     let has_class = use_view(View::presented_class).is_some();
     let is_presenting = use_view(|view| view.page == PageView::Presenting);

@@ -1,4 +1,4 @@
-//! What to say: at a step of a scene, and without one.
+//! What to say: at a step of a lesson, and without one.
 
 use glassraft_lessons::scene::PlayedQuestion;
 use yew::prelude::*;

@@ -29,7 +29,7 @@ pub(super) fn SlideNotes() -> Html {
     let lecture = || Some(words::plan::title(&words::plan::part(view.followed_plan()?, 0)).text());
     let lesson = view
         .throttled
-        .scene
+        .lesson
         .as_ref()
         .map(|it| it.played.title.to_string());
     let at_code = report.and_then(|class| Next::of_code(&class, shows_code));

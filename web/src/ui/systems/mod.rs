@@ -196,7 +196,7 @@ fn use_uncovering(is_covered: &UseStateHandle<bool>) -> Callback<()> {
     uncover
 }
 
-/// Plays the scene a little at a time.
+/// Plays the lesson a little at a time.
 #[hook]
 pub(super) fn use_played(source: &PtrEq<SceneSource>) -> Played {
     let played = use_state_eq(Played::default);

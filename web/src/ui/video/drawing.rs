@@ -131,7 +131,7 @@ async fn draw(
         browser::next_task().await;
         if let Some(chart) = shot
             .pause
-            .and_then(|pause| order.studio.scene()?.charts[pause].clone())
+            .and_then(|pause| order.studio.lesson()?.charts[pause].clone())
         {
             finish_trials(chart, || wanted().is_some()).await;
         }

@@ -39,7 +39,7 @@ fn default_video(studio: &Studio) -> Option<&Rc<Video>> {
     let all = short.into_iter().flatten();
     let newest = all.max_by_key(|video| video.shots[0].moment().events);
     let has_charts = studio
-        .scene()
+        .lesson()
         .is_some_and(|it| it.charts.iter().any(Option::is_some));
     newest.filter(|_| !has_charts).or(studio.videos.last())
 }

@@ -119,7 +119,7 @@ impl Picture {
 
 /// Whether the picture shows a question of the lesson, or the way to one.
 fn leads_to_question(view: &View) -> bool {
-    view.throttled.scene.as_ref().is_some_and(|scene| {
+    view.throttled.lesson.as_ref().is_some_and(|scene| {
         let pause = scene.pauses[scene.current];
         !pause.answered && scene.played.steps[pause.step].question.is_some()
     })

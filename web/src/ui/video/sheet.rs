@@ -197,7 +197,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         ..
     } = props;
     let view = use_store().view();
-    let content = match studio.scene().filter(|_| video.written.is_none()) {
+    let content = match studio.lesson().filter(|_| video.written.is_none()) {
         Some(scene) => lesson(video, drawing, &scene),
         None => write(video, drawing, &view),
     };

@@ -51,7 +51,7 @@ pub(super) fn video_of(studio: &Studio, subject: VideoSubject) -> Option<&Rc<Vid
 }
 
 pub(super) fn title(studio: &Studio, video: &Video) -> Phrase {
-    let scene = studio.scene();
+    let scene = studio.lesson();
     let lesson = scene
         .as_ref()
         .map(|scene| scene.played.title.to_string())

@@ -57,7 +57,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         // The narrator speaks of roles and entries, which a beginner's lesson has yet to explain.
         let is_plain = view
             .throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(LessonView::is_plain);
         let plain = step_heading(view).filter(|_| is_plain);

@@ -28,7 +28,7 @@ enum Source {
 
 impl Source {
     fn of(view: &View) -> Option<Self> {
-        let Some(scene) = &view.throttled.scene else {
+        let Some(scene) = &view.throttled.lesson else {
             let task = view.throttled.task.as_ref()?;
             return Some(Self::Task(PtrEq(Rc::clone(&task.prepared))));
         };

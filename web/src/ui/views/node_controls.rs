@@ -62,7 +62,7 @@ impl NodeControls {
 pub(super) fn is_named(view: &View, node: NodeId) -> bool {
     let is_at_pause = view
         .throttled
-        .scene
+        .lesson
         .as_ref()
         .is_some_and(|scene| scene.arrived && !scene.left);
     let narrated = || {

@@ -8,7 +8,7 @@ use crate::session::View;
 /// The recent losses whose cause persists, oldest first. A lesson shows only those since its previous pause.
 pub(super) fn current_losses(view: &View) -> impl DoubleEndedIterator<Item = &LostMessage> {
     let frame = &view.frame;
-    let lesson = view.throttled.scene.as_ref().filter(|scene| !scene.left);
+    let lesson = view.throttled.lesson.as_ref().filter(|scene| !scene.left);
     let previous_pause = lesson.and_then(|scene| {
         let previous = scene.pauses.get(scene.current.checked_sub(1)?)?;
         (previous.run == scene.pauses.get(scene.current)?.run).then_some(previous.position.at)

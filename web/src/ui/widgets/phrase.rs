@@ -28,7 +28,7 @@ pub(crate) fn words_html(command: &str) -> Html {
     words.collect()
 }
 
-/// In a tab of its own: a scene would replace what is shown.
+/// In a tab of its own: a lesson would replace what is shown.
 fn lesson_link(term: &str, name: &str) -> Html {
     let scene = SceneSource::built_in(name).and_then(|scene| scene.to_fragment());
     let Some(fragment) = scene else {

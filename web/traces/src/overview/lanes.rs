@@ -21,12 +21,12 @@ pub(crate) fn overview(test: &Test, steps: &Steps, room: usize) -> Overview {
         .zip(open_handlers(test, &clock));
     let mut drafts: Vec<Draft> = periods.map(Draft::new).collect();
     let (mut ends, mut previous, mut committed) = (Vec::new(), test.line, 0);
-    for (at, (event, standing)) in test.course().enumerate() {
+    for (at, (event, lane_state)) in test.course().enumerate() {
         let (slice, line, draft) = (clock.slice(at), event.line, &mut drafts[event.node]);
         ends.resize(slice, previous);
         previous = line;
         let is_marked = mark(&mut draft.lane, test, event, slice, &mut committed);
-        let weight = if draft.stand(standing, slice, line) || draft.begins_period(line) {
+        let weight = if draft.stand(lane_state, slice, line) || draft.begins_period(line) {
             Weight::Change
         } else if is_marked {
             Weight::Marked
@@ -71,15 +71,15 @@ impl Draft {
     }
 
     /// Returns whether the role or the term has changed.
-    fn stand(&mut self, standing: LaneState, slice: usize, line: u32) -> bool {
-        let role = Role::of(standing.role, standing.is_down);
+    fn stand(&mut self, lane_state: LaneState, slice: usize, line: u32) -> bool {
+        let role = Role::of(lane_state.role, lane_state.is_down);
         let is_new_role = self.role.replace(role) != Some(role);
         if is_new_role {
             self.enter(role, slice);
         }
-        let entered = standing
+        let entered = lane_state
             .term
-            .filter(|term| !standing.is_down && self.term != Some(*term));
+            .filter(|term| !lane_state.is_down && self.term != Some(*term));
         if let Some(value) = entered {
             // The term with which a node starts says nothing.
             if value > 0 || !self.lane.terms.is_empty() {

@@ -25,13 +25,13 @@ pub fn limited_figures(line: &str) -> Vec<Figure> {
 /// condition does not hold, or if the line has no condition. An undecided property counts as uncertain.
 pub fn rate_failure(line: &str, run: &Run, observer: &RunObserver) -> Option<Rating> {
     let (words, frame) = (condition_words(line)?, run.frame());
-    let course = Objective::parse(&mut Arguments::new(&words, frame)).ok()?;
+    let objective = Objective::parse(&mut Arguments::new(&words, frame)).ok()?;
     let checks = observer.concluded();
     let context = ConditionContext {
         is_final: true,
         ..ConditionContext::of(frame, frame, run.now(), &checks)
     };
-    rate(course.as_plain()?, context).filter(|rating| *rating != Rating::Below)
+    rate(objective.as_plain()?, context).filter(|rating| *rating != Rating::Below)
 }
 
 /// The worst rating of the parts of a condition. A part that holds counts as [`Rating::Below`].

@@ -6,21 +6,21 @@
 
 mod cluster;
 mod count;
-mod course;
 mod display;
 mod figure;
 mod limits;
 mod logs;
 mod members;
 mod metric;
+mod objective;
 mod parse;
 mod progress;
 mod seen;
 
 pub use count::Past;
-pub use course::{Objective, Progress};
 pub use figure::NOT_CERTAIN;
 pub use limits::{limited_figures, rate_failure};
+pub use objective::{Objective, Progress};
 
 use glassraft_base::{Micros, NodeId, RequestId, Role};
 use glassraft_maelstrom::figures::{Figure, Figures};

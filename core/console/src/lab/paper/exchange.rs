@@ -257,7 +257,7 @@ impl Exchange {
         } else {
             format!("{node} has not won term {term}")
         };
-        for (voters, deed) in [
+        for (voters, did) in [
             (with_answer(true), "voted for it"),
             (with_answer(false), "refused"),
             (
@@ -266,7 +266,7 @@ impl Exchange {
             ),
         ] {
             if !voters.is_empty() {
-                text += &format!("; {} {deed}", Wording::Nodes(voters));
+                text += &format!("; {} {did}", Wording::Nodes(voters));
             }
         }
         text

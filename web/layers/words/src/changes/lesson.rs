@@ -23,7 +23,7 @@ const HINDRANCES: [&str; 7] = [
 ];
 
 /// The commands that a task allows only if its solution uses them, each with the name by which it does so.
-const MEANS: [(&str, &str); 8] = [
+const PERMITS: [(&str, &str); 8] = [
     ("stand", "story"),
     ("propose", "story"),
     ("replicate", "story"),
@@ -98,7 +98,7 @@ pub fn harm_task(change: RuleChange) -> Option<String> {
     let all = script.steps().iter().flat_map(|step| Script::lines(step));
     let lines: Vec<&str> = all.filter(|line| !line.starts_with("set manual")).collect();
     let uses = |command: &str| lines.iter().any(|line| line.starts_with(command));
-    let needed = MEANS.iter().filter(|(command, _)| uses(command));
+    let needed = PERMITS.iter().filter(|(command, _)| uses(command));
     let allowed = Vec::from_iter(needed.map(|(_, means)| *means)).join(" ");
     let (mut task, text, goal, condition) = match Harm::of(change) {
         Harm::Safety(_) => (

@@ -207,7 +207,11 @@ fn caption(script: &Script, played: &PlayedScript, index: usize) -> Phrase {
             .filter_map(|id| Some(&played.run().trace().get(EventId(id))?.kind))
             .collect(),
     };
-    let mut sentences: Vec<Phrase> = told.events.iter().filter_map(|it| told.deed(it)).collect();
+    let mut sentences: Vec<Phrase> = told
+        .events
+        .iter()
+        .filter_map(|it| told.action_text(it))
+        .collect();
     let nodes = told.before.nodes.iter().zip(&told.after.nodes);
     sentences.extend(nodes.filter_map(|(was, is)| loss(was, is)));
     sentences.extend(told.results());
@@ -231,7 +235,7 @@ struct Told<'a> {
 
 impl Told<'_> {
     /// What the script has done with an event.
-    fn deed(&self, event: &EventKind) -> Option<Phrase> {
+    fn action_text(&self, event: &EventKind) -> Option<Phrase> {
         let (node, action) = match event {
             EventKind::Acted { node, action } => (*node, action),
             EventKind::Program {

@@ -167,7 +167,7 @@ impl Card {
         let mut notes = Vec::from_iter(repairs.iter().map(repair::paragraph));
         if repairs
             .iter()
-            .any(|it| !matches!(it.course, RepairKind::Snapshot(_)))
+            .any(|it| !matches!(it.repair_kind, RepairKind::Snapshot(_)))
         {
             notes.push(what_if::probes().into());
         }

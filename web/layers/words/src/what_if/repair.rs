@@ -27,7 +27,7 @@ fn outcome(repair: &Repair) -> Phrase {
 pub(super) fn paragraph(repaired: &Repaired) -> Phrase {
     let said = outcome(&repaired.plain);
     let [plain, fast] = [&repaired.plain, &repaired.fast].map(Repair::next_indexes);
-    match repaired.course {
+    match repaired.repair_kind {
         RepairKind::Snapshot(_) | RepairKind::Accepts => said,
         RepairKind::BacksUpAlike => said.then(what_if::backs_up_alike(plain)),
         RepairKind::BacksUp => said.then(phrase!(what_if::BacksUp, plain, fast)),

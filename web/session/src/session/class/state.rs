@@ -25,7 +25,7 @@ pub enum ClassCommand {
 pub(in crate::session) enum ClassEffect {
     Order(ClassOrder),
     ShowPage(PageView),
-    /// Play, unless the scene waits at a pause.
+    /// Play, unless the lesson waits at a pause.
     Play,
     PreviousPause,
 }
@@ -37,7 +37,7 @@ pub(in crate::session) struct News {
     pub(in crate::session) is_waiting: bool,
     /// Why the class could not be opened.
     pub(in crate::session) refusal: Option<String>,
-    /// Whether the votes on the question at which the scene waits have just been closed.
+    /// Whether the votes on the question at which the lesson waits have just been closed.
     pub(in crate::session) is_decided: bool,
 }
 
@@ -120,14 +120,14 @@ impl ClassState {
         self.report.take().is_some_and(|it| it.address.is_some())
     }
 
-    /// Whether the class votes on the question at which the scene waits.
+    /// Whether the class votes on the question at which the lesson waits.
     pub(in crate::session) fn is_voting(&self, scene: Option<&LessonView>) -> bool {
         let reached = self.report().and_then(|class| phase(class, scene));
         reached.is_some_and(|it| it != VotePhase::Done)
     }
 }
 
-/// How far the class has come with the question at which the scene waits.
+/// How far the class has come with the question at which the lesson waits.
 fn phase(class: &ClassReport, shown: Option<&LessonView>) -> Option<VotePhase> {
     let scene = shown?;
     let waits = scene.arrived && !scene.left && !scene.pauses[scene.current].answered;

@@ -32,7 +32,7 @@ fn scene(is_answered: bool) -> LessonView {
         panic!("the lesson exists");
     };
     let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
-    let shown = || store.view().throttled.scene.clone().unwrap();
+    let shown = || store.view().throttled.lesson.clone().unwrap();
     let pauses = shown().pauses;
     let index = pauses
         .iter()

@@ -219,7 +219,7 @@ impl LectureState {
         }))))
     }
 
-    /// Notes that a stop is now shown, with this scene in the run of this number.
+    /// Notes that a stop is now shown, with this lesson in the run of this number.
     pub(in crate::session) fn arrive(
         &mut self,
         stop: Stop,

@@ -49,9 +49,9 @@ impl Store {
 
     fn receive_report(&self, report: ClassReport) {
         let mut view = (*self.view()).clone();
-        let news = view.class.receive(report, view.throttled.scene.as_ref());
+        let news = view.class.receive(report, view.throttled.lesson.as_ref());
         if news.is_waiting {
-            // The scene begins when the phones are there.
+            // The lesson begins when the phones are there.
             view.page = PageView::Presenting;
             view.playing = false;
         }
@@ -66,7 +66,7 @@ impl Store {
     }
 
     pub(super) fn class(&self, command: ClassCommand, view: &mut View) -> Result<(), CommandError> {
-        for effect in view.class.execute(command, view.throttled.scene.as_ref()) {
+        for effect in view.class.execute(command, view.throttled.lesson.as_ref()) {
             match effect {
                 ClassEffect::Order(order) => self.order(&order),
                 ClassEffect::ShowPage(page) => view.page = page,
@@ -80,7 +80,7 @@ impl Store {
         Ok(())
     }
 
-    /// The fragment of an address with the run up to the present pause of the scene, without the rest of it.
+    /// The fragment of an address with the run up to the present pause of the lesson, without the rest of it.
     pub fn run_so_far(&self) -> Option<String> {
         if let Some(cover) = cover_fragment(&self.view()) {
             return Some(cover);

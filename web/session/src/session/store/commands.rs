@@ -56,7 +56,7 @@ impl Store {
 
     /// Lets a vote, a quiz or a lecture take *Next* before the lesson does. Returns whether one has.
     fn lead_onwards(&self, view: &mut View) -> Result<bool, CommandError> {
-        let is_voting = view.class.is_voting(view.throttled.scene.as_ref());
+        let is_voting = view.class.is_voting(view.throttled.lesson.as_ref());
         if is_voting && view.page == PageView::Presenting {
             self.order(&ClassOrder::CloseVote);
         } else if quiz_waits(view) {

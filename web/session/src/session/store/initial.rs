@@ -121,7 +121,7 @@ impl AddressError {
     }
 }
 
-/// Opens the run, the scene or the task that a fragment names. The fragment no longer contains the page's view.
+/// Opens the run, the lesson or the task that a fragment names. The fragment no longer contains the page's view.
 pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
     let (run, shown) = link::split_moment(fragment);
     if let Some(scene) = SceneSource::from_fragment(run) {

@@ -123,7 +123,7 @@ impl Store {
         }
     }
 
-    /// Ends the scene. The result of a quiz is shown in its place.
+    /// Ends the lesson. The result of a quiz is shown in its place.
     pub(super) fn leave_lesson(&self, view: &mut View) -> Result<(), CommandError> {
         let screen = match screen_behind(&view.screen) {
             Some(tool) => tool,

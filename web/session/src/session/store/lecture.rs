@@ -19,7 +19,7 @@ impl Store {
         command: LectureCommand,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        let scene = view.throttled.scene.as_ref();
+        let scene = view.throttled.lesson.as_ref();
         let effect = view.lecture.execute(command, scene, browser::epoch_ms());
         match effect.map_err(CommandError::Lecture)? {
             Some(LectureEffect::Show(stop)) => self.show_stop(*stop, view)?,
@@ -59,8 +59,8 @@ impl Store {
 
     /// Starts a run of the same system with the default settings and a new seed, and keeps the present one.
     pub(super) fn start_fresh(&self, view: &mut View) -> Result<(), CommandError> {
-        // A scene can begin with a single node.
-        let nodes = match view.throttled.scene {
+        // A lesson can begin with a single node.
+        let nodes = match view.throttled.lesson {
             Some(_) => RunStart::default().nodes,
             None => view.nodes(),
         };

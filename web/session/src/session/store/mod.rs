@@ -373,7 +373,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     if let Some(notice) = session.notice.take() {
         view.notice = Some(Rc::new(notice));
     }
-    // A scene can play the same faults in another setup.
+    // A lesson can play the same faults in another setup.
     if *view.setup != *session.setup() {
         view.setup = Rc::new(session.setup().clone());
     }

@@ -293,14 +293,14 @@ impl Store {
     }
 }
 
-/// Whether a file is a scene. One without settings counts, too, so that the error tells its author what is missing.
+/// Whether a file is a lesson. One without settings counts, too, so that the error tells its author what is missing.
 fn is_lesson(text: &str) -> bool {
     const MARKDOWN: [&str; 3] = ["# ", "## ", "```"];
     let is_markdown = |line: &str| MARKDOWN.iter().any(|mark| line.starts_with(mark));
     text.starts_with("---") || text.lines().any(is_markdown) && wrapped_json(text).is_none()
 }
 
-/// The fragment of the link in a file, if it is one to a task, a scene, a lecture or an assignment.
+/// The fragment of the link in a file, if it is one to a task, a lesson, a lecture or an assignment.
 fn lesson_link(text: &str) -> Option<String> {
     let address = Some(text.trim()).filter(|line| !line.contains('{'))?;
     let whole = link::fragment_of(address);
@@ -310,7 +310,7 @@ fn lesson_link(text: &str) -> Option<String> {
     (is_lecture || is_assigned || is_guided(fragment)).then(|| fragment.to_owned())
 }
 
-/// Whether a fragment names a task or a scene.
+/// Whether a fragment names a task or a lesson.
 fn is_guided(fragment: &str) -> bool {
     TaskSource::from_fragment(fragment).is_some() || SceneSource::from_fragment(fragment).is_some()
 }

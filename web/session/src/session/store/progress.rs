@@ -7,14 +7,14 @@ use crate::session::coursework::Coursework;
 use crate::session::view::View;
 use crate::storage::store_advance;
 
-/// Stores what the student has done in a coursework.
+/// Stores what the student has done in a lesson or task.
 pub(super) fn record_advances(advances: Vec<Advance>, coursework: &Coursework, view: &mut View) {
     for advance in advances {
         if let Advance::Answered { question, is_right } = advance {
             if let Some(quiz) = &mut view.quiz
                 && quiz.question() == Some(question)
             {
-                let scene = coursework.scene();
+                let scene = coursework.lesson();
                 Rc::make_mut(quiz).answers.push(QuizAnswer {
                     question,
                     is_right,

@@ -47,7 +47,7 @@ pub(super) fn cover_fragment(view: &View) -> Option<String> {
 }
 
 impl Store {
-    /// Writes what is shown to the address: the run, or the scene. While it is paused, the link
+    /// Writes what is shown to the address: the run, or the lesson. While it is paused, the link
     /// holds the moment.
     pub(super) fn update_address(&self, session: &Session, view: &View) {
         self.note_run_in_history(session);
@@ -126,7 +126,7 @@ impl Store {
         PageView::split(&fragment).0.to_owned()
     }
 
-    /// The scene at its present pause, or the run at the shown moment; `None` if it is too long for
+    /// The lesson at its present pause, or the run at the shown moment; `None` if it is too long for
     /// a link.
     pub(super) fn moment_fragment(&self, session: &Session) -> Option<String> {
         session.lesson_fragment().or_else(|| {
@@ -214,7 +214,7 @@ impl Store {
         });
     }
 
-    /// `None` during work in the background, when the session cannot be saved, for a scene, which its address
+    /// `None` during work in the background, when the session cannot be saved, for a lesson, which its address
     /// opens again, and for a run that is not kept.
     fn fingerprint(&self) -> Option<Fingerprint> {
         let view = self.view();

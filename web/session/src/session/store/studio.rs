@@ -1,4 +1,4 @@
-//! Copies of the run and of its scene, from which videos are drawn. The page's own run is left alone.
+//! Copies of the run and of its lesson, from which videos are drawn. The page's own run is left alone.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -32,7 +32,10 @@ impl Studio {
     /// `None` if `is_wanted` became false meanwhile.
     pub async fn open(page: &Store, is_wanted: &Cell<bool>) -> Result<Option<Self>, CommandError> {
         let (recording, shown, source) = page.query(|session| {
-            let source = session.coursework.scene().map(|scene| scene.source.clone());
+            let source = session
+                .coursework
+                .lesson()
+                .map(|scene| scene.source.clone());
             (
                 session.recording().clone(),
                 session.playback.shown(),
@@ -88,8 +91,8 @@ impl Studio {
         })
     }
 
-    /// The scene of the lesson.
-    pub fn scene(&self) -> Option<LessonView> {
+    /// What the lesson shows, if the video is of one.
+    pub fn lesson(&self) -> Option<LessonView> {
         self.lesson.as_ref()?.query(Session::lesson_view)
     }
 
@@ -114,7 +117,7 @@ impl Studio {
     pub fn fragment(&self, shot: &Shot) -> Option<String> {
         self.store(shot).query(|session| match shot.pause {
             Some(pause) => {
-                let scene = session.coursework.scene()?.fragment.as_ref()?;
+                let scene = session.coursework.lesson()?.fragment.as_ref()?;
                 Some(SceneSource::with_pause(scene, pause))
             }
             None => {

@@ -1,4 +1,4 @@
-//! The video of a scene. At each pause it stands still for as long as its text takes to read.
+//! The video of a lesson. At each pause it stands still for as long as its text takes to read.
 
 use glassraft_run::RunPosition;
 use glassraft_share::Position;
@@ -15,7 +15,7 @@ use super::shots::{MAX_MOVING, Shot, Video, motion};
 const LOOK_MS: u32 = 1_000;
 const CHARACTER_MS: u32 = 50;
 
-/// The video of the scene that a session has played. `None` without one.
+/// The video of the lesson that a session has played. `None` without one.
 pub(in crate::session) fn of_lesson(session: &mut Session) -> Option<Video> {
     let scene = session.lesson_view()?;
     let mut shots: Vec<Shot> = Vec::new();

@@ -27,7 +27,7 @@ pub(super) fn use_first_click() -> bool {
     let is_possible = use_view(|view| {
         let throttled = &view.throttled;
         let is_explained = throttled.explanation.is_some();
-        let is_guided = throttled.scene.is_some()
+        let is_guided = throttled.lesson.is_some()
             || throttled.task.is_some()
             || throttled.running_question.is_some();
         let is_free = !is_guided && view.report().is_none() && !is_explained;

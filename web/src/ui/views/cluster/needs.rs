@@ -19,7 +19,7 @@ use super::layout::{Base, Needs};
 pub(in crate::ui::views) fn use_needs() -> Needs {
     let named = use_named();
     use_view(move |view| {
-        let is_lesson = view.throttled.scene.is_some() && view.draft().is_none();
+        let is_lesson = view.throttled.lesson.is_some() && view.draft().is_none();
         Needs {
             nodes: view.frame.nodes.len(),
             sides: Sides::of(&view.frame),

@@ -31,7 +31,7 @@ pub(super) fn Note(props: &NoteProps) -> Html {
     let system = use_view(|view| view.setup.system_kind());
     let has_tabs = use_view(|view| {
         let throttled = &view.throttled;
-        view.page == PageView::Full && throttled.scene.is_none() && throttled.task.is_none()
+        view.page == PageView::Full && throttled.lesson.is_none() && throttled.task.is_none()
     });
     let NoteProps { layout, content } = props;
     let counts = has_tabs && !layout.is_narrow() && layout.kind != DisplayKind::Projected;

@@ -84,7 +84,7 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     });
     let is_asking = use_view(|view| {
         view.throttled
-            .scene
+            .lesson
             .as_ref()
             .is_some_and(LessonView::waits_for_answer)
     });

@@ -102,9 +102,9 @@ impl Shown {
                 .collect(),
             step: throttled.step.as_ref().map(|step| step.events.end),
             stop: view.stop().map(|stop| stop.events.end),
-            is_lesson: throttled.scene.is_some(),
+            is_lesson: throttled.lesson.is_some(),
             is_asking: throttled
-                .scene
+                .lesson
                 .as_ref()
                 .is_some_and(LessonView::waits_for_answer),
             modifications: view.modifications(),

@@ -116,7 +116,7 @@ impl Sheet {
         let left = badges + badge_width(&heights) + lane_width(&heights);
         let right = size.width - heights.margin - heights.small * 0.3;
 
-        let is_free = kind == DisplayKind::Projected && view.throttled.scene.is_none();
+        let is_free = kind == DisplayKind::Projected && view.throttled.lesson.is_none();
         let share = if is_free {
             PROJECTED_LOG_SHARE
         } else {
@@ -267,7 +267,7 @@ fn fitting_fields(
     // In a lesson, a key has no column while it is only in the logs, or while the text is not about data.
     let is_about_data = focus.has_catalogs || !focus.keys.is_empty() || !focus.values.is_empty();
     let is_worth_showing = |key: &Rc<[u8]>| {
-        view.throttled.scene.is_none()
+        view.throttled.lesson.is_none()
             || is_about_data && frame.nodes.iter().any(|node| node.held(key).is_some())
     };
     let newest = frame.nodes.iter().max_by_key(|node| node.applied_index());

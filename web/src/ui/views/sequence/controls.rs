@@ -116,7 +116,7 @@ fn moment_of(store: &Store, event: u64) -> u64 {
         store.view(),
         store.query(|session| session.end_of_step(event)),
     );
-    match view.throttled.scene {
+    match view.throttled.lesson {
         Some(_) => end.min(view.frame.events),
         None => end,
     }

@@ -64,7 +64,7 @@ impl Seen {
     fn of(view: &View, is_usable: bool) -> Self {
         let run = &view.throttled;
         // Every question is a part of a lesson.
-        let looks_ahead = is_usable && !view.live && run.scene.is_none();
+        let looks_ahead = is_usable && !view.live && run.lesson.is_none();
         Self {
             now: Moment {
                 events: view.frame.events,
@@ -72,7 +72,7 @@ impl Seen {
             },
             newest: looks_ahead.then_some((run.recorded, view.end)),
             run: (view.runs, run.branch),
-            lesson: run.scene.clone(),
+            lesson: run.lesson.clone(),
             is_playing: view.playing,
             voice: view.voice,
             language: view.language,

@@ -26,10 +26,10 @@ pub struct Objective(
     Vec<Route>,
 );
 
-/// How far a run has come in a [`Objective`].
+/// How far a run has come in an [`Objective`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// One for each route, once the course has looked at a moment.
+    /// One for each route, once the objective has looked at a moment.
     places: Vec<Place>,
     /// The index of the first route that is met.
     met: Option<usize>,
@@ -103,7 +103,8 @@ impl Objective {
             .and_then(|split| words::words_and_symbols(&split.tokens))
             .map_err(|error| error.to_string())?;
         let args = &mut Arguments::new(&words, frame);
-        let parsed = Self::parse_alternatives(args).and_then(|course| args.end().map(|()| course));
+        let parsed =
+            Self::parse_alternatives(args).and_then(|objective| args.end().map(|()| objective));
         parsed.map_err(|error| error.message)
     }
 
@@ -125,7 +126,7 @@ impl Objective {
         Ok(Self(routes))
     }
 
-    /// The condition, if the course is about one moment and has no alternatives.
+    /// The condition, if the objective is about one moment and has no alternatives.
     pub(crate) fn as_plain(&self) -> Option<&Condition> {
         self.0[0].as_plain().filter(|_| self.0.len() == 1)
     }
@@ -145,7 +146,7 @@ impl Objective {
         self.0.iter().flat_map(|route| &route.0)
     }
 
-    /// Looks at the next moment of a run. Returns whether the course is met.
+    /// Looks at the next moment of a run. Returns whether the objective is met.
     pub fn advance(&self, progress: &mut Progress, context: ConditionContext<'_>) -> bool {
         progress.met = None;
         progress.places.resize_with(self.0.len(), Place::default);
@@ -336,7 +337,7 @@ impl Stage {
     }
 }
 
-/// The course as it is typed.
+/// The objective as it is typed.
 impl fmt::Display for Objective {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let routes: Vec<String> = self.0.iter().map(Route::to_string).collect();

@@ -42,6 +42,11 @@ fn a_crate_of_the_core_depends_only_on_lower_ones() {
 }
 
 #[test]
+fn only_the_app_depends_on_its_layers() {
+    expect_none(&manifests::dependencies_on_the_app(&Sources::tracked()));
+}
+
+#[test]
 fn only_outside_programs_use_the_facade() {
     expect_none(&manifests::uses_of_the_facade(&Sources::tracked()));
 }

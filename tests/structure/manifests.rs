@@ -47,6 +47,31 @@ pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
     complaints
 }
 
+/// Complaints about crates of `common/` and `core/` that depend on the app, and about the program if it does so for
+/// anything but building it.
+pub(crate) fn dependencies_on_the_app(sources: &Sources) -> Vec<String> {
+    let names = sources["Cargo.toml"]
+        .lines()
+        .filter_map(|line| Some(line.split_once(" = { path = \"web/")?.0));
+    let of_the_app = Vec::from_iter(names.filter(|name| *name != "glassraft-launcher"));
+    let is_below = |file: &str| {
+        file.ends_with("/Cargo.toml")
+            && ["cli/", "common/", "core/"]
+                .iter()
+                .any(|top| file.starts_with(top))
+    };
+    let mut complaints = Vec::new();
+    for (file, text) in sources.iter().filter(|(file, _)| is_below(file)) {
+        let named = text
+            .lines()
+            .filter_map(|line| line.split(['.', ' ']).next());
+        for name in named.filter(|name| of_the_app.contains(name)) {
+            complaints.push(format!("{file} must not depend on {name}"));
+        }
+    }
+    complaints
+}
+
 /// Complaints about our own code that imports the facade, and would therefore wait for every crate behind it.
 pub(crate) fn uses_of_the_facade(sources: &Sources) -> Vec<String> {
     let own = sources.rust().filter(|(file, _)| {
@@ -61,6 +86,25 @@ pub(crate) fn uses_of_the_facade(sources: &Sources) -> Vec<String> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn the_program_may_build_the_app_but_not_use_its_layers() {
+        let sources = Sources::made_up(&[
+            (
+                "Cargo.toml",
+                "glassraft-model = { path = \"web/layers/model\" }\nglassraft-launcher = { path = \"web/launcher\" }",
+            ),
+            (
+                "cli/Cargo.toml",
+                "glassraft-launcher.workspace = true\nglassraft-model.workspace = true",
+            ),
+            ("web/Cargo.toml", "glassraft-model.workspace = true"),
+        ]);
+        assert_eq!(
+            dependencies_on_the_app(&sources),
+            ["cli/Cargo.toml must not depend on glassraft-model"]
+        );
+    }
 
     #[test]
     fn only_lower_crates_may_be_used() {

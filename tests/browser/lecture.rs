@@ -44,6 +44,17 @@ fn a_clean_start_keeps_the_lesson_before_it() -> Result<()> {
 }
 
 #[test]
+fn the_caption_can_be_read_from_the_back_row() -> Result<()> {
+    with_page("caption-size", PRESENTED, |page| {
+        begin(page)?;
+        let size = "parseFloat(getComputedStyle(document.querySelector('[data-testid=sentence]')).fontSize)";
+        let px = page.session().eval(size)?;
+        ensure!(px.as_f64() >= Some(24.0), "the caption has {px} px");
+        Ok(())
+    })
+}
+
+#[test]
 fn a_typed_value_is_written_and_can_be_recalled() -> Result<()> {
     with_page("own-value", PRESENTED, |page| {
         begin(page)?;

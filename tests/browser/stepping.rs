@@ -48,3 +48,17 @@ fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
         page.check_accessibility()
     })
 }
+
+#[test]
+fn the_left_arrow_key_returns_to_the_stop_before() -> Result<()> {
+    with_page("stepping-back", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        page.click("step-write")?;
+        page.wait_for_text("sentence", "appends")?;
+        let (caption, event) = (step(page)?, page.event()?);
+        ensure!(step(page)? != caption);
+        press(page, "ArrowLeft")?;
+        page.wait_for_attribute("event", "data-event", &event.to_string())?;
+        page.wait_for_text("sentence", &caption)
+    })
+}

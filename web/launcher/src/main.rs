@@ -12,7 +12,7 @@ use lexopt::{Arg, Parser};
 
 const PROGRAM: &str = "\
 Class voting and the command line need the program `glassraft', which
-`cargo install --locked --path cli' installs.";
+`cargo install --locked --profile installation --path cli' installs.";
 
 /// The exit status for a mistake on the command line, as in the program.
 const MISUSED: u8 = 2;

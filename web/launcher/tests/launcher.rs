@@ -162,7 +162,11 @@ fn a_mistake_is_reported_before_anything_is_built() {
     for (arguments, expected, part) in [
         (&["--port", &port][..], 1, "cannot serve the app on port"),
         (&["--port", "http"], 2, "a number from 0 to 65535"),
-        (&["class"], 2, "cargo install --locked --path cli"),
+        (
+            &["class"],
+            2,
+            "cargo install --locked --profile installation --path cli",
+        ),
         (
             &["--port", "0"],
             1,

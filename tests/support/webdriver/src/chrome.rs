@@ -26,8 +26,8 @@ const FLAGS: [&str; 11] = [
 /// With reduced motion, a step shows its end at once.
 const REDUCED_MOTION: &str = "--force-prefers-reduced-motion";
 
-/// Each page would otherwise start a process, which checks and compiles the app anew. Only the headless shell works
-/// this way, and a page that crashes ends the whole browser.
+/// Without this flag, the browser starts a process for each page, and compiles the app again in each. Only the headless
+/// shell works with it, and a page that crashes then takes the whole browser down.
 const ONE_PROCESS: &str = "--single-process";
 
 /// The names of the browser on the search path.

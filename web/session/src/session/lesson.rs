@@ -4,7 +4,7 @@
 //! next [`Pause`], and waits there. An action of the user starts a branch, as it does anywhere in
 //! the past, and the lesson's own branch stays as it is.
 //!
-//! A step can begin the run anew. Then the lesson has several runs, and the session shows that of the present pause.
+//! A step can start a new run. The lesson then has several runs, and the session shows the one with the current pause.
 
 use std::rc::Rc;
 

@@ -27,7 +27,7 @@ pub(super) struct LessonProgress {
     pub(super) charts: Rc<[Option<Rc<Experiment>>]>,
     /// The view that the lesson chooses for each pause.
     pub(super) pictures: Vec<Option<Picture>>,
-    /// The number of the run that the session shows: a step can begin the run anew.
+    /// The number of the run that the session shows, because a step can start a new run.
     pub(super) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.
     pub(super) other_runs: SortedMap<usize, Branches>,

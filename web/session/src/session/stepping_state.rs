@@ -28,7 +28,7 @@ pub(super) struct Parts<'a> {
     pub(super) playback: &'a mut Playback,
 }
 
-/// What decides how the run goes on after its newest event.
+/// Who drives the run beyond its latest event: the console, a lesson or another process.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) enum Driver {
     Console,

@@ -13,6 +13,7 @@ use super::instant::{earlier, node_event};
 pub struct ReadResult {
     /// The node beside which the client runs.
     pub node: NodeId,
+    pub key: Bytes,
     /// `None` if there is no such key.
     pub value: Option<Bytes>,
     /// If the result is stale, a node that had applied a later write before the read began, and what it holds.
@@ -106,6 +107,7 @@ impl ReadResult {
                     node.held(&key).map(|held| Bytes::copy_from_slice(&held)),
                 )
             }),
+            key,
             value,
         })
     }

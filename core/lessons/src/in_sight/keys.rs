@@ -8,6 +8,7 @@ use glassraft_run::{Frame, NodeFrame};
 
 use crate::scene::Named;
 
+use super::difference::first_conflict;
 use super::entries::add;
 
 /// No picture shows more keys than this.
@@ -90,10 +91,12 @@ impl WantedKeys {
             add(&mut by_rank, Rc::clone(&by_age[0]));
         }
         let essential = by_rank.len().min(MAX_KEYS);
+        let disputed = disputed_keys(frame);
         let others = by_age
             .first()
             .into_iter()
             .chain(named.values.iter().filter_map(key_of))
+            .chain(&disputed)
             .chain(&by_age);
         for key in others {
             add(&mut by_rank, Rc::clone(key));
@@ -102,6 +105,14 @@ impl WantedKeys {
             writes,
             by_rank,
             essential,
+        }
+    }
+
+    /// Ranks the key that a caption is about before all but the essential ones.
+    pub fn prefer(&mut self, key: &Rc<[u8]>) {
+        if !self.by_rank[..self.essential].contains(key) {
+            self.by_rank.retain(|other| other != key);
+            self.by_rank.insert(self.essential, Rc::clone(key));
         }
     }
 
@@ -137,6 +148,31 @@ impl WantedKeys {
             .filter_map(|key| key.or_else(|| others.pop_first()));
         shown.cloned().collect()
     }
+}
+
+/// The keys of the writes that conflict with the most up-to-date log, the newest of each node first.
+fn disputed_keys(frame: &Frame) -> Vec<Rc<[u8]>> {
+    let nodes = || frame.nodes.iter().filter(|_| frame.workload.clients == 0);
+    let newest = nodes().max_by_key(|node| (node.term_at(node.last_index()), node.last_index()));
+    let mut keys = Vec::new();
+    for node in nodes() {
+        let Some(first) = newest.and_then(|other| first_conflict(node, other)) else {
+            continue;
+        };
+        let entries = node.newest_entries().take(MAX_SEARCHED);
+        for subject in entries
+            .take_while(|entry| entry.index() >= first)
+            .map(Subject::of_entry)
+        {
+            keys.extend(
+                subject
+                    .written_key()
+                    .filter(|_| !frame.is_background(&subject))
+                    .map(Rc::from),
+            );
+        }
+    }
+    keys
 }
 
 /// The writes in the most up-to-date log. There are none unless the log is read from its start, because the

@@ -52,8 +52,10 @@ impl Session {
             Arrangement::Members(_) => (Undoable::Members, texts::lab::members()),
         };
         // A change of members that is under way ends first, because the next script relies on the new member.
-        let last = self.recording().actions.last();
-        if self.is_in_script() && last.is_some_and(|it| matches!(it.action, Action::Join { .. })) {
+        let mut actions = self.recording().actions.iter().map(|it| &it.action);
+        let last =
+            actions.rfind(|it| !matches!(it, Action::Partition { .. } | Action::Link { .. }));
+        if self.is_in_script() && matches!(last, Some(Action::Join { .. })) {
             self.show_newest();
         }
         self.begin_undo_step(Some(kind))?;

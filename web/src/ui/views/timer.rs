@@ -13,6 +13,9 @@ const STEPS: f64 = 120.0;
 
 const FEW_STEPS: f64 = 8.0;
 
+/// Between two heartbeats an arc stays shorter than this, and hardly moves. All such arcs are painted together, and less often.
+const SHORT: f64 = 0.12;
+
 /// A circle around the origin, of which this part is filled.
 pub(super) fn arc(radius: f64, part: f64) -> Html {
     let whole = TAU * radius;
@@ -33,5 +36,11 @@ pub(super) fn passed(view: &View, node: NodeId) -> Option<f64> {
     } else {
         STEPS
     };
-    Some((timer.progress(view.now) * steps).floor() / steps)
+    let is_calm = view.playing && timer.progress(view.now) < SHORT;
+    let now = if is_calm {
+        view.throttled.now
+    } else {
+        view.now
+    };
+    Some((timer.progress(now) * steps).floor() / steps)
 }

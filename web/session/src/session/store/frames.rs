@@ -1,11 +1,12 @@
-//! The loop over animation frames. It stops while nothing moves.
+//! The loop over animation frames. It stops while nothing moves, and rests between frames while only heartbeats do.
 
 use std::rc::Rc;
 
 use gloo::render::request_animation_frame;
+use gloo::timers::callback::Timeout;
 
 use crate::browser;
-use crate::model::Notice;
+use crate::model::{Notice, Speed};
 
 use super::{Store, THROTTLE_MS};
 
@@ -14,6 +15,13 @@ const MAX_PASSED_MS: f64 = 100.0;
 
 /// How long the core may work in a frame, in ms. The rest of the 16 ms is for drawing.
 const BUDGET_MS: f64 = 6.0;
+
+/// While only heartbeats and timers move, the next frame is requested this long after the start of the last, in ms. On a usual
+/// display, that leaves out every second frame.
+const REST_MS: u32 = 30;
+
+/// A browser whose frames are further apart than this, in ms, has none to leave out.
+const SLOW_FRAME_MS: f64 = 55.0;
 
 impl Store {
     /// Requests the next frame if anything moves, and cancels it if not.
@@ -43,6 +51,10 @@ impl Store {
         let now = browser::now_ms();
         let last = self.0.last_frame_ms.replace(Some(now));
         let passed_ms = last.map_or(0.0, |last| (now - last).clamp(0.0, MAX_PASSED_MS));
+        let rests = last.is_some() && passed_ms < SLOW_FRAME_MS && self.is_idle();
+        self.0
+            .rest
+            .replace(rests.then(|| Timeout::new(REST_MS, self.weakly(Self::schedule_frame))));
         let mut view = (*self.view()).clone();
         let was_busy = view.busy;
         let (needed_time, result) = {
@@ -60,6 +72,26 @@ impl Store {
         let is_throttle_over = now - self.0.throttled_at_ms.get() >= THROTTLE_MS;
         self.conclude(view, is_throttle_over || was_busy || has_ended);
         *self.0.next_frame.borrow_mut() = None;
-        self.schedule_frame();
+        if !rests {
+            self.schedule_frame();
+        }
+    }
+
+    /// Whether no message carries news, and no work waits for the next frame.
+    fn is_idle(&self) -> bool {
+        let (view, session) = (self.view(), self.0.session.borrow());
+        let has_work = view.busy
+            || view.speed == Speed::Max
+            || session.needs_time()
+            || session.next_stop().is_some()
+            || session.playback.wait().is_at_full_speed();
+        let frame = &view.frame;
+        let has_clients = frame.workload.clients > 0 || !frame.requests.is_empty();
+        !has_work
+            && !has_clients
+            && frame
+                .in_flight
+                .iter()
+                .all(|message| frame.news(&message.packet).is_none())
     }
 }

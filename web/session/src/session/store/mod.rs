@@ -39,6 +39,7 @@ use glassraft_lessons::scene::Picture;
 use glassraft_run::{BranchId, StepKind};
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
+use gloo::timers::callback::Timeout;
 use gloo::utils::{document, window};
 
 use crate::browser::{self, Connection};
@@ -78,6 +79,8 @@ struct Inner {
     next_listener: Cell<u64>,
     /// The requested animation frame. Dropping it cancels the request.
     next_frame: RefCell<Option<AnimationFrame>>,
+    /// The wait before that request, while the cluster is idle.
+    rest: RefCell<Option<Timeout>>,
     /// The time of the last frame; `None` after a pause.
     last_frame_ms: Cell<Option<f64>>,
     /// When the throttled view was renewed.
@@ -168,6 +171,7 @@ impl Store {
             listeners: RefCell::default(),
             next_listener: Cell::default(),
             next_frame: RefCell::default(),
+            rest: RefCell::default(),
             last_frame_ms: Cell::default(),
             throttled_at_ms: Cell::default(),
             address_bar,

@@ -8,7 +8,7 @@ use glassraft_run::News;
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 use yew::prelude::*;
 
-use crate::model::{MessageFlag, as_shown};
+use crate::model::{MenuTarget, MessageFlag, as_shown};
 use crate::session::{Store, View, use_store, use_view};
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::geometry::{Area, Point};
@@ -82,6 +82,11 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     });
     let arrived = reply.and_then(|(packet, saying)| arrived(&packet, saying, props, &mut space));
     let places = places(&messages, &store.view(), props, &mut space);
+    let middles = messages
+        .iter()
+        .zip(&places)
+        .filter_map(|(message, place)| Some((message.sent, place.as_ref()?.middle)));
+    let open_menu = use_menu(middles.collect(), props.open_menu.clone());
     let mut named: Vec<MessageKind> = Vec::new();
     let marks = messages.iter().enumerate().filter_map(|(number, message)| {
         let MovingMessage { sent, packet, flag, lost, .. } = *message;
@@ -107,16 +112,33 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             <g key={sent.0}>
                 if let Some(way) = way { <path class="way" d={way.path()} /> }
                 <g transform={format!("translate({:.1} {:.1})", on_way.x, on_way.y)}>
-                    <g class="detour" transform={format!("translate({:.1} {:.1})", middle.x - on_way.x, middle.y - on_way.y)}>
+                    <g class={(!system.is_heartbeat(&packet)).then_some("detour")}
+                        transform={format!("translate({:.1} {:.1})", middle.x - on_way.x, middle.y - on_way.y)}>
                         <Mark {sent} {packet} {news} {flag} {lost} {paused} {voice} {own_type} {label} {scale} {font}
-                            {saying} on_point={props.on_point.clone()}
-                            open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (middle.x + 10.0, middle.y + 10.0)))} />
+                            {saying} on_point={props.on_point.clone()} open_menu={&open_menu} />
                     </g>
                 </g>
             </g>
         })
     });
     html! { <><g>{ for marks }</g>{ arrived }</> }
+}
+
+/// Opens the menu of a message where that is now. The callback stays the same, so that a message moves without being rendered again.
+#[hook]
+fn use_menu(middles: Vec<(EventId, Point)>, open_menu: Callback<OpenMenu>) -> Callback<MenuTarget> {
+    let latest = use_mut_ref(Vec::new);
+    latest.replace(middles);
+    use_callback(open_menu, move |target, open| {
+        let found = latest
+            .borrow()
+            .iter()
+            .copied()
+            .find(|(sent, _)| target == MenuTarget::Message(*sent));
+        if let Some((_, Point { x, y })) = found {
+            open.emit(OpenMenu::new(target, (x + 10.0, y + 10.0)));
+        }
+    })
 }
 
 /// The reply that has arrived at the moment at which the run is paused. It stands at its receiver.

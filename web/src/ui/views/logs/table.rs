@@ -201,8 +201,10 @@ fn modified(sheet: &Sheet) -> Option<Html> {
     );
     let room = sheet.log_right - sheet.log_left;
     let fits = sheet.names_changes && text_em(&whole) * BOLD * heights.small <= room;
+    // Above short logs, the label also uses the gap before them.
+    let overhang = (text_em(short) * BOLD * heights.small - room).clamp(0.0, heights.small / 2.0);
     Some(html! {
-        <text class="modified" x={px(sheet.log_left)} y={px(heights.header_line(true))} dy="0.36em"
+        <text class="modified" x={px(sheet.log_left - overhang)} y={px(heights.header_line(true))} dy="0.36em"
             font-size={px(heights.small)} data-testid="modified">
             <title>{ sheet.about_broken_rules.clone() }</title>{ if fits { &whole } else { short } }
         </text>

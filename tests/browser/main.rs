@@ -42,6 +42,7 @@ mod paper_raft;
 mod practice;
 mod program;
 mod remote;
+mod rows;
 mod rules;
 mod scenes;
 mod search;

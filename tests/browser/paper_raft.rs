@@ -84,6 +84,7 @@ fn snapshots_and_membership_changes_need_no_console() -> Result<()> {
             .click("[data-testid=\"hand-call\"] option[value=\"InstallSnapshot\"]")?;
         page.click("hand-deliver")?;
         page.wait_for_attribute("rules-step", "data-rule", "save_snapshot")?;
+        page.click("variables")?;
         page.wait_for_text("arrival", "lastIncludedTerm")?;
         page.wait_for_text("picture", "log has not been shortened")?;
         choose_at(page, leader, "menu-change-members")?;

@@ -22,6 +22,11 @@ fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
         page.wait_for_text("questions", "What happens if")?;
         page.click("step-write")?;
         page.wait_for_text("sentence", "appends")?;
+        ensure!(
+            page.count("arrival")? == 0,
+            "the variables are shown unasked"
+        );
+        page.click("variables")?;
         let (mut captions, mut commit) = (String::new(), None);
         // The first screen has a random seed, so the order of the stops varies.
         while captions.matches("acknowledgement arrives").count() < 4

@@ -50,7 +50,8 @@ fn a_presenter_sets_equal_timeouts_with_three_clicks() -> Result<()> {
 fn the_futures_of_an_election_lead_to_an_example_and_back() -> Result<()> {
     with_page("futures", ELECTED, |page| {
         press(page, "1")?;
-        page.click("futures-winner")?;
+        page.click("more-questions")?;
+        page.click("what-if-winner")?;
         page.wait_for_text("futures-summary", "a sample of 200")?;
         page.check_accessibility()?;
         page.click("open-future")?;

@@ -113,6 +113,7 @@ fn a_typed_table_is_answered_and_played_while_the_run_waits() -> Result<()> {
         page.click("open-table")?;
         page.click("start-table")?;
         page.wait_for_attribute("node-1", "data-last", "7")?;
+        page.click("variables")?;
         page.wait_for_text("rules-step", "n5: currentTerm 4, votedFor n1, lastIndex 6")?;
         page.click("edit-logs")?;
         page.wait_for_text("card-survival", "Entries 1 and 2.")

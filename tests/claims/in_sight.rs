@@ -1,5 +1,5 @@
-//! Whatever a step of a lesson, its question or a task names is in the picture at every size, and so is every entry in
-//! which the logs differ.
+//! Whatever a step of a lesson, its question or a task names is in the picture at every size, and so are the newest entry
+//! and the start of every conflict.
 
 use std::collections::BTreeSet;
 use std::mem::discriminant;
@@ -9,7 +9,6 @@ use glassraft_explanation::narration::Subject;
 use glassraft_lessons::scene::{Picture, SceneSource, SpanStyle, Text, built_in_scenes};
 use glassraft_lessons::task::{TaskSource, built_in_tasks};
 use glassraft_run::Frame;
-use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, EventKind};
 use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
@@ -189,24 +188,6 @@ fn shows(html: &Html, name: &Name) -> bool {
     }
 }
 
-/// The indexes at which the logs differ, but which have no place of their own in the Cluster view.
-fn folded_differences(html: &Html, frame: &Frame) -> Vec<u64> {
-    let own: BTreeSet<u64> = html
-        .select(&selector(".log-line > .chip:not(.stack)"))
-        .filter_map(|cell| cell.attr("data-index")?.parse().ok())
-        .collect();
-    let last = frame.nodes.iter().map(|node| node.last_index()).max();
-    let differs = |index: &u64| {
-        let known = frame.nodes.iter().filter(|node| node.first_index <= *index);
-        let terms: BTreeSet<_> = known
-            .map(|node| node.entry(*index).map(LogEntry::term))
-            .collect();
-        terms.len() > 1
-    };
-    let folded = (1..=last.unwrap_or(0)).filter(|index| !own.contains(index));
-    folded.filter(differs).collect()
-}
-
 /// What is wrong with the shown moment on any screen. `turn` chooses the one on which every mark is checked.
 fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) -> Vec<String> {
     let (view, mut wrong) = (store.view(), Vec::new());
@@ -224,10 +205,9 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
             errors.push("commitIndex is not on the projector".to_owned());
         }
         if view.picture == Picture::Cluster && drawn.contains("data-index") {
-            let folded = folded_differences(&html, &view.frame);
-            errors.extend(
-                (!folded.is_empty()).then(|| format!("the logs differ in the folded {folded:?}")),
-            );
+            let mut folded = marks::rows::never_folded(&view.frame);
+            folded.retain(|index| !shows(&html, &Name::Index(*index)));
+            errors.extend((!folded.is_empty()).then(|| format!("{folded:?} are folded")));
         }
         // Names change what is folded, so the picture is held to the nodes once more.
         if place == turn % (SCREENS.len() + SMALL_SCREENS.len())
@@ -307,48 +287,4 @@ fn wording_changes_the_picture_only_in_a_lesson_that_declares_nothing() {
     assert_ne!(with, without);
     assert_eq!(drawn(silence, "focus catalogs"), with);
     assert_eq!(drawn(mention, "focus nothing"), without);
-}
-
-/// The 40 entries that a node has missed have room on a page, but not on a phone.
-#[test]
-fn a_difference_is_folded_only_if_it_has_no_room_and_then_it_is_marked() {
-    let writes = "etcdctl put /shelf/4 dune\n".repeat(40);
-    let source = format!(
-        "---\ntitle: A gap\nnodes: 5\nseed: 7\n---\n\n## A gap\n\nA node misses many writes.\n\n\
-         ```console\nuntil leader and quiet\nkill n5\n{writes}expect last = 1 on n5\n```\n"
-    );
-    let store = Store::still_lesson(SceneSource::Text(source));
-    let [page, _, phone] = SCREENS;
-    for (screen, has_room) in [(page, true), (phone, false)] {
-        let html = Html::parse_fragment(&still::html(&store, screen));
-        let is_marked = html.select(&selector(".stack .unequal")).next().is_some();
-        let is_whole = folded_differences(&html, &store.view().frame).is_empty();
-        assert_eq!(
-            (is_whole, is_marked),
-            (has_room, !has_room),
-            "{}",
-            screen.name
-        );
-    }
-}
-
-/// The entries that a crashed leader has missed show their indexes and values, although no text names them.
-#[test]
-fn entries_that_differ_are_legible() {
-    let values = ["emma", "solaris", "walden", "ubik", "kim"];
-    let writes = values
-        .map(|value| format!("n2$ etcdctl put /shelf/4 {value}\n"))
-        .concat();
-    let store = Store::still_lesson(SceneSource::Text(format!(
-        "---\ntitle: A gap\nnodes: 5\nseed: 7\n---\n\n## A gap\n\nA node misses writes.\n\n\
-         ```console\nuntil leader n1 and quiet\nkill n1\nuntil leader and quiet\n{writes}expect last = 1 on n1\n```\n"
-    )));
-    for screen in &SCREENS[..2] {
-        let html = Html::parse_fragment(&still::html(&store, *screen));
-        for (value, index) in values.into_iter().zip(3..) {
-            let is_legible =
-                has_words(&html, ".log-line text", value) && shows(&html, &Name::Index(index));
-            assert!(is_legible, "{value} on the {}", screen.name);
-        }
-    }
 }

@@ -48,6 +48,7 @@ mod named;
 mod played;
 mod programs;
 mod projected;
+mod rows;
 mod rules;
 mod sentences;
 mod sequence;

@@ -183,3 +183,14 @@ pub(super) fn without_key(name: &str, subject: &Subject) -> String {
         name.to_owned()
     }
 }
+
+/// The key and the value in a text such as `x=5`. With a single key, a caption gives only the value.
+pub(super) fn held_value(text: &str) -> (impl Fn(&[u8]) -> bool, &str) {
+    let (named, value) = text.split_once('=').unwrap_or(("…", text));
+    let is_key = move |key: &[u8]| {
+        named
+            .strip_prefix('…')
+            .map_or(key == named.as_bytes(), |end| key.ends_with(end.as_bytes()))
+    };
+    (is_key, value)
+}

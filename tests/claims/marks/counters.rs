@@ -148,7 +148,8 @@ fn check_copies(
     let subject = Subject::of_entry(entry);
     let named = said.rsplit_once(": ").map_or(&*title, |(name, _)| name);
     let (name, term) = named.rsplit_once(" (").unwrap_or((named, ""));
-    let is_named = name.is_empty() || names(name, entry) || is_key(name, entry);
+    let is_named = !name.is_empty()
+        && (name == format!("#{index}") || names(name, entry) || is_key(name, entry));
     ensure(
         is_named && (term.is_empty() || term.ends_with(&format!(" {})", entry.term()))),
         || format!("“{named}” is not entry {index}"),

@@ -1,6 +1,8 @@
 //! The logs: which entries a node has, their terms and values, and what is committed, on disk and about to be
 //! overwritten.
 
+use std::ops::RangeInclusive;
+
 use glassraft_base::Role;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame, NodeState};
@@ -16,71 +18,135 @@ use super::nodes::known_commit;
 use super::rendered::{Rendered, is_acknowledged};
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
-    rendered.read(".log-line");
+    let rows = super::rows::shown(rendered);
     for column in rendered.read(".column") {
         let node = node_in(column, "data-column")
             .and_then(|node| rendered.frame.node(node))
             .ok_or("a column of no node")?;
-        let last_indices = rendered.frame.nodes.iter().map(|other| other.last_index());
         let cells = inside(column, ".log-line > g:not(.applied)");
-        check_log(&cells, rendered, node, last_indices.max().unwrap_or(0))
-            .map_err(|error| format!("the log of {}: {error}", node.node))?;
-        for label in inside(column, ".index text") {
-            let above: u64 = attribute(label, "data-above").parse().unwrap_or(0);
-            let held = above.min(node.last_index());
-            let is_range = held > 1 && has(column, &format!(".stack[data-index='{above}']"));
-            let expected = format!("{}{held}", if is_range { "1–" } else { "" });
-            ensure(text(label) == expected, || {
-                format!("“{}” stands above {expected}", text(label))
-            })?;
+        ensure(cells.len() == rows.len(), || {
+            format!("{} has other rows", node.node)
+        })?;
+        for (cell, row) in cells.iter().zip(&rows) {
+            check_cell(*cell, rendered, node, row)
+                .map_err(|error| format!("the log of {} at {row:?}: {error}", node.node))?;
         }
+        check_applied(column, &cells, node, &rows)?;
         let labels = texts(column, ".kept");
         check_disk(&labels, node).map_err(|error| format!("the disk of {}: {error}", node.node))?;
     }
     Ok(())
 }
 
-/// A viewer takes the log to have the shown entries, and all older ones in the stack.
-fn check_log(
-    cells: &[ElementRef<'_>],
+fn check_cell(
+    cell: ElementRef<'_>,
     rendered: &Rendered<'_>,
     node: &NodeFrame,
-    newest: u64,
+    row: &RangeInclusive<u64>,
 ) -> Result<(), String> {
-    let frame = rendered.frame;
-    let committed = known_commit(rendered, node);
-    let mut next = 1;
-    for cell in cells {
-        let index: u64 = attribute(*cell, "data-index").parse().unwrap_or(0);
-        // Nodes that have none of the older entries have a gap in place of the stack.
-        let stands_for_older = next == 1 && index > 1 && !has_class(*cell, "chip");
-        let is_stack = has_class(*cell, "stack");
-        if is_stack {
-            ensure(next == 1, || format!("a stack follows after {}", next - 1))?;
-        } else if !stands_for_older && !frame.has_kubernetes() {
-            ensure(index == next, || {
-                format!("entry {index} follows after {}", next - 1)
-            })?;
-        }
-        next = index + 1;
-        match node.entry(index) {
-            Some(entry) if !is_stack => {
-                check_entry(*cell, rendered, node, (entry, committed))
-                    .map_err(|error| format!("entry {index}: {error}"))?;
-            }
-            Some(_) => {}
-            None => {
-                let has_some = index < node.first_index || is_stack && node.last_index() > 0;
-                ensure(has_class(*cell, "gap") != has_some, || {
-                    format!("entry {index} is shown, but there is none")
-                })?;
-            }
-        }
-    }
+    let (first, last) = (*row.start(), node.last_index().min(*row.end()));
     ensure(
-        cells.is_empty() || next == newest + 1 || frame.has_kubernetes(),
-        || format!("the last shown entry is {}, and not {newest}", next - 1),
-    )
+        attribute(cell, "data-index") == row.end().to_string(),
+        || "it is in another row".to_owned(),
+    )?;
+    ensure(has_class(cell, "gap") == (last < first), || {
+        "the log ends elsewhere".to_owned()
+    })?;
+    let (committed, said) = (
+        known_commit(rendered, node),
+        texts(cell, "text:not(.term)").concat(),
+    );
+    match node.entry(last) {
+        _ if last < first => {
+            return ensure(text(cell).is_empty(), || "a gap has a text".to_owned());
+        }
+        None if last == *row.end() => {
+            return ensure(["", "snapshot"].contains(&&*text(cell)), || {
+                format!("a snapshot says “{said}”")
+            });
+        }
+        Some(entry) if first == *row.end() => {
+            return check_entry(cell, rendered, node, (entry, committed));
+        }
+        _ => {}
+    }
+    let (count, of) = (last - first + 1, row.end() - first + 1);
+    let counts = if count == of {
+        [format!("{count} entries"), format!("×{count}")]
+    } else {
+        [format!("{count} of {of}"), format!("{count}/{of}")]
+    };
+    ensure(said.is_empty() || counts.contains(&said), || {
+        format!("“{said}”, but it has {count}")
+    })?;
+    let mut terms =
+        Vec::from_iter((first..=last).map(|index| node.entry(index).map(LogEntry::term)));
+    terms.dedup();
+    let colours = terms
+        .iter()
+        .rev()
+        .take(12)
+        .map(|own| own.map(|term| format!("term-{}", term % 8)));
+    let stripes = if terms.len() > 1 {
+        inside(cell, ".stripes > g")
+    } else {
+        vec![cell]
+    };
+    let drawn = stripes.iter().rev().map(|stripe| {
+        stripe
+            .value()
+            .classes()
+            .find(|class| class.starts_with("term-"))
+            .map(str::to_owned)
+    });
+    ensure(drawn.eq(colours), || {
+        format!("its colours are not those of {terms:?}")
+    })?;
+    let marks = [
+        has_class(cell, "uncommitted"),
+        has(cell, ".unsynced"),
+        has_class(cell, "doomed"),
+    ];
+    let facts = [
+        last > committed && last >= node.first_index,
+        last > node.synced && last >= node.first_index,
+        will_be_overwritten(rendered.frame, node, first),
+    ];
+    ensure(marks == facts, || {
+        format!("its marks are {marks:?} instead of {facts:?}")
+    })
+}
+
+/// The arrow to the catalog begins in the row of the last applied entry.
+fn check_applied(
+    column: ElementRef<'_>,
+    cells: &[ElementRef<'_>],
+    node: &NodeFrame,
+    rows: &[RangeInclusive<u64>],
+) -> Result<(), String> {
+    let number = |element, name| attribute(element, name).parse::<f64>().unwrap_or(f64::NAN);
+    let row = rows
+        .iter()
+        .position(|own| own.contains(&node.applied_index().min(node.last_index())));
+    let expected = row.filter(|_| node.role().is_some() && has(column, ".askable"));
+    let is_so = match (inside(column, ".applied circle").first(), expected) {
+        (Some(start), Some(place)) => {
+            let shape = inside(cells[place], "rect")[0];
+            let (below, height) = (
+                number(*start, "cy") - number(shape, "y"),
+                number(shape, "height"),
+            );
+            (-0.2..=1.2).contains(&(below / height))
+        }
+        (start, place) => start.is_none() && place.is_none(),
+    };
+    ensure(is_so, || {
+        format!(
+            "the arrow of {} is not at entry {}",
+            node.node,
+            node.applied_index()
+        )
+    })
 }
 
 fn check_entry(

@@ -15,6 +15,7 @@ mod network;
 mod nodes;
 mod notes;
 mod rendered;
+pub(super) mod rows;
 
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::Run;
@@ -28,6 +29,7 @@ type Check = fn(&Rendered<'_>) -> Result<(), String>;
 
 const CHECKS: &[Check] = &[
     nodes::check,
+    rows::check,
     logs::check,
     catalogs::check,
     counters::check,

@@ -2,7 +2,6 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_base::Role;
 use glassraft_run::NodeFrame;
 
 use super::element::{attribute, ensure, text, texts};
@@ -123,13 +122,6 @@ pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
 /// “+ 3 keys, the same everywhere”, or the names of the shown keys on a phone.
 fn check_notes(rendered: &Rendered<'_>) -> Result<(), String> {
     let frame = rendered.frame;
-    rendered.read(".first-click").iter().try_for_each(|_| {
-        let leads = frame
-            .nodes
-            .iter()
-            .any(|node| node.role() == Some(Role::Leader));
-        ensure(leads, || "there is no leader to click".to_owned())
-    })?;
     for note in rendered.read(".keys-note").into_iter().map(text) {
         let most = frame.nodes.iter().map(|node| keys(node)).max().unwrap_or(0);
         let is_so = match note.strip_prefix("+ ") {
@@ -149,7 +141,7 @@ fn check_notes(rendered: &Rendered<'_>) -> Result<(), String> {
                 !rendered.peek(".askable").is_empty()
             }
             None if note == "The catalogs are empty." => most == 0,
-            None => note.starts_with("Catalogs: ") || note.starts_with("Click the "),
+            None => note.starts_with("Catalogs: "),
         };
         ensure(is_so, || format!("“{note}”, but a catalog has {most} keys"))?;
     }

@@ -7,6 +7,7 @@ use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent};
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;
 use crate::claims::named;
+use crate::claims::named::held_value;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
@@ -93,7 +94,9 @@ pub(super) const CLAIMS: &[Claim] = &[
             let [kv] = &range.kvs[..] else {
                 return false;
             };
-            String::from_utf8_lossy(&kv.value) == args.text(1).replace("an empty value", "")
+            let (is_key, value) = held_value(args.text(1));
+            is_key(&kv.key)
+                && String::from_utf8_lossy(&kv.value) == value.replace("an empty value", "")
         },
     },
     Claim {

@@ -8,6 +8,7 @@ use glassraft_run::{NodeFrame, NodeState};
 
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::{Moment, is_majority};
+use crate::claims::named::held_value;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
@@ -236,11 +237,13 @@ fn are_empty(moment: &Moment<'_>) -> bool {
 }
 
 /// Whether a node has this value of a key that has changed since.
-fn still_says(moment: &Moment<'_>, node: &NodeFrame, value: &str) -> bool {
+fn still_says(moment: &Moment<'_>, node: &NodeFrame, said: &str) -> bool {
+    let (is_key, value) = held_value(said);
     let newest = running(moment).max_by_key(|other| other.revision);
     node.keyspace.iter().any(|(key, version)| {
         let new = newest.and_then(|newest| newest.keyspace.get(key));
-        String::from_utf8_lossy(&version.kv.value) == value
+        is_key(key)
+            && String::from_utf8_lossy(&version.kv.value) == value
             && new.is_none_or(|new| new.kv.value != version.kv.value)
     })
 }

@@ -4,6 +4,8 @@ use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::recent_keys;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
 
+use crate::claims::named::held_value;
+
 use super::super::claim::Claim;
 use super::super::moment::{Moment, is_majority};
 use super::super::named::is_entry;
@@ -179,14 +181,12 @@ pub(super) const CLAIMS: &[Claim] = &[
             "That is stale: {node} has already deleted the key.",
         ],
         holds: |moment, args| {
-            let (newer, shown) = (
-                moment.node(args.node(0)),
-                args.text(1).trim_end_matches('…'),
-            );
+            let (is_key, shown) = held_value(args.text(1).trim_end_matches('…'));
+            let newer = moment.node(args.node(0));
             let keys = recent_keys(&moment.after, 64);
             newer.applied > is(moment).applied
                 && (shown.is_empty()
-                    || keys.iter().any(|key| {
+                    || keys.iter().filter(|key| is_key(key)).any(|key| {
                         newer
                             .held(key)
                             .is_some_and(|value| value.starts_with(shown.as_bytes()))
@@ -199,7 +199,12 @@ pub(super) const CLAIMS: &[Claim] = &[
 pub(super) const PRINTED: &[Claim] = &[
     Claim {
         says: &["The client at {node} reads {text}."],
-        holds: |moment, args| prints(moment, &format!("\"{}", args.text(1).trim_end_matches('…'))),
+        holds: |moment, args| {
+            prints(
+                moment,
+                &format!("\"{}", held_value(args.text(1)).1.trim_end_matches('…')),
+            )
+        },
     },
     Claim {
         says: &["The client at {node} is told that the key does not exist."],

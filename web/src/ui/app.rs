@@ -259,7 +259,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
-    .undo-redo button, .offer-list button, .futures-link, \
+    .undo-redo button, .offer-list button, .futures-link, .explain > .variables, \
     .lab-buttons button, .time-tools button, .program-output button, .headline .broken, .keys-note button";
 
 fn listen_to_clicks() -> EventListener {

@@ -1,6 +1,7 @@
 //! The sentence about what is shown: above the view, and as the title of its pictures.
 
 use glassraft_base::Micros;
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::Highlight;
 use glassraft_lessons::scene::{Pause, PlayedScene, Text};
 
@@ -86,13 +87,25 @@ pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
             options.is_some_and(|options| options.pre_vote)
         });
     let situation = &view.throttled.situation;
-    let consequence = words::after(system, cause, situation, has_pre_vote);
+    let keyed = |phrase, about| {
+        if view.names_keys() {
+            words::keyed::situation(phrase, about, &view.throttled.frame)
+        } else {
+            phrase
+        }
+    };
+    let consequence =
+        words::after(system, cause, situation, has_pre_vote).map(|phrase| keyed(phrase, situation));
     // What follows is often the answer.
     let scene = view.throttled.lesson.as_ref();
     let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
-    Some(match after {
+    let whole = match after {
         Some(after) => sentence.then(after),
         None => sentence,
+    };
+    Some(match cause {
+        Sentence::Quiet(quiet) => keyed(whole, quiet),
+        _ => whole,
     })
 }
 

@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = Katalog anklicken, um zu lesen oder zu schreiben.
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = Katalog antippen, um zu lesen oder zu schreiben.
+
 # open = Read or write…
 open = Lesen oder schreiben …
 

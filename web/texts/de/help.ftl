@@ -133,11 +133,11 @@ term = Eintrag aus Term 4, in dessen Farbe
 # missing = entry that this node lacks
 missing = Eintrag, der diesem Knoten fehlt
 
-# older = six older entries
-older = sechs ältere Einträge
+# older = six folded entries, striped if their terms differ
+older = sechs zusammengefasste Einträge, mit einem Streifen je Term
 
-# unequal = the logs differ in those older entries
-unequal = die Logs unterscheiden sich in diesen älteren Einträgen
+# subject-row = the row that the caption is about
+subject-row = die Zeile, von der der Satz handelt
 
 # compacted = entry replaced by a snapshot
 compacted = durch einen Snapshot ersetzter Eintrag

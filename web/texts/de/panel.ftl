@@ -10,9 +10,6 @@ events = Ereignisse
 # lab = Faults
 lab = Fehler
 
-# spreads = How { $value } is replicated
-spreads = Wie { $value } repliziert wird
-
 # next-step = Next step
 next-step = Schritt vor
 

@@ -88,8 +88,14 @@ timeline = Zeitleiste, die zeigt, wer Leader ist. Klicke oder ziehe, um zu einem
 # seconds = { $seconds } s
 seconds = { $seconds } s
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node } führt
+# term-of = { $term }: { $leader }
+term-of = { $term }: { $leader }
+
+# no-leader = no leader
+no-leader = kein Leader
+
+# no-primary = no primary
+no-primary = kein Primary
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

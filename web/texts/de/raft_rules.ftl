@@ -134,11 +134,17 @@ committed-prefix = Liegt prevLogIndex unter commitIndex, überspringe die Anfrag
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = Zu früh ansetzende Anfrage überspringen
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = Überspringe eine Anfrage, die in den committeten Einträgen beginnt, und bestätige diese.
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = Lehne die Anfrage ab, wenn das Log bei prevLogIndex keinen Eintrag mit dem Term prevLogTerm hat.
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = Logs müssen bei prevLogIndex übereinstimmen
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = Nimm Einträge nur an, wenn der Eintrag davor zu dem des Leaders passt.
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = Lösche das Log ab dem ersten Eintrag, dessen Term von dem beim Leader abweicht.
@@ -157,6 +163,9 @@ follow-commit = Erhöhe commitIndex auf leaderCommit, aber höchstens bis zum le
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = Dem commitIndex des Leaders folgen
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = Übernimm vom Leader, welche seiner Einträge committet sind.
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = Nimm einen Heartbeat ohne Prüfung des Logs an und übernimm seinen Commit-Index, wenn dieser höher ist.
@@ -188,6 +197,9 @@ later-pre-vote = Beurteile ein PreVote für einen späteren Term allein nach den
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = Ein PreVote ändert weder Term noch Stimme
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = Beurteile ein PreVote für einen späteren Term nur nach den Logs und ändere weder Term noch Stimme.
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = Stimme in einem Term für höchstens einen Kandidaten.
 
@@ -212,6 +224,9 @@ newer-term = Trägt eine Nachricht einen späteren Term, übernimm ihn, leere vo
 # newer-term-short = Adopt a later term and follow
 newer-term-short = Späteren Term übernehmen und folgen
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = Trägt eine Nachricht einen späteren Term, übernimm ihn und werde Follower.
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = Ignoriere eine Antwort oder Meldung, die durch spätere Ereignisse überholt ist.
 
@@ -224,17 +239,26 @@ apply = Wende committete Einträge der Reihe nach auf die Zustandsmaschine an, b
 # apply-short = Apply committed entries in order
 apply-short = Committete Einträge der Reihe nach anwenden
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = Wende committete Einträge in der Reihenfolge des Logs auf den Katalog an.
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = Schreibe currentTerm, votedFor und das Log vor dem Antworten auf die Platte, damit sie einen Absturz überstehen.
 
 # persist-short = Term, vote and log survive a crash
 persist-short = Term, Stimme und Log überstehen Abstürze
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = Speichere Term, Stimme und Log vor der Antwort dauerhaft, damit sie einen Absturz überstehen.
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = Starte als Follower mit dem, was auf der Platte steht. commitIndex und lastApplied beginnen wieder bei 0, sofern sie nicht auch gespeichert wurden.
 
 # start-short = Start as a follower, from disk
 start-short = Als Follower von der Platte starten
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = Starte als Follower, der nur weiß, was er dauerhaft gespeichert hat.
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = Ein Follower beantwortet nur Anfragen. Vergeht ein ganzer Election-Timeout, in dem er weder von seinem Leader hört noch eine Stimme vergibt, wird er Kandidat.
@@ -266,6 +290,9 @@ campaign = Um eine Wahl zu beginnen, erhöhe currentTerm um eins, stimme für di
 # campaign-short = Start a new term and vote for yourself
 campaign-short = Neuen Term beginnen und sich selbst wählen
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = Um eine Wahl zu beginnen, starte einen neuen Term, stimme für dich und bitte die anderen Voter um ihre Stimmen.
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = Ein Kandidat wird Leader, sobald eine Mehrheit für ihn gestimmt hat.
 
@@ -290,6 +317,9 @@ take-office = Setze nach der Wahl jeden nextIndex direkt hinter das Log und jede
 # take-office-short = A new leader resets what it knows
 take-office-short = Ein neuer Leader setzt sein Wissen zurück
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = Ein neuer Leader meldet sich sofort bei jedem Follower und ermittelt, wie viel seines Logs dieser hat.
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = Hänge den Befehl eines Clients an das Log an und antworte erst, nachdem er angewendet ist.
 
@@ -301,6 +331,9 @@ send = Reicht das Log bis zum nextIndex eines Followers, sende die Einträge ab 
 
 # send-short = Send the entries from nextIndex on
 send-short = Die Einträge ab nextIndex senden
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = Sende jedem Follower die Einträge, die ihm zu fehlen scheinen.
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = Könnten Nachrichten an einen Follower verloren gegangen sein, ermittle erneut, bis wohin sein Log übereinstimmt.
@@ -320,11 +353,17 @@ acknowledged = Nimmt ein Follower Einträge an, rücke seinen matchIndex und nex
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = Vermerken, was ein Follower gespeichert hat
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = Bestätigt ein Follower Einträge, merke dir, dass er sie gespeichert hat.
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = Lehnt ein Follower eine Anfrage ab, weil die Logs abweichen, senke seinen nextIndex und versuche es erneut.
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = Nach einer Ablehnung nextIndex senken
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = Passt das Log eines Followers nicht, versuche es ab einem früheren Eintrag.
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = Suche den höchsten Index N, der laut matchIndex auf einer Mehrheit liegt. Fahre nur fort, wenn N über commitIndex liegt.
@@ -332,11 +371,17 @@ majority = Suche den höchsten Index N, der laut matchIndex auf einer Mehrheit l
 # majority-short = A commit needs a majority
 majority-short = Ein Commit braucht eine Mehrheit
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = Ein Leader zählt die Knoten, die einen Eintrag bestätigt haben, und braucht für den Commit eine Mehrheit.
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = Committe Eintrag N, sobald eine Mehrheit ihn bestätigt hat, aber nur, wenn er aus dem aktuellen Term stammt. Frühere Einträge werden mit ihm committet.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Replikate nur für den aktuellen Term zählen
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = Hat eine Mehrheit einen Eintrag des aktuellen Terms bestätigt, committe ihn mit allen Einträgen davor.
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = Speichere von Zeit zu Zeit einen Snapshot der Zustandsmaschine und verwirf Log-Einträge, die er abdeckt.
@@ -361,6 +406,9 @@ old-snapshot = Ignoriere einen Snapshot, der vor commitIndex endet.
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = Zu alten Snapshot ignorieren
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = Ignoriere einen Snapshot, der vor dem letzten committeten Eintrag endet.
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = Enthält das Log den letzten Eintrag des Snapshots mit demselben Term, behalte die Einträge danach.
@@ -671,11 +719,17 @@ no-longer-asks = { $node } ignoriert die Antwort von { $from }, weil er nicht me
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } hat prevLogIndex { $index } abgelehnt, daher senkt { $node } dessen nextIndex auf { $next }.
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } meldet, dass sein Log bei Index { $index } nicht passt, also geht { $node } auf Eintrag { $next } zurück.
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from } hat prevLogIndex { $index } abgelehnt, daher senkt { $node } dessen nextIndex auf { $next } und versucht es ab dort erneut.
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = { $from } hat prevLogIndex { $index } abgelehnt und braucht schon kompaktierte Einträge, daher sendet { $node } seinen Snapshot.
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from } braucht Einträge, die { $node } kompaktiert hat, also greift { $node } auf seinen Snapshot zurück.
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node } ignoriert, dass { $from } prevLogIndex { $index } abgelehnt hat, weil diese Anfrage inzwischen überholt ist.
@@ -794,6 +848,9 @@ recover = Lade nach einem Neustart den Snapshot und setze commitIndex und lastAp
 # recover-short = Start from the snapshot
 recover-short = Starte mit dem Snapshot
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = Lade nach einem Neustart den Snapshot und behalte nur die Einträge, die ihn fortsetzen.
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = Verwende die neueste Konfiguration in Log oder Snapshot, auch vor ihrem Commit. Wird ihr Eintrag gelöscht, kehre zur vorigen zurück.
 
@@ -814,6 +871,9 @@ know-commit = Beantworte eine Anfrage erst nach dem Commit eines Eintrags aus de
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = Committe zuerst im aktuellen Term
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = Beantworte eine Anfrage erst nach dem Commit eines Eintrags aus dem aktuellen Term.
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = Beantworte eine Anfrage erst, wenn eine Mehrheit auf danach gesendete Nachrichten geantwortet hat, denn es kann einen neueren Leader geben.

@@ -34,17 +34,14 @@ click-leader = Leader anklicken
 # click-primary = Click the primary
 click-primary = Primary anklicken
 
+# tap-leader = Tap the leader
+tap-leader = Leader antippen
+
+# tap-primary = Tap the primary
+tap-primary = Primary antippen
+
 # it-crashes = to crash it.
 it-crashes = und er stürzt ab.
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] Ein Klick, und der Primary stürzt ab. Wer übernimmt?
-   *[other] Ein Klick, und der Leader stürzt ab. Wer übernimmt?
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = Ein einzelner Server ist gestartet, seine Daten werden also nicht repliziert.

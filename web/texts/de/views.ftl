@@ -10,9 +10,6 @@ modified-by = { $modified }:
 # log = Log
 log = Log
 
-# log-short = Log
-log-short = Log
-
 # catalog = Catalog
 catalog = Katalog
 
@@ -42,6 +39,9 @@ log-kept-short = Log: Platte
 
 # first-entry = no-op
 first-entry = No-op
+
+# some-entries = { $count } of { $of }
+some-entries = { $count } von { $of }
 
 # old = stale
 old = alt

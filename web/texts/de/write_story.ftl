@@ -22,20 +22,23 @@ welcome-two = Einer repliziert jeden Write an den anderen. Allein kann keiner ü
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Jeder Server führt das eigene Programm in einem simulierten Netz aus.
 
-# change = How this change is replicated
-change = Wie diese Änderung repliziert wird
+# change = The change
+change = Die Änderung
 
-# election = How the election unfolds
-election = Wie die Wahl verläuft
+# write = The write { $value }
+write = Der Schreibvorgang { $value }
 
-# read = How { $key } is read
-read = Wie { $key } gelesen wird
+# election = The election
+election = Die Wahl
 
-# recovery = How { $node } catches up
-recovery = Wie { $node } aufholt
+# read = Reading { $key }
+read = Das Lesen von { $key }
 
-# members = How the members change
-members = Wie die Mitglieder wechseln
+# recovery = { $node }'s recovery
+recovery = Die Wiederherstellung von { $node }
+
+# members = The membership change
+members = Die Mitgliederänderung
 
 # others = Other stories
 others = Weitere Abläufe
@@ -46,6 +49,12 @@ no-story = Der nächste Write oder die nächste Wahl wird hier Schritt für Schr
 
 # rule = The rule that decided
 rule = Die entscheidende Regel
+
+# variables = The message and the variables
+variables = Die Nachricht und die Variablen
+
+# only-message = The message
+only-message = Die Nachricht
 
 # other-checks = Other checks, and what the paper says
 other-checks = Weitere Prüfungen und das Paper
@@ -323,11 +332,11 @@ started-empty = { $nodes } startet mit leerem Log
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = Sein Katalog hinkt hinterher, denn er weiß nicht, was committet ist
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes } lehnt prevLogIndex { $index } ab
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes } hat keinen passenden Eintrag { $index }
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes } geht auf nextIndex { $index } zurück
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } geht auf Eintrag { $index } zurück
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes } löscht sein Log ab Eintrag { $index }

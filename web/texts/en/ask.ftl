@@ -1,6 +1,7 @@
 # What a click on the catalog of a node offers.
 
 invitation = Click a catalog to read or write.
+invitation-to-tap = Tap a catalog to read or write.
 # In the node's menu.
 open = Read or write…
 title = Ask { $node }

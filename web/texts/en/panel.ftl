@@ -8,8 +8,6 @@ watches = Watches
 events = Events
 lab = Faults
 
-# How a written value reaches every catalog
-spreads = How { $value } is replicated
 next-step = Next step
 
 # The rows of a table that are in sight.

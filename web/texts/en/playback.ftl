@@ -39,7 +39,10 @@ full-speed-hint = Run as fast as this computer allows
 # The timeline with its marks
 timeline = Timeline showing who is leader. Click or drag to jump to a moment
 seconds = { $seconds } s
-elected = ♛ { $node } leads
+# A term with its leader, such as “term 2: n3”, or with one of the next two texts.
+term-of = { $term }: { $leader }
+no-leader = no leader
+no-primary = no primary
 committed = ✓ { $value }
 overwritten = ✕ entry { $index } on { $node }
 crashed = ✕ { $node }

@@ -19,12 +19,9 @@ log-signs-redis = number = epoch of the primary that sent the command
 # The hint beside the leader on a first visit, in two lines: “Click the leader / to crash it.”
 click-leader = Click the leader
 click-primary = Click the primary
+tap-leader = Tap the leader
+tap-primary = Tap the primary
 it-crashes = to crash it.
-# The same in one line, where there is less room.
-first-click = { $system ->
-    [redis] Click the primary to crash it. Who takes over?
-   *[other] Click the leader to crash it. Who takes over?
-}
 
 # The beginning.
 one-started = A single server has started, so its data is not replicated.

@@ -9,8 +9,6 @@ modified-by = { $modified }:
 
 # The names beside the logs and the catalogs.
 log = Log
-# On a phone there is room for three or four letters.
-log-short = Log
 catalog = Catalog
 keys = Keys
 services = Services
@@ -31,6 +29,8 @@ log-kept-short = log on disk
 
 # The entry without a command that a leader appends at the start of its term.
 first-entry = no-op
+# In a folded row of which a node has only the first entries.
+some-entries = { $count } of { $of }
 
 # A tag on a value that other nodes have already replaced.
 old = stale

@@ -11,14 +11,17 @@ welcome-two = One replicates each write to the other. Neither can take over alon
 welcome-program = Each server runs your program on a simulated network.
 
 # The parts of the panel.
-change = How this change is replicated
-election = How the election unfolds
-read = How { $key } is read
-recovery = How { $node } catches up
-members = How the members change
+change = The change
+write = The write { $value }
+election = The election
+read = Reading { $key }
+recovery = { $node }'s recovery
+members = The membership change
 others = Other stories
 no-story = The next write or election will appear here, step by step.
 rule = The rule that decided
+variables = The message and the variables
+only-message = The message
 other-checks = Other checks, and what the paper says
 
 # The lines of a write. Each is a short item in a list, in which “it” is the entry.
@@ -139,8 +142,8 @@ found-stale = The client reads: { $value }, which is stale
 restarted = { $nodes } starts with its log up to entry { $index }
 started-empty = { $nodes } starts with an empty log
 lagged = Its catalog lags, because it does not know what is committed
-rejected = { $nodes } rejects prevLogIndex { $index }
-backed-up = { $nodes } backs up to nextIndex { $index }
+rejected = { $nodes } has no matching entry at index { $index }
+backed-up = { $nodes } backs up to entry { $index }
 truncated = { $nodes } deletes its log from entry { $index } on
 received = { $nodes } appends { $entries }
 applied-up-to = { $nodes } applies its log up to entry { $index }

@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = Haz clic en un catálogo para leer o escribir.
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = Toca un catálogo para leer o escribir.
+
 # open = Read or write…
 open = Leer o escribir…
 

@@ -133,11 +133,11 @@ term = entrada del mandato 4, con su color
 # missing = entry that this node lacks
 missing = entrada que le falta a este nodo
 
-# older = six older entries
-older = seis entradas anteriores
+# older = six folded entries, striped if their terms differ
+older = seis entradas plegadas, con una franja por mandato
 
-# unequal = the logs differ in those older entries
-unequal = los logs difieren en esas entradas anteriores
+# subject-row = the row that the caption is about
+subject-row = la fila de la que habla el texto
 
 # compacted = entry replaced by a snapshot
 compacted = entrada sustituida por un snapshot

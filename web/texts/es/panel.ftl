@@ -10,9 +10,6 @@ events = Eventos
 # lab = Faults
 lab = Fallos
 
-# spreads = How { $value } is replicated
-spreads = Cómo se replica { $value }
-
 # next-step = Next step
 next-step = Avanzar
 

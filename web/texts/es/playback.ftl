@@ -88,8 +88,14 @@ timeline = Línea de tiempo que muestra quién es el líder. Haz clic o arrastra
 # seconds = { $seconds } s
 seconds = { $seconds } s
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node } líder
+# term-of = { $term }: { $leader }
+term-of = { $term }: { $leader }
+
+# no-leader = no leader
+no-leader = sin líder
+
+# no-primary = no primary
+no-primary = sin primario
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

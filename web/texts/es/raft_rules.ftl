@@ -134,11 +134,17 @@ committed-prefix = Si prevLogIndex es menor que commitIndex, omite la petición 
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = Omite la petición si empieza muy atrás
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = Omite una petición que empiece entre las entradas confirmadas y acusa recibo de estas.
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = Rechaza la petición salvo que el log tenga en prevLogIndex una entrada cuyo mandato sea prevLogTerm.
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = Los logs deben coincidir en prevLogIndex
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = Acepta entradas solo si la anterior coincide con la del líder.
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = Borra el log a partir de la primera entrada cuyo mandato difiera del de la entrada del líder.
@@ -157,6 +163,9 @@ follow-commit = Sube commitIndex hasta leaderCommit, pero sin pasar de la últim
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = Sigue el commitIndex del líder
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = Aprende del líder cuáles de sus entradas están confirmadas.
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = Acepta un latido sin comprobar el log y adopta su índice de commit si es mayor.
@@ -188,6 +197,9 @@ later-pre-vote = Decide un PreVote para un mandato posterior solo según los log
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = Un PreVote no cambia ni mandato ni voto
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = Juzga un PreVote de un mandato posterior solo por los logs, sin cambiar de mandato ni de voto.
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = Vota como máximo por un candidato en cada mandato.
 
@@ -212,6 +224,9 @@ newer-term = Si cualquier mensaje trae un mandato posterior, adóptalo, borra vo
 # newer-term-short = Adopt a later term and follow
 newer-term-short = Adopta el mandato posterior y sé seguidor
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = Si un mensaje trae un mandato posterior, adóptalo y pasa a ser seguidor.
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = Ignora una respuesta o un aviso que hayan quedado obsoletos por eventos posteriores.
 
@@ -224,17 +239,26 @@ apply = Aplica en orden las entradas confirmadas a la máquina de estados, hasta
 # apply-short = Apply committed entries in order
 apply-short = Aplica en orden las entradas confirmadas
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = Aplica las entradas confirmadas al catálogo en el orden del log.
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = Escribe currentTerm, votedFor y el log en disco antes de responder, para que sobrevivan a una caída.
 
 # persist-short = Term, vote and log survive a crash
 persist-short = Mandato, voto y log sobreviven a una caída
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = Escribe el mandato, el voto y el log en disco antes de responder, para que sobrevivan a una caída.
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = Arranca como seguidor con lo que haya en disco. Salvo que también se hayan guardado, commitIndex y lastApplied vuelven a empezar en 0.
 
 # start-short = Start as a follower, from disk
 start-short = Arranca como seguidor, desde el disco
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = Arranca como un seguidor que solo sabe lo que hay en su disco.
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = Un seguidor solo responde a peticiones. Si pasa todo un timeout de elección sin que tenga noticias de su líder ni conceda un voto, se convierte en candidato.
@@ -266,6 +290,9 @@ campaign = Para iniciar una elección, incrementa currentTerm, vota por ti, rein
 # campaign-short = Start a new term and vote for yourself
 campaign-short = Inicia un mandato nuevo y vota por ti
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = Para iniciar una elección, empieza un nuevo mandato, vota por ti y pide el voto a los demás votantes.
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = Un candidato se convierte en líder en cuanto una mayoría ha votado por él.
 
@@ -290,6 +317,9 @@ take-office = Al ser elegido, pon cada nextIndex justo tras el final del log y c
 # take-office-short = A new leader resets what it knows
 take-office-short = Un líder nuevo restablece lo que sabe
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = Un nuevo líder contacta de inmediato con cada seguidor y averigua cuánto de su log tiene.
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = Añade al log el comando de un cliente y responde solo después de aplicarlo.
 
@@ -301,6 +331,9 @@ send = Si el log llega hasta el nextIndex de un seguidor, envíale las entradas 
 
 # send-short = Send the entries from nextIndex on
 send-short = Envía las entradas a partir de nextIndex
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = Envía a cada seguidor las entradas que parezcan faltarle.
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = Si pueden haberse perdido mensajes a un seguidor, averigua de nuevo hasta dónde coincide su log.
@@ -320,11 +353,17 @@ acknowledged = Cuando un seguidor acepte entradas, avanza su matchIndex y su nex
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = Anota lo que ha guardado un seguidor
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = Cuando un seguidor acuse recibo de entradas, recuerda que las ha guardado.
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = Cuando un seguidor rechace una petición porque los logs difieren, baja su nextIndex y vuelve a intentarlo.
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = Tras un rechazo, baja nextIndex
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = Si el log de un seguidor no coincide, reintenta desde una entrada anterior.
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = Busca el mayor índice N que, según matchIndex, esté en una mayoría. Continúa solo si N es mayor que commitIndex.
@@ -332,11 +371,17 @@ majority = Busca el mayor índice N que, según matchIndex, esté en una mayorí
 # majority-short = A commit needs a majority
 majority-short = Un commit necesita una mayoría
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = Un líder cuenta los nodos que han acusado recibo de una entrada y necesita una mayoría para confirmarla.
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = Confirma la entrada N cuando una mayoría acuse recibo, pero solo si es del mandato actual. Las entradas anteriores se confirman con ella.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Cuenta réplicas solo del mandato actual
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = Cuando una mayoría acuse recibo de una entrada del mandato actual, confírmala con todas las anteriores.
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = De vez en cuando, guarda un snapshot de la máquina de estados y descarta entradas del log que este cubra.
@@ -361,6 +406,9 @@ old-snapshot = Ignora un snapshot que termine antes de commitIndex.
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = Ignora un snapshot demasiado antiguo
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = Ignora un snapshot que termine antes de la última entrada confirmada.
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = Si el log tiene la última entrada del snapshot, con el mismo mandato, conserva las entradas posteriores.
@@ -671,11 +719,17 @@ no-longer-asks = { $node } ignora la respuesta de { $from } porque ya no la espe
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } ha rechazado prevLogIndex { $index }, así que { $node } baja el nextIndex de { $from } a { $next }.
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } indica que su log no coincide en el índice { $index }, así que { $node } retrocede a la entrada { $next }.
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from } ha rechazado prevLogIndex { $index }, así que { $node } baja el nextIndex de { $from } a { $next } y reintenta desde ahí.
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = { $from } ha rechazado prevLogIndex { $index } y necesita entradas que { $node } ha compactado, así que { $node } envía su snapshot.
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from } necesita entradas que { $node } ha compactado, así que { $node } recurre a su snapshot.
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node } ignora que { $from } rechace prevLogIndex { $index } porque ya ha dejado atrás esa petición.
@@ -794,6 +848,9 @@ recover = Tras un reinicio, carga el snapshot y pon commitIndex y lastApplied en
 # recover-short = Start from the snapshot
 recover-short = Arranca desde el snapshot
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = Tras un reinicio, carga el snapshot y conserva solo las entradas que lo continúan.
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = Usa la configuración más reciente del log o del snapshot, aun sin confirmar. Si se borra su entrada, vuelve a la anterior.
 
@@ -814,6 +871,9 @@ know-commit = Responde a una consulta solo tras confirmar una entrada del mandat
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = Confirma antes una entrada del mandato
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = Responde a una consulta solo tras confirmar una entrada del mandato actual.
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = Responde a una consulta solo cuando una mayoría haya contestado a mensajes enviados tras su llegada, porque puede haber un líder más reciente.

@@ -34,17 +34,14 @@ click-leader = Clic en el líder
 # click-primary = Click the primary
 click-primary = Clic en el primario
 
+# tap-leader = Tap the leader
+tap-leader = Toca el líder
+
+# tap-primary = Tap the primary
+tap-primary = Toca el primario
+
 # it-crashes = to crash it.
 it-crashes = para tumbarlo.
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] Tumba al primario con un clic. ¿Quién lo releva?
-   *[other] Tumba al líder con un clic. ¿Quién lo releva?
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = Ha arrancado un solo servidor, así que sus datos no se replican.

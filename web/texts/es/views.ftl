@@ -10,9 +10,6 @@ modified-by = { $modified }:
 # log = Log
 log = Log
 
-# log-short = Log
-log-short = Log
-
 # catalog = Catalog
 catalog = Catálogo
 
@@ -42,6 +39,9 @@ log-kept-short = log en disco
 
 # first-entry = no-op
 first-entry = no-op
+
+# some-entries = { $count } of { $of }
+some-entries = { $count } de { $of }
 
 # old = stale
 old = obsoleto

@@ -22,20 +22,23 @@ welcome-two = Uno replica cada escritura en el otro. Ninguno puede tomar el rele
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor ejecuta tu programa en una red simulada.
 
-# change = How this change is replicated
-change = Cómo se replica este cambio
+# change = The change
+change = El cambio
 
-# election = How the election unfolds
-election = Cómo transcurre la elección
+# write = The write { $value }
+write = La escritura { $value }
 
-# read = How { $key } is read
-read = Cómo se lee { $key }
+# election = The election
+election = La elección
 
-# recovery = How { $node } catches up
-recovery = Cómo se pone al día { $node }
+# read = Reading { $key }
+read = La lectura de { $key }
 
-# members = How the members change
-members = Cómo cambian los miembros
+# recovery = { $node }'s recovery
+recovery = La recuperación de { $node }
+
+# members = The membership change
+members = El cambio de miembros
 
 # others = Other stories
 others = Otras historias
@@ -46,6 +49,12 @@ no-story = La próxima escritura o elección se contará aquí paso a paso.
 
 # rule = The rule that decided
 rule = La regla que decidió
+
+# variables = The message and the variables
+variables = El mensaje y las variables
+
+# only-message = The message
+only-message = El mensaje
 
 # other-checks = Other checks, and what the paper says
 other-checks = Otras comprobaciones y el artículo
@@ -323,11 +332,11 @@ started-empty = { $nodes } arranca con el log vacío
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = Su catálogo va atrasado, porque no sabe qué está confirmado
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes } rechaza prevLogIndex { $index }
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes } no tiene una entrada { $index } que coincida
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes } retrocede a nextIndex { $index }
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } retrocede a la entrada { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes } borra su log a partir de la entrada { $index }

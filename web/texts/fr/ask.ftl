@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = Cliquez sur un catalogue pour lire ou écrire.
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = Touchez un catalogue pour lire ou écrire.
+
 # open = Read or write…
 open = Lire ou écrire…
 

@@ -133,11 +133,11 @@ term = entrée du mandat 4, dans sa couleur
 # missing = entry that this node lacks
 missing = entrée qui manque à ce nœud
 
-# older = six older entries
-older = six entrées plus anciennes
+# older = six folded entries, striped if their terms differ
+older = six entrées repliées, avec une bande par mandat
 
-# unequal = the logs differ in those older entries
-unequal = ces entrées plus anciennes diffèrent selon les nœuds
+# subject-row = the row that the caption is about
+subject-row = la ligne dont parle le commentaire
 
 # compacted = entry replaced by a snapshot
 compacted = entrée remplacée par un snapshot

@@ -10,9 +10,6 @@ events = Événements
 # lab = Faults
 lab = Pannes
 
-# spreads = How { $value } is replicated
-spreads = La réplication de { $value }
-
 # next-step = Next step
 next-step = Étape suivante
 

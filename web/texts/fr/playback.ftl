@@ -88,8 +88,14 @@ timeline = Chronologie des leaders. Cliquez ou faites glisser pour aller à un m
 # seconds = { $seconds } s
 seconds = { $seconds } s
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node } leader
+# term-of = { $term }: { $leader }
+term-of = { $term } : { $leader }
+
+# no-leader = no leader
+no-leader = sans leader
+
+# no-primary = no primary
+no-primary = sans primaire
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

@@ -134,11 +134,17 @@ committed-prefix = Si prevLogIndex est inférieur à commitIndex, ignorer la req
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = Ignorer une requête qui commence trop tôt
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = Ignorer une requête qui commence parmi les entrées validées, et acquitter celles-ci.
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = Rejeter la requête, sauf si le journal a, à prevLogIndex, une entrée dont le mandat est prevLogTerm.
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = Les journaux doivent concorder à prevLogIndex
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = N’accepter des entrées que si la précédente correspond à celle du leader.
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = Supprimer la fin du journal à partir de la première entrée dont le mandat diffère de celui qu’elle a chez le leader.
@@ -157,6 +163,9 @@ follow-commit = Porter commitIndex à leaderCommit, sans dépasser la dernière 
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = Suivre le commitIndex du leader
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = Apprendre du leader lesquelles de ses entrées sont validées.
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = Accepter un heartbeat sans vérifier le journal, et adopter son index de commit s’il est plus élevé.
@@ -188,6 +197,9 @@ later-pre-vote = Juger un PreVote pour un mandat ultérieur d’après les seuls
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = Un PreVote ne change ni mandat ni vote
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = Juger un PreVote pour un mandat ultérieur sur les seuls journaux, sans changer de mandat ni de vote.
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = Voter pour au plus un candidat par mandat.
 
@@ -212,6 +224,9 @@ newer-term = Dès qu’un message porte un mandat ultérieur, adopter ce mandat,
 # newer-term-short = Adopt a later term and follow
 newer-term-short = Adopter un mandat ultérieur et suivre
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = Quand un message porte un mandat ultérieur, l’adopter et devenir suiveur.
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = Ignorer une réponse ou un avis que des événements ultérieurs ont rendus caducs.
 
@@ -224,17 +239,26 @@ apply = Appliquer dans l’ordre les entrées validées à la machine à états,
 # apply-short = Apply committed entries in order
 apply-short = Appliquer les entrées validées dans l’ordre
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = Appliquer les entrées validées au catalogue dans l’ordre du journal.
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = Écrire currentTerm, votedFor et le journal sur disque avant de répondre, afin qu’ils survivent à une panne.
 
 # persist-short = Term, vote and log survive a crash
 persist-short = Mandat, vote et journal survivent aux pannes
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = Écrire le mandat, le vote et le journal sur disque avant de répondre, pour qu’ils survivent à une panne.
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = Démarrer comme suiveur avec ce qui est sur disque. Sauf s’ils ont aussi été enregistrés, commitIndex et lastApplied repartent de 0.
 
 # start-short = Start as a follower, from disk
 start-short = Démarrer comme suiveur, depuis le disque
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = Démarrer en suiveur qui ne sait que ce que contient son disque.
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = Un suiveur ne fait que répondre aux requêtes. Si tout un délai d’élection s’écoule sans qu’il entende son leader ni accorde un vote, il devient candidat.
@@ -266,6 +290,9 @@ campaign = Pour lancer une élection, incrémenter currentTerm, voter pour soi, 
 # campaign-short = Start a new term and vote for yourself
 campaign-short = Ouvrir un mandat et voter pour soi
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = Pour lancer une élection, commencer un nouveau mandat, voter pour soi et solliciter les autres votants.
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = Un candidat devient leader dès qu’une majorité a voté pour lui.
 
@@ -290,6 +317,9 @@ take-office = Une fois élu, placer chaque nextIndex juste après la fin du jour
 # take-office-short = A new leader resets what it knows
 take-office-short = Un nouveau leader réinitialise son suivi
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = Un nouveau leader contacte aussitôt chaque suiveur pour savoir quelle part de son journal il possède.
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = Ajouter la commande d’un client au journal, et ne répondre qu’après l’avoir appliquée.
 
@@ -301,6 +331,9 @@ send = Si le journal atteint le nextIndex d’un suiveur, envoyer les entrées �
 
 # send-short = Send the entries from nextIndex on
 send-short = Envoyer les entrées à partir de nextIndex
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = Envoyer à chaque suiveur les entrées qui semblent lui manquer.
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = Si des messages destinés à un suiveur ont pu se perdre, rechercher de nouveau où son journal concorde.
@@ -320,11 +353,17 @@ acknowledged = Quand un suiveur accepte des entrées, avancer d’autant son mat
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = Noter ce qu’un suiveur a stocké
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = Quand un suiveur acquitte des entrées, retenir qu’il les a enregistrées.
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = Quand un suiveur rejette une requête parce que les journaux diffèrent, abaisser son nextIndex et réessayer.
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = Après un rejet, abaisser nextIndex
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = Si le journal d’un suiveur diffère, réessayer depuis une entrée antérieure.
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = Trouver le plus grand index N présent sur une majorité d’après matchIndex. Ne continuer que si N dépasse commitIndex.
@@ -332,11 +371,17 @@ majority = Trouver le plus grand index N présent sur une majorité d’après m
 # majority-short = A commit needs a majority
 majority-short = Une validation exige une majorité
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = Un leader compte les nœuds qui ont acquitté une entrée, et il lui faut une majorité pour la valider.
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = Valider l’entrée N dès qu’une majorité l’a acquittée, mais seulement si elle date du mandat actuel. Les entrées précédentes sont validées avec elle.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Ne compter que les réplicas du mandat actuel
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = Dès qu’une majorité a acquitté une entrée du mandat actuel, la valider avec toutes les précédentes.
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = De temps à autre, enregistrer un snapshot de la machine à états et purger des entrées du journal qu’il couvre.
@@ -361,6 +406,9 @@ old-snapshot = Ignorer un snapshot qui se termine avant commitIndex.
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = Ignorer un snapshot trop ancien
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = Ignorer un snapshot qui se termine avant la dernière entrée validée.
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = Si le journal contient la dernière entrée du snapshot, avec le même mandat, garder les entrées qui la suivent.
@@ -671,11 +719,17 @@ no-longer-asks = { $node } ignore la réponse de { $from }, car il ne l’attend
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } a rejeté prevLogIndex { $index } : { $node } abaisse donc le nextIndex de { $from } à { $next }.
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } signale que son journal ne concorde pas à l’index { $index }, donc { $node } recule jusqu’à l’entrée { $next }.
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from } a rejeté prevLogIndex { $index } : { $node } abaisse donc le nextIndex de { $from } à { $next } et réessaie à partir de là.
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = { $from } a rejeté prevLogIndex { $index } et a besoin d’entrées que { $node } a compactées : { $node } envoie donc son snapshot.
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from } a besoin d’entrées que { $node } a compactées, donc { $node } recourt à son snapshot.
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node } ignore le rejet de prevLogIndex { $index } par { $from }, car cette requête est désormais dépassée.
@@ -794,6 +848,9 @@ recover = Au redémarrage, charger le snapshot et fixer commitIndex et lastAppli
 # recover-short = Start from the snapshot
 recover-short = Démarrer à partir du snapshot
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = Après un redémarrage, charger le snapshot et ne garder que les entrées qui le prolongent.
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = Utiliser la dernière configuration du journal ou du snapshot, même non validée. Si son entrée est supprimée, revenir à la précédente.
 
@@ -814,6 +871,9 @@ know-commit = Ne répondre à une requête qu’après avoir validé une entrée
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = Valider d’abord une entrée du mandat
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = Ne répondre à une requête qu’après avoir validé une entrée du mandat actuel.
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = Ne répondre à une requête que lorsqu’une majorité a répondu à des messages envoyés après son arrivée, car un leader plus récent peut exister.

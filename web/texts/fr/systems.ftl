@@ -34,17 +34,14 @@ click-leader = Cliquez dessus
 # click-primary = Click the primary
 click-primary = Cliquez dessus
 
+# tap-leader = Tap the leader
+tap-leader = Touchez-le
+
+# tap-primary = Tap the primary
+tap-primary = Touchez-le
+
 # it-crashes = to crash it.
 it-crashes = pour le tuer.
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] Cliquez sur le primaire pour le tuer. Qui le remplace ?
-   *[other] Cliquez sur le leader pour le tuer. Qui le remplace ?
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = Un seul serveur a démarré ; ses données ne sont donc pas répliquées.

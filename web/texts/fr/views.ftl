@@ -10,9 +10,6 @@ modified-by = { $modified } :
 # log = Log
 log = Journal
 
-# log-short = Log
-log-short = Log
-
 # catalog = Catalog
 catalog = Catalogue
 
@@ -42,6 +39,9 @@ log-kept-short = journal gardé
 
 # first-entry = no-op
 first-entry = no-op
+
+# some-entries = { $count } of { $of }
+some-entries = { $count } sur { $of }
 
 # old = stale
 old = périmée

@@ -22,20 +22,23 @@ welcome-two = L’un réplique chaque écriture vers l’autre. Aucun ne peut pr
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.
 
-# change = How this change is replicated
-change = Comment ce changement est répliqué
+# change = The change
+change = La modification
 
-# election = How the election unfolds
-election = Comment se déroule l’élection
+# write = The write { $value }
+write = L’écriture { $value }
 
-# read = How { $key } is read
+# election = The election
+election = L’élection
+
+# read = Reading { $key }
 read = La lecture de { $key }
 
-# recovery = How { $node } catches up
-recovery = Comment { $node } rattrape son retard
+# recovery = { $node }'s recovery
+recovery = La reprise de { $node }
 
-# members = How the members change
-members = Comment les membres changent
+# members = The membership change
+members = Le changement de membres
 
 # others = Other stories
 others = Autres récits
@@ -46,6 +49,12 @@ no-story = La prochaine écriture ou élection sera racontée ici pas à pas.
 
 # rule = The rule that decided
 rule = La règle qui a décidé
+
+# variables = The message and the variables
+variables = Le message et les variables
+
+# only-message = The message
+only-message = Le message
 
 # other-checks = Other checks, and what the paper says
 other-checks = Les autres vérifications et l’article
@@ -323,11 +332,11 @@ started-empty = { $nodes } démarre avec un journal vide
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = Son catalogue est en retard, car il ignore ce qui est validé
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes } rejette prevLogIndex { $index }
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes } n’a pas d’entrée { $index } concordante
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes } ramène nextIndex à { $index }
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } recule jusqu’à l’entrée { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes } efface son journal à partir de l’entrée { $index }

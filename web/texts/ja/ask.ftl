@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = カタログをクリックすると読み書きできます。
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = カタログをタップすると読み書きできます。
+
 # open = Read or write…
 open = 読み書き…
 

@@ -133,11 +133,11 @@ term = 任期4のエントリ（色は任期を表す）
 # missing = entry that this node lacks
 missing = このノードにないエントリ
 
-# older = six older entries
-older = 6件の古いエントリ
+# older = six folded entries, striped if their terms differ
+older = 折りたたまれた6件のエントリ（任期ごとに色分け）
 
-# unequal = the logs differ in those older entries
-unequal = 古いエントリにログの違いがある
+# subject-row = the row that the caption is about
+subject-row = 説明文が指している行
 
 # compacted = entry replaced by a snapshot
 compacted = スナップショットに置き換えられたエントリ

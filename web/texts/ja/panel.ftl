@@ -10,9 +10,6 @@ events = イベント
 # lab = Faults
 lab = 障害
 
-# spreads = How { $value } is replicated
-spreads = { $value }が複製されるまで
-
 # next-step = Next step
 next-step = 次へ
 

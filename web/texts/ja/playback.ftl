@@ -88,8 +88,14 @@ timeline = 誰がリーダーかを示すタイムライン。クリックやド
 # seconds = { $seconds } s
 seconds = { $seconds }秒
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node }就任
+# term-of = { $term }: { $leader }
+term-of = { $term }：{ $leader }
+
+# no-leader = no leader
+no-leader = リーダーなし
+
+# no-primary = no primary
+no-primary = プライマリなし
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

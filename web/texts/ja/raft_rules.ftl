@@ -134,11 +134,17 @@ committed-prefix = prevLogIndexがcommitIndexより小さければ、要求を�
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = 開始位置が前すぎる要求は読み飛ばす
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = コミット済みのエントリの途中から始まる要求は処理せず、コミット済みの分に確認応答します。
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = ログのprevLogIndexの位置に任期がprevLogTermのエントリがなければ、要求を拒否します。
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = prevLogIndexでログの一致が必要
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = 直前のエントリがリーダーのものと一致する場合だけ、エントリを受け入れます。
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = リーダーのものと任期が異なる最初のエントリから、ログの残りを削除します。
@@ -157,6 +163,9 @@ follow-commit = commitIndexをleaderCommitまで進めます。ただし、こ�
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = リーダーのcommitIndexに従う
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = どのエントリがコミット済みかをリーダーから知ります。
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = ハートビートはログを調べずに受け入れ、そのコミットインデックスのほうが大きければ採用します。
@@ -188,6 +197,9 @@ later-pre-vote = 後の任期に向けたPreVoteはログだけで判断し、cu
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = PreVoteでは任期も投票先も変えない
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = 新しい任期のPreVoteはログだけで判断し、任期も投票も変えません。
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = 1つの任期で投票する候補者は、多くても1台です。
 
@@ -212,6 +224,9 @@ newer-term = どのメッセージでも、後の任期が付いていればそ�
 # newer-term-short = Adopt a later term and follow
 newer-term-short = 後の任期を採用してフォロワーになる
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = メッセージの任期が新しければ、その任期を採用してフォロワーになります。
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = その後の出来事で意味を失った応答や通知は無視します。
 
@@ -224,17 +239,26 @@ apply = lastAppliedがcommitIndexに達するまで、コミット済みのエ�
 # apply-short = Apply committed entries in order
 apply-short = コミット済みのエントリを順に適用する
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = コミット済みのエントリをログの順にカタログに適用します。
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = クラッシュしても残るように、応答する前にcurrentTerm、votedFor、ログをディスクに書き込みます。
 
 # persist-short = Term, vote and log survive a crash
 persist-short = 任期、投票先、ログはクラッシュ後も残る
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = クラッシュしても残るように、応答の前に任期、投票、ログをディスクに書き込みます。
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = ディスクの内容をもとにフォロワーとして起動します。commitIndexとlastAppliedは、保存されていなければ0からやり直します。
 
 # start-short = Start as a follower, from disk
 start-short = ディスクからフォロワーとして起動する
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = ディスクの内容だけを知っているフォロワーとして起動します。
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = フォロワーは要求に応えるだけです。リーダーから連絡がなく、投票もしないまま選挙タイムアウトの時間が過ぎると、候補者になります。
@@ -266,6 +290,9 @@ campaign = 選挙を始めるには、currentTermを1増やして自分に投票
 # campaign-short = Start a new term and vote for yourself
 campaign-short = 新しい任期を始めて自分に投票する
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = 選挙を始めるには、新しい任期に入って自分に投票し、他の投票ノードに投票を求めます。
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = 候補者は、過半数の票を得た時点でリーダーになります。
 
@@ -290,6 +317,9 @@ take-office = 当選したら、各nextIndexをログの末尾の次に、各mat
 # take-office-short = A new leader resets what it knows
 take-office-short = 新しいリーダーは把握した値を初期化する
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = 新しいリーダーはすぐに各フォロワーに連絡し、自分のログをどこまで持っているかを調べます。
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = クライアントのコマンドをログに追加し、適用してから初めて応答します。
 
@@ -301,6 +331,9 @@ send = ログがフォロワーのnextIndexに達していれば、そこから�
 
 # send-short = Send the entries from nextIndex on
 send-short = nextIndex以降のエントリを送る
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = 各フォロワーに、欠けていると思われるエントリを送ります。
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = フォロワーへのメッセージが失われた可能性があれば、ログがどこまで一致するかを調べ直します。
@@ -320,11 +353,17 @@ acknowledged = フォロワーがエントリを受け入れたら、その分�
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = フォロワーが保存した範囲を記録する
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = フォロワーがエントリに確認応答したら、保存済みであることを記録します。
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = ログの不一致でフォロワーが要求を拒否したら、そのnextIndexを下げて再試行します。
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = 拒否されたらnextIndexを下げる
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = フォロワーのログが一致しなければ、より前のエントリからやり直します。
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = matchIndexから、過半数が持つ最大のインデックスNを求めます。NがcommitIndexより大きい場合にだけ先へ進みます。
@@ -332,11 +371,17 @@ majority = matchIndexから、過半数が持つ最大のインデックスNを�
 # majority-short = A commit needs a majority
 majority-short = コミットには過半数が必要
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = リーダーはエントリに確認応答したノードを数え、コミットには過半数を必要とします。
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = 過半数が確認応答したエントリNを、現在の任期のものである場合にだけコミットします。それ以前のエントリも一緒にコミットされます。
 
 # own-term-short = Count replicas only for the current term
 own-term-short = レプリカを数えるのは現在の任期だけ
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = 現在の任期のエントリに過半数が確認応答したら、それ以前のエントリとともにコミットします。
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = ときどきステートマシンのスナップショットを保存し、それに含まれるログエントリを破棄します。
@@ -361,6 +406,9 @@ old-snapshot = commitIndexより前で終わるスナップショットは無視
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = 古すぎるスナップショットは無視する
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = 最後のコミット済みエントリより前で終わるスナップショットは無視します。
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = スナップショットの最後のエントリが同じ任期でログにあれば、それより後のエントリを残します。
@@ -671,11 +719,17 @@ no-longer-asks = { $node }はもう{ $from }の応答を待っていないので
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from }がprevLogIndex { $index }を拒否したので、{ $node }は{ $from }のnextIndexを{ $next }に下げます。
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from }のログがインデックス{ $index }で一致しないと分かったため、{ $node }はエントリ{ $next }まで戻ります。
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from }がprevLogIndex { $index }を拒否したので、{ $node }は{ $from }のnextIndexを{ $next }に下げ、そこから再試行します。
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = prevLogIndex { $index }を拒否した{ $from }には破棄済みのエントリが必要なので、{ $node }はスナップショットを送ります。
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from }に必要なエントリを{ $node }は圧縮済みのため、{ $node }はスナップショットを使います。
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node }はすでにその要求より先に進んでいるので、{ $from }によるprevLogIndex { $index }の拒否を無視します。
@@ -794,6 +848,9 @@ recover = 再起動後はスナップショットを読み込み、commitIndex�
 # recover-short = Start from the snapshot
 recover-short = スナップショットから起動する
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = 再起動後はスナップショットを読み込み、それに続くエントリだけを残します。
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = コミット前でも、ログまたはスナップショットの最新の構成を使います。そのエントリが削除されたら、前の構成に戻ります。
 
@@ -814,6 +871,9 @@ know-commit = 現在の任期のエントリをコミットしてからクエリ
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = まず現在の任期でコミットする
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = 現在の任期のエントリをコミットしてからクエリに応答します。
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = 新しいリーダーがいるかもしれないので、クエリの到着後に送ったメッセージに過半数が答えてから応答します。

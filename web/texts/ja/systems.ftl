@@ -34,17 +34,14 @@ click-leader = リーダーを押すと
 # click-primary = Click the primary
 click-primary = プライマリを押すと
 
+# tap-leader = Tap the leader
+tap-leader = リーダーを押すと
+
+# tap-primary = Tap the primary
+tap-primary = プライマリを押すと
+
 # it-crashes = to crash it.
 it-crashes = クラッシュします。
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] プライマリを押すとクラッシュします。後任は誰？
-   *[other] リーダーを押すとクラッシュします。後任は誰？
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = 起動したサーバーは1台だけなので、データは複製されません。

@@ -10,9 +10,6 @@ modified-by = { $modified }：
 # log = Log
 log = ログ
 
-# log-short = Log
-log-short = ログ
-
 # catalog = Catalog
 catalog = カタログ
 
@@ -42,6 +39,9 @@ log-kept-short = ログ保存済
 
 # first-entry = no-op
 first-entry = no-op
+
+# some-entries = { $count } of { $of }
+some-entries = { $of }件中{ $count }件
 
 # old = stale
 old = 旧

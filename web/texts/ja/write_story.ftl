@@ -19,20 +19,23 @@ welcome-two = 一方が書き込みをもう一方に複製します。引き継
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = 各サーバーが、シミュレートされたネットワーク上であなたのプログラムを実行します。
 
-# change = How this change is replicated
-change = この変更が複製されるまで
+# change = The change
+change = 変更
 
-# election = How the election unfolds
-election = 選挙の経過
+# write = The write { $value }
+write = { $value }の書き込み
 
-# read = How { $key } is read
-read = { $key }が読み取られるまで
+# election = The election
+election = 選挙
 
-# recovery = How { $node } catches up
-recovery = { $node }が追いつくまで
+# read = Reading { $key }
+read = { $key }の読み取り
 
-# members = How the members change
-members = メンバー変更の経過
+# recovery = { $node }'s recovery
+recovery = { $node }の復旧
+
+# members = The membership change
+members = メンバー変更
 
 # others = Other stories
 others = ほかの経過
@@ -43,6 +46,12 @@ no-story = 次の書き込みや選挙の経過が、ここに順に表示され
 
 # rule = The rule that decided
 rule = 決め手のルール
+
+# variables = The message and the variables
+variables = メッセージと変数
+
+# only-message = The message
+only-message = メッセージ
 
 # other-checks = Other checks, and what the paper says
 other-checks = ほかの検査と論文の記述
@@ -272,11 +281,11 @@ started-empty = { $nodes }が空のログで起動
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = コミット済みの範囲を知らないため、カタログが遅れる
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes }がprevLogIndex { $index }を拒否
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes }には一致するエントリ{ $index }がない
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes }がnextIndexを{ $index }に戻す
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes }がエントリ{ $index }まで戻る
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes }がエントリ{ $index }以降のログを削除

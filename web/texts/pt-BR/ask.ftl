@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = Clique em um catálogo para ler ou escrever.
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = Toque em um catálogo para ler ou escrever.
+
 # open = Read or write…
 open = Ler ou escrever…
 

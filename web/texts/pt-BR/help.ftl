@@ -133,11 +133,11 @@ term = entrada do mandato 4, na cor dele
 # missing = entry that this node lacks
 missing = entrada que falta a este nó
 
-# older = six older entries
-older = seis entradas anteriores
+# older = six folded entries, striped if their terms differ
+older = seis entradas recolhidas, com uma faixa por mandato
 
-# unequal = the logs differ in those older entries
-unequal = os logs diferem nessas entradas anteriores
+# subject-row = the row that the caption is about
+subject-row = a linha de que fala a legenda
 
 # compacted = entry replaced by a snapshot
 compacted = entrada substituída por um snapshot

@@ -10,9 +10,6 @@ events = Eventos
 # lab = Faults
 lab = Falhas
 
-# spreads = How { $value } is replicated
-spreads = Como se replica { $value }
-
 # next-step = Next step
 next-step = Próximo passo
 

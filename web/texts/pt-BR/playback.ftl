@@ -88,8 +88,14 @@ timeline = Linha do tempo que mostra quem é o líder. Clique ou arraste para ir
 # seconds = { $seconds } s
 seconds = { $seconds } s
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node } lidera
+# term-of = { $term }: { $leader }
+term-of = { $term }: { $leader }
+
+# no-leader = no leader
+no-leader = sem líder
+
+# no-primary = no primary
+no-primary = sem primário
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

@@ -134,11 +134,17 @@ committed-prefix = Se prevLogIndex for menor que commitIndex, pule a requisiçã
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = Pule a requisição que começa cedo demais
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = Pule uma requisição que comece entre as entradas efetivadas e confirme essas entradas.
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = Rejeite a requisição, a menos que o log tenha em prevLogIndex uma entrada cujo mandato seja prevLogTerm.
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = Os logs devem coincidir em prevLogIndex
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = Aceite entradas só se a anterior coincidir com a do líder.
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = Apague o log a partir da primeira entrada cujo mandato difira do da entrada do líder.
@@ -157,6 +163,9 @@ follow-commit = Aumente commitIndex até leaderCommit, mas sem passar da última
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = Acompanhe o commitIndex do líder
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = Saiba pelo líder quais entradas dele estão efetivadas.
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = Aceite um heartbeat sem verificar o log e adote o índice de commit dele, se for maior.
@@ -188,6 +197,9 @@ later-pre-vote = Julgue um PreVote para um mandato posterior só pelos logs e ma
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = Um PreVote não muda mandato nem voto
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = Julgue um PreVote de um mandato posterior só pelos logs, sem mudar o mandato nem o voto.
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = Vote em no máximo um candidato por mandato.
 
@@ -212,6 +224,9 @@ newer-term = Se qualquer mensagem trouxer um mandato posterior, adote-o, limpe v
 # newer-term-short = Adopt a later term and follow
 newer-term-short = Adote o mandato posterior e vire seguidor
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = Se uma mensagem trouxer um mandato posterior, adote-o e torne-se seguidor.
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = Ignore uma resposta ou um aviso que eventos posteriores tornaram obsoletos.
 
@@ -224,17 +239,26 @@ apply = Aplique as entradas efetivadas à máquina de estados, em ordem, até la
 # apply-short = Apply committed entries in order
 apply-short = Aplique em ordem as entradas efetivadas
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = Aplique as entradas efetivadas ao catálogo na ordem do log.
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = Grave currentTerm, votedFor e o log em disco antes de responder, para que sobrevivam a uma queda.
 
 # persist-short = Term, vote and log survive a crash
 persist-short = Mandato, voto e log sobrevivem a quedas
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = Grave o mandato, o voto e o log em disco antes de responder, para que sobrevivam a uma queda.
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = Inicie como seguidor com o que está em disco. A menos que também tenham sido gravados, commitIndex e lastApplied recomeçam em 0.
 
 # start-short = Start as a follower, from disk
 start-short = Inicie como seguidor, a partir do disco
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = Comece como um seguidor que só sabe o que está em seu disco.
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = Um seguidor só responde a requisições. Se passar um timeout de eleição inteiro sem ter notícias do líder nem conceder um voto, ele se torna candidato.
@@ -266,6 +290,9 @@ campaign = Para iniciar uma eleição, incremente currentTerm, vote em si mesmo,
 # campaign-short = Start a new term and vote for yourself
 campaign-short = Inicie um novo mandato e vote em si mesmo
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = Para iniciar uma eleição, comece um novo mandato, vote em si mesmo e peça o voto dos outros votantes.
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = Um candidato se torna líder assim que uma maioria vota nele.
 
@@ -290,6 +317,9 @@ take-office = Ao ser eleito, ponha cada nextIndex logo após o fim do log e cada
 # take-office-short = A new leader resets what it knows
 take-office-short = Um novo líder redefine o que sabe
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = Um novo líder contata de imediato cada seguidor e descobre quanto do seu log ele tem.
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = Anexe ao log o comando de um cliente e só responda depois de aplicá-lo.
 
@@ -301,6 +331,9 @@ send = Se o log chegar ao nextIndex de um seguidor, envie as entradas a partir d
 
 # send-short = Send the entries from nextIndex on
 send-short = Envie as entradas a partir de nextIndex
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = Envie a cada seguidor as entradas que parecem lhe faltar.
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = Se mensagens para um seguidor podem ter se perdido, descubra de novo até onde o log dele coincide.
@@ -320,11 +353,17 @@ acknowledged = Quando um seguidor aceitar entradas, avance o matchIndex e o next
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = Registre o que o seguidor armazenou
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = Quando um seguidor confirmar entradas, lembre que ele as gravou.
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = Quando um seguidor rejeitar uma requisição porque os logs diferem, diminua o nextIndex dele e tente de novo.
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = Após uma rejeição, diminua nextIndex
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = Se o log de um seguidor não coincidir, tente desde uma entrada anterior.
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = Encontre o maior índice N que, segundo matchIndex, está em uma maioria. Só continue se N for maior que commitIndex.
@@ -332,11 +371,17 @@ majority = Encontre o maior índice N que, segundo matchIndex, está em uma maio
 # majority-short = A commit needs a majority
 majority-short = Um commit exige maioria
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = Um líder conta os nós que confirmaram uma entrada e precisa de uma maioria para efetivá-la.
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = Efetive a entrada N quando a maioria a confirmar, mas só se ela for do mandato atual. As entradas anteriores são efetivadas com ela.
 
 # own-term-short = Count replicas only for the current term
 own-term-short = Conte réplicas só para o mandato atual
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = Quando uma maioria confirmar uma entrada do mandato atual, efetive-a com todas as anteriores.
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = De tempos em tempos, salve um snapshot da máquina de estados e descarte entradas do log que ele cobre.
@@ -361,6 +406,9 @@ old-snapshot = Ignore um snapshot que termine antes de commitIndex.
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = Ignore um snapshot antigo demais
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = Ignore um snapshot que termine antes da última entrada efetivada.
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = Se o log tiver a última entrada do snapshot, com o mesmo mandato, mantenha as entradas seguintes.
@@ -671,11 +719,17 @@ no-longer-asks = { $node } ignora a resposta de { $from } porque não espera mai
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } rejeitou prevLogIndex { $index }, então { $node } diminui o nextIndex de { $from } para { $next }.
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } informa que seu log não coincide no índice { $index }, então { $node } recua para a entrada { $next }.
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from } rejeitou prevLogIndex { $index }, então { $node } diminui o nextIndex de { $from } para { $next } e tenta de novo dali.
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = { $from } rejeitou prevLogIndex { $index } e precisa de entradas que { $node } compactou, então { $node } envia seu snapshot.
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from } precisa de entradas que { $node } compactou, então { $node } recorre ao seu snapshot.
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node } ignora a rejeição de prevLogIndex { $index } por { $from } porque já deixou essa requisição para trás.
@@ -794,6 +848,9 @@ recover = Ao reiniciar, carregue o snapshot e ajuste commitIndex e lastApplied a
 # recover-short = Start from the snapshot
 recover-short = Inicie a partir do snapshot
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = Após reiniciar, carregue o snapshot e mantenha só as entradas que o continuam.
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = Use a configuração mais recente do log ou do snapshot, mesmo não efetivada. Se a entrada for apagada, volte à anterior.
 
@@ -814,6 +871,9 @@ know-commit = Responda a uma consulta só após efetivar uma entrada do mandato 
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = Efetive antes uma entrada do mandato
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = Responda a uma consulta só após efetivar uma entrada do mandato atual.
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = Responda a uma consulta só quando a maioria tiver respondido a mensagens enviadas após sua chegada, porque pode haver um líder mais recente.

@@ -34,17 +34,14 @@ click-leader = Clique no líder
 # click-primary = Click the primary
 click-primary = Clique no primário
 
+# tap-leader = Tap the leader
+tap-leader = Toque no líder
+
+# tap-primary = Tap the primary
+tap-primary = Toque no primário
+
 # it-crashes = to crash it.
 it-crashes = para derrubá-lo.
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] Clique no primário para derrubá-lo. Quem assume?
-   *[other] Clique no líder para derrubá-lo. Quem assume?
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = Um único servidor iniciou, portanto seus dados não são replicados.

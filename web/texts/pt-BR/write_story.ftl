@@ -22,20 +22,23 @@ welcome-two = Um replica cada escrita para o outro. Nenhum pode assumir sozinho,
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor executa o seu programa em uma rede simulada.
 
-# change = How this change is replicated
-change = Como esta mudança é replicada
+# change = The change
+change = A alteração
 
-# election = How the election unfolds
-election = Como a eleição transcorre
+# write = The write { $value }
+write = A escrita { $value }
 
-# read = How { $key } is read
-read = Como se lê { $key }
+# election = The election
+election = A eleição
 
-# recovery = How { $node } catches up
-recovery = Como { $node } fica em dia
+# read = Reading { $key }
+read = A leitura de { $key }
 
-# members = How the members change
-members = Como os membros mudam
+# recovery = { $node }'s recovery
+recovery = A recuperação de { $node }
+
+# members = The membership change
+members = A mudança de membros
 
 # others = Other stories
 others = Outras histórias
@@ -46,6 +49,12 @@ no-story = A próxima escrita ou eleição será contada aqui, passo a passo.
 
 # rule = The rule that decided
 rule = A regra que decidiu
+
+# variables = The message and the variables
+variables = A mensagem e as variáveis
+
+# only-message = The message
+only-message = A mensagem
 
 # other-checks = Other checks, and what the paper says
 other-checks = Outras verificações e o artigo
@@ -323,11 +332,11 @@ started-empty = { $nodes } inicia com o log vazio
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = Seu catálogo está atrasado, pois ele não sabe o que foi efetivado
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes } rejeita prevLogIndex { $index }
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes } não tem uma entrada { $index } que coincida
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes } recua para nextIndex { $index }
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } recua para a entrada { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes } apaga o log a partir da entrada { $index }

@@ -1,6 +1,9 @@
 # invitation = Click a catalog to read or write.
 invitation = 点击目录即可读写。
 
+# invitation-to-tap = Tap a catalog to read or write.
+invitation-to-tap = 轻点目录即可读写。
+
 # open = Read or write…
 open = 读取或写入…
 

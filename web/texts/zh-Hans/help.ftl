@@ -133,11 +133,11 @@ term = 任期 4 的条目，颜色表示任期
 # missing = entry that this node lacks
 missing = 该节点缺少的条目
 
-# older = six older entries
-older = 六个更早的条目
+# older = six folded entries, striped if their terms differ
+older = 六个折叠的条目，每个任期一道色带
 
-# unequal = the logs differ in those older entries
-unequal = 各日志在这些更早的条目上不同
+# subject-row = the row that the caption is about
+subject-row = 说明文字所指的行
 
 # compacted = entry replaced by a snapshot
 compacted = 已被快照取代的条目

@@ -10,9 +10,6 @@ events = 事件
 # lab = Faults
 lab = 故障
 
-# spreads = How { $value } is replicated
-spreads = { $value } 的复制过程
-
 # next-step = Next step
 next-step = 下一步
 

@@ -88,8 +88,14 @@ timeline = 显示历任领导者的时间线。点击或拖动可跳到某个时
 # seconds = { $seconds } s
 seconds = { $seconds } s
 
-# elected = ♛ { $node } leads
-elected = ♛ { $node } 上任
+# term-of = { $term }: { $leader }
+term-of = { $term }：{ $leader }
+
+# no-leader = no leader
+no-leader = 无领导者
+
+# no-primary = no primary
+no-primary = 无主节点
 
 # committed = ✓ { $value }
 committed = ✓ { $value }

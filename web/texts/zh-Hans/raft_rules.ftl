@@ -134,11 +134,17 @@ committed-prefix = 如果 prevLogIndex 小于 commitIndex，就跳过该请求�
 # committed-prefix-short = Skip a request that starts too early
 committed-prefix-short = 跳过起点过早的请求
 
+# committed-prefix-plain = If a request starts before the last committed entry, skip it and acknowledge the committed entries.
+committed-prefix-plain = 跳过从已提交条目中间开始的请求，并确认已提交的条目。
+
 # log-match = Reject the request unless the log has an entry at prevLogIndex whose term is prevLogTerm.
 log-match = 除非日志在 prevLogIndex 处有任期为 prevLogTerm 的条目，否则拒绝该请求。
 
 # log-match-short = The logs must match at prevLogIndex
 log-match-short = 日志必须在 prevLogIndex 处匹配
+
+# log-match-plain = Accept entries only if the entry before them matches the leader's.
+log-match-plain = 只有前一个条目与领导者的一致时才接受条目。
 
 # conflict = At the first entry whose term differs from the leader's, delete the rest of the log.
 conflict = 从第一个任期与领导者对应条目不同的条目起，删除余下的日志。
@@ -157,6 +163,9 @@ follow-commit = 把 commitIndex 提高到 leaderCommit，但不超过本次请�
 
 # follow-commit-short = Follow the leader's commitIndex
 follow-commit-short = 跟进领导者的 commitIndex
+
+# follow-commit-plain = Learn from the leader which entries are committed.
+follow-commit-plain = 从领导者得知它的哪些条目已提交。
 
 # take-heartbeat = Accept a heartbeat without a log check, and adopt its commit index if that is higher.
 take-heartbeat = 接受心跳时不检查日志；如果其中的提交索引更高，就采用它。
@@ -188,6 +197,9 @@ later-pre-vote = 对于针对较晚任期的 PreVote，只根据日志来判断�
 # later-pre-vote-short = A PreVote changes neither term nor vote
 later-pre-vote-short = PreVote 既不改变任期，也不改变投票
 
+# later-pre-vote-plain = Judge a PreVote for a later term by the logs alone, and change neither term nor vote.
+later-pre-vote-plain = 只根据日志判断更晚任期的 PreVote，不改变任期和投票。
+
 # one-vote = Vote for at most one candidate in a term.
 one-vote = 一个任期内最多投票给一个候选者。
 
@@ -212,6 +224,9 @@ newer-term = 只要消息带有较晚的任期，就采用该任期，清空 vot
 # newer-term-short = Adopt a later term and follow
 newer-term-short = 采用较晚的任期并成为跟随者
 
+# newer-term-plain = When a message carries a later term, adopt that term and become a follower.
+newer-term-plain = 消息带有更晚的任期时，采用该任期并成为跟随者。
+
 # outdated = Ignore a reply or notice that later events have made obsolete.
 outdated = 忽略因后续事件而过时的回复或通知。
 
@@ -224,17 +239,26 @@ apply = 按顺序把已提交的条目应用到状态机，直到 lastApplied �
 # apply-short = Apply committed entries in order
 apply-short = 按顺序应用已提交的条目
 
+# apply-plain = Apply committed entries to the catalog in log order.
+apply-plain = 按日志顺序把已提交的条目应用到目录。
+
 # persist = Write currentTerm, votedFor and the log to disk before replying, so that they survive a crash.
 persist = 回复之前先把 currentTerm、votedFor 和日志写入磁盘，这样崩溃后它们也不会丢失。
 
 # persist-short = Term, vote and log survive a crash
 persist-short = 任期、投票和日志在崩溃后仍保留
 
+# persist-plain = Write the term, the vote and the log to disk before replying, so that they survive a crash.
+persist-plain = 回复之前把任期、投票和日志写入磁盘，使其在崩溃后仍然保留。
+
 # start = Start as a follower with what is on disk. Unless they were saved too, commitIndex and lastApplied begin again at 0.
 start = 凭磁盘上的内容以跟随者身份启动。commitIndex 和 lastApplied 若未一并保存，则重新从 0 开始。
 
 # start-short = Start as a follower, from disk
 start-short = 从磁盘恢复，以跟随者身份启动
+
+# start-plain = Start as a follower that knows only what is on its disk.
+start-plain = 以跟随者身份启动，只知道磁盘上的内容。
 
 # timeout = A follower only answers requests. If a whole election timeout passes in which it neither hears from its leader nor grants a vote, it becomes a candidate.
 timeout = 跟随者只回应请求。如果在整个选举超时期间既没有收到领导者的消息，也没有投出选票，它就成为候选者。
@@ -266,6 +290,9 @@ campaign = 发起选举时，把 currentTerm 加 1，投票给自己，重置计
 # campaign-short = Start a new term and vote for yourself
 campaign-short = 开始新任期并投票给自己
 
+# campaign-plain = To start an election, begin a new term, vote for yourself and ask the other voters for their votes.
+campaign-plain = 发起选举时，进入新任期，投票给自己，并向其他投票成员请求投票。
+
 # count-votes = A candidate becomes leader once a majority has voted for it.
 count-votes = 候选者一旦获得多数派的选票，就成为领导者。
 
@@ -290,6 +317,9 @@ take-office = 当选后，把每个 nextIndex 设为日志末尾的下一个位�
 # take-office-short = A new leader resets what it knows
 take-office-short = 新领导者重置自己掌握的信息
 
+# take-office-plain = A new leader contacts every follower at once, and finds out how much of its log each one has.
+take-office-plain = 新领导者立即联系每个跟随者，查明对方已有自己日志的多少内容。
+
 # propose = Append a client's command to the log, and respond only after applying it.
 propose = 把客户端的命令追加到日志，应用之后才响应。
 
@@ -301,6 +331,9 @@ send = 如果日志已达到某个跟随者的 nextIndex，就发送从那里开
 
 # send-short = Send the entries from nextIndex on
 send-short = 发送从 nextIndex 开始的条目
+
+# send-plain = Send each follower the entries that it seems to lack.
+send-plain = 向每个跟随者发送它可能缺少的条目。
 
 # probe-again = If messages to a follower may have been lost, find out again where its log matches.
 probe-again = 如果发给跟随者的消息可能已丢失，就重新查明它的日志匹配到哪里。
@@ -320,11 +353,17 @@ acknowledged = 跟随者接受条目后，相应推进它的 matchIndex 和 next
 # acknowledged-short = Record what a follower has stored
 acknowledged-short = 记录跟随者已存储的内容
 
+# acknowledged-plain = When a follower acknowledges entries, remember that it has stored them.
+acknowledged-plain = 跟随者确认条目后，记下它已存储这些条目。
+
 # back-up = When a follower rejects a request because the logs differ, lower its nextIndex and try again.
 back-up = 跟随者因日志不一致而拒绝请求时，调低它的 nextIndex 并重试。
 
 # back-up-short = After a rejection, lower nextIndex
 back-up-short = 被拒绝后调低 nextIndex
+
+# back-up-plain = If a follower's log does not match, try again from an earlier entry.
+back-up-plain = 跟随者的日志不匹配时，从更早的条目重试。
 
 # majority = Find the highest index N that matchIndex shows on a majority. Continue only if N is above commitIndex.
 majority = 根据 matchIndex，找出多数派都已拥有的最大索引 N。只有 N 大于 commitIndex 才继续。
@@ -332,11 +371,17 @@ majority = 根据 matchIndex，找出多数派都已拥有的最大索引 N。�
 # majority-short = A commit needs a majority
 majority-short = 提交需要多数派
 
+# majority-plain = A leader counts the nodes that have acknowledged an entry, and needs a majority to commit it.
+majority-plain = 领导者统计已确认某个条目的节点，达到多数才能提交。
+
 # own-term = Commit entry N once a majority has acknowledged it, but only if it is from the current term. Earlier entries are committed with it.
 own-term = 多数派确认条目 N 后提交它，但它必须来自当前任期。之前的条目随它一起提交。
 
 # own-term-short = Count replicas only for the current term
 own-term-short = 只为当前任期的条目统计副本
+
+# own-term-plain = Once a majority has acknowledged an entry of the current term, commit it with all entries before it.
+own-term-plain = 多数节点确认当前任期的条目后，将它连同之前的所有条目一起提交。
 
 # compact = From time to time, save a snapshot of the state machine, and discard log entries that it covers.
 compact = 不时保存状态机的快照，并丢弃快照已涵盖的日志条目。
@@ -361,6 +406,9 @@ old-snapshot = 忽略在 commitIndex 之前就结束的快照。
 
 # old-snapshot-short = Ignore a snapshot that is too old
 old-snapshot-short = 忽略过旧的快照
+
+# old-snapshot-plain = Ignore a snapshot that ends before the last committed entry.
+old-snapshot-plain = 忽略在最后一个已提交条目之前就结束的快照。
 
 # keep-log = If the log has the snapshot's last entry, with the same term, keep the entries after it.
 keep-log = 如果日志中有快照的最后一个条目，且任期相同，就保留其后的条目。
@@ -671,11 +719,17 @@ no-longer-asks = { $node } 忽略 { $from } 的回复，因为它已不再等待
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } 拒绝了 prevLogIndex { $index }，于是 { $node } 把 { $from } 的 nextIndex 调低到 { $next }。
 
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } 报告其日志在索引 { $index } 处不匹配，因此 { $node } 回退到条目 { $next }。
+
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 retries = { $from } 拒绝了 prevLogIndex { $index }，于是 { $node } 把 { $from } 的 nextIndex 调低到 { $next }，并从那里重试。
 
 # backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot = { $from } 拒绝了 prevLogIndex { $index }，而它需要的条目已被 { $node } 压缩，于是 { $node } 发送快照。
+
+# backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
+backs-up-to-snapshot-plain = { $from } 需要的条目已被 { $node } 压缩，因此 { $node } 改用快照。
 
 # old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
 old-rejection = { $node } 忽略 { $from } 对 prevLogIndex { $index } 的拒绝，因为那次请求已经过时。
@@ -794,6 +848,9 @@ recover = 重启后加载快照，把 commitIndex 和 lastApplied 设为它的�
 # recover-short = Start from the snapshot
 recover-short = 从快照启动
 
+# recover-plain = After a restart, load the snapshot and keep only the entries that continue it.
+recover-plain = 重启后加载快照，只保留紧接其后的条目。
+
 # latest = Use the newest configuration in the log or the snapshot, even before it is committed. If its entry is deleted, return to the previous one.
 latest = 使用日志或快照中最新的配置，即使它尚未提交。如果该条目被删除，就退回上一份配置。
 
@@ -814,6 +871,9 @@ know-commit = 提交当前任期的条目之后才回答查询，因为在此之
 
 # know-commit-short = First commit an entry of this term
 know-commit-short = 先提交当前任期的条目
+
+# know-commit-plain = Answer a query only after committing an entry from the current term.
+know-commit-plain = 提交当前任期的条目之后才回答查询。
 
 # confirm = Answer a query only once a majority has replied to messages sent after it arrived, because there may be a newer leader.
 confirm = 多数节点回复了查询到达后发出的消息，才回答查询，因为可能已有新的领导者。

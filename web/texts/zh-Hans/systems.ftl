@@ -34,17 +34,14 @@ click-leader = 点击领导者
 # click-primary = Click the primary
 click-primary = 点击主节点
 
+# tap-leader = Tap the leader
+tap-leader = 轻点领导者
+
+# tap-primary = Tap the primary
+tap-primary = 轻点主节点
+
 # it-crashes = to crash it.
 it-crashes = 让它崩溃。
-
-# first-click = { $system ->
-#     [redis] Click the primary to crash it. Who takes over?
-#    *[other] Click the leader to crash it. Who takes over?
-# }
-first-click = { $system ->
-    [redis] 点击主节点让它崩溃。谁来接替？
-   *[other] 点击领导者让它崩溃。谁来接替？
-}
 
 # one-started = A single server has started, so its data is not replicated.
 one-started = 只启动了一台服务器，因此数据没有副本。

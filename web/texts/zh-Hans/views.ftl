@@ -10,9 +10,6 @@ modified-by = { $modified }：
 # log = Log
 log = 日志
 
-# log-short = Log
-log-short = 日志
-
 # catalog = Catalog
 catalog = 目录
 
@@ -42,6 +39,9 @@ log-kept-short = 日志已落盘
 
 # first-entry = no-op
 first-entry = 空操作
+
+# some-entries = { $count } of { $of }
+some-entries = { $of } 条中的 { $count } 条
 
 # old = stale
 old = 旧

@@ -19,20 +19,23 @@ welcome-two = 一台把每次写入复制给另一台。接替需要多数派，
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = 每台服务器都在模拟网络中运行你的程序。
 
-# change = How this change is replicated
-change = 这次更改如何复制
+# change = The change
+change = 变更
 
-# election = How the election unfolds
-election = 选举的经过
+# write = The write { $value }
+write = 写入 { $value }
 
-# read = How { $key } is read
-read = { $key } 的读取过程
+# election = The election
+election = 选举
 
-# recovery = How { $node } catches up
-recovery = { $node } 如何追上进度
+# read = Reading { $key }
+read = 读取 { $key }
 
-# members = How the members change
-members = 成员变更的经过
+# recovery = { $node }'s recovery
+recovery = { $node } 的恢复
+
+# members = The membership change
+members = 成员变更
 
 # others = Other stories
 others = 其他过程
@@ -43,6 +46,12 @@ no-story = 下一次写入或选举会在这里逐步讲解。
 
 # rule = The rule that decided
 rule = 起决定作用的规则
+
+# variables = The message and the variables
+variables = 消息和变量
+
+# only-message = The message
+only-message = 消息
 
 # other-checks = Other checks, and what the paper says
 other-checks = 其他检查及论文的说法
@@ -272,11 +281,11 @@ started-empty = { $nodes } 启动，日志为空
 # lagged = Its catalog lags, because it does not know what is committed
 lagged = 它不知道哪些条目已提交，所以目录落后
 
-# rejected = { $nodes } rejects prevLogIndex { $index }
-rejected = { $nodes } 拒绝 prevLogIndex { $index }
+# rejected = { $nodes } has no matching entry at index { $index }
+rejected = { $nodes } 没有匹配的条目 { $index }
 
-# backed-up = { $nodes } backs up to nextIndex { $index }
-backed-up = { $nodes } 将 nextIndex 回退到 { $index }
+# backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } 回退到条目 { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
 truncated = { $nodes } 删除从条目 { $index } 起的日志

@@ -8,6 +8,7 @@ use glassraft_world::SystemKind;
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::Moment;
+use crate::claims::named::held_value;
 
 use super::quiet::keys;
 
@@ -162,7 +163,9 @@ fn behind(moment: &Moment<'_>, value: Option<&str>) -> Vec<Vec<NodeId>> {
     let behind = all.into_iter().map(|key| {
         let behind = running().filter(|node| {
             let (old, new) = (keys(node).remove(&key), newest.get(&key));
-            let is_shown = value.is_none_or(|value| old.as_deref() == Some(value));
+            let is_shown = value.map(held_value).is_none_or(|(is_key, value)| {
+                is_key(key.as_bytes()) && old.as_deref() == Some(value)
+            });
             is_shown && old.as_ref() != new
         });
         behind.map(|node| node.node).collect()

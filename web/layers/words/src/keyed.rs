@@ -1,10 +1,10 @@
 //! With several keys, a sentence names a write as `x←5`, because its value alone would not tell.
 
-use glassraft_explanation::narration::{Sentence, Subject};
-use glassraft_run::RaftStep;
+use glassraft_explanation::narration::{Sentence, Situation, Subject, recent_keys};
+use glassraft_run::{Frame, RaftStep};
 
 use crate::shared::value;
-use crate::text::with_key;
+use crate::text::{ending, with_key};
 use crate::texts::{Phrase, Piece};
 
 const MAX_KEY_CHARS: usize = 12;
@@ -54,4 +54,34 @@ pub fn step(phrase: Phrase, about: &RaftStep) -> Phrase {
         .into_iter()
         .flat_map(|node| node.newest_entries().take(MAX_ENTRIES));
     writes(phrase, &Vec::from_iter(entries.map(Subject::of_entry)))
+}
+
+/// Puts the key before each of these values that a catalog holds or a client reads, as in `x=5`.
+pub fn held(mut phrase: Phrase, key: &[u8], values: &[&[u8]]) -> Phrase {
+    for piece in &mut phrase.0 {
+        if values
+            .iter()
+            .any(|own| !own.is_empty() && value(own) == *piece)
+            && let Piece::Strong(text) = piece
+        {
+            *text = format!("{}={text}", ending(key, MAX_KEY_CHARS));
+        }
+    }
+    phrase
+}
+
+/// The same for the stale value in a sentence about the situation, which is that of the key that was written last.
+pub fn situation(phrase: Phrase, about: &Situation, frame: &Frame) -> Phrase {
+    if let Situation::Behind {
+        nodes,
+        value: Some(old),
+    } = about
+        && let [key] = &recent_keys(frame, 1)[..]
+        && frame
+            .node(nodes[0])
+            .is_some_and(|node| node.held(key).as_deref() == Some(old))
+    {
+        return held(phrase, key, &[old]);
+    }
+    phrase
 }

@@ -51,7 +51,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Decision => stop
             .step
             .as_ref()
-            .map(|step| raft::explain(step, setup).sentence)
+            .map(|step| raft::plain_sentence(step, setup))
             .unwrap_or_default(),
         Highlight::Actions(taken) => actions::several(voice, taken, stop.nodes, |action| {
             sentence(voice, setup.system_kind(), &Sentence::Acted { action })
@@ -83,6 +83,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Concerns(member, MemberFate::Learner) => stops::adds_learner(voice, *member),
         Highlight::Concerns(member, MemberFate::Removed) => stops::removes(voice, *member),
         Highlight::Read(step) => read(voice, stop, step),
+        Highlight::Found(reading) if stop.names_keys => found_with_key(voice, reading),
         Highlight::Found(reading) => found(voice, reading),
         Highlight::Received {
             leader,
@@ -234,6 +235,12 @@ fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
         }
         ReadStep::Receives { index, .. } => phrase!(stops::HasIndex, voice, node, index),
     }
+}
+
+fn found_with_key(voice: Voice, reading: &ReadResult) -> Phrase {
+    let newer = reading.newer.as_ref().and_then(|(_, held)| held.as_deref());
+    let values = Vec::from_iter(reading.value.as_deref().into_iter().chain(newer));
+    keyed::held(found(voice, reading), &reading.key, &values)
 }
 
 fn found(voice: Voice, reading: &ReadResult) -> Phrase {

@@ -57,10 +57,12 @@ pub fn log_note(system: SystemKind) -> &'static str {
 }
 
 /// What the user is invited to click on a first visit.
-pub fn first_click(system: SystemKind) -> &'static str {
-    match system {
-        SystemKind::Redis => systems::click_primary(),
-        _ => systems::click_leader(),
+pub fn first_click(system: SystemKind, is_touched: bool) -> &'static str {
+    match (system, is_touched) {
+        (SystemKind::Redis, true) => systems::tap_primary(),
+        (SystemKind::Redis, false) => systems::click_primary(),
+        (_, true) => systems::tap_leader(),
+        (_, false) => systems::click_leader(),
     }
 }
 

@@ -31,12 +31,11 @@ pub fn empty_disk(system: SystemKind) -> &'static str {
     }
 }
 
-/// The indexes of the entries before those that a log has room for.
-pub fn older(last: u64) -> String {
-    if last > 1 {
-        format!("1–{last}")
-    } else {
-        last.to_string()
+/// The indexes beside a row of the logs.
+pub fn indexes(row: &std::ops::RangeInclusive<u64>) -> String {
+    match (row.start(), row.end()) {
+        (first, last) if first < last => format!("{first}–{last}"),
+        (only, _) => only.to_string(),
     }
 }
 

@@ -14,9 +14,7 @@ use crate::texts::{self, Phrase, Piece, list, phrase, write_story as story};
 pub fn heading(topic: &Topic) -> Phrase {
     match topic {
         Topic::Write(_, Some(_)) => texts::kubernetes::what_kubectl_did().into(),
-        Topic::Write(subject, None) if subject.value().is_some() => {
-            texts::panel::spreads(named(subject))
-        }
+        Topic::Write(subject, None) if subject.value().is_some() => story::write(named(subject)),
         Topic::Write(..) => story::change().into(),
         Topic::Election => story::election().into(),
         Topic::Read(of) => story::read(key(of)),

@@ -294,9 +294,9 @@ pub fn is_single_column() -> bool {
     IN_BROWSER && matches_media("(max-width: 1000px), (max-height: 519px)")
 }
 
-/// Whether the window is so low that the rules of `low.css` hold.
-pub fn is_low_window() -> bool {
-    matches_media("(max-height: 519px) and (min-width: 640px)")
+/// Whether the user points with a finger.
+pub fn is_touch_screen() -> bool {
+    IN_BROWSER && matches_media("(pointer: coarse)")
 }
 
 fn matches_media(query: &str) -> bool {

@@ -35,7 +35,7 @@ pub use dom::{
 pub use encoder::{Encoder, can_write};
 pub use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, has_manual, is_file,
-    is_hidden, is_low_window, is_single_column, keep_storage, next_task, now_ms, open_tab,
+    is_hidden, is_single_column, is_touch_screen, keep_storage, next_task, now_ms, open_tab,
     prefers_reduced_motion, print, public_address, random, random_seed, reload, sleep, store,
     stored, today, with_own_language,
 };

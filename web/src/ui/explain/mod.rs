@@ -1,4 +1,4 @@
-//! The panel beside the cluster: the story so far, the message that has arrived, and the rule that has decided.
+//! The panel beside the cluster: the story so far and the rule that has decided, and on request the message and the variables.
 
 mod story;
 
@@ -12,14 +12,18 @@ use crate::session::{
 };
 use crate::texts::{self, write_story};
 use crate::ui::futures::FuturesCount;
+use crate::ui::hooks::use_state_eq;
 use crate::ui::learn::StartHere;
 use crate::ui::menu::message_card;
-use crate::ui::questions::Questions;
-use crate::ui::rules::{Explained, InForce, deciding_rule};
+use crate::ui::questions::{AllQuestions, FirstQuestions};
+use crate::ui::rules::{Explained, InForce, deciding_rule, plain_rule};
 use crate::ui::widgets::PtrEq;
 use crate::words;
 
 use story::StorySoFar;
+
+/// The key in local storage that says whether the message and the variables are shown.
+const VARIABLES_KEY: &str = "glassraft.variables";
 
 /// Whether the user has neither acted nor moved through the run.
 fn is_untouched(view: &View) -> bool {
@@ -39,28 +43,22 @@ pub(crate) fn Explain() -> Html {
             view.language,
         )
     });
-    let is_folded = use_view(|view| {
-        view.throttled
-            .insight
-            .story
-            .as_ref()
-            .is_some_and(|story| !story.ahead.is_empty())
-    });
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {
         <div class="explain" data-testid="explain">
             if is_new && forecast.is_none() {
                 <StartHere />
-                <Questions is_folded=false><div class="welcome" data-testid="welcome">
+                <FirstQuestions><div class="welcome" data-testid="welcome">
                     <h2>{ write_story::servers(nodes).text() }</h2>
                     <p>{ words::write_story::welcome(system, nodes) }</p>
-                </div></Questions>
+                </div></FirstQuestions>
             } else {
                 if let Some(forecast) = forecast {
                     <FuturesCount {forecast} />
                 } else {
                     <Parts />
-                    <Questions {is_folded} />
+                    <div class="rules"><InForce /></div>
+                    <AllQuestions />
                 }
                 <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
                     { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
@@ -121,21 +119,41 @@ fn Parts() -> Html {
         newest.others.clone()
     };
     let show_all = store.on_click(ChangeCommand::ShowAll);
+    let is_open =
+        use_state_eq(|| browser::stored(VARIABLES_KEY).is_some_and(|kept| kept == "true"));
+    let (set, opens) = (is_open.setter(), !*is_open);
+    let onclick = move |_| {
+        browser::store(VARIABLES_KEY, &opens.to_string());
+        set.set(opens);
+    };
+    let has_rules = view.setup.system_kind().has_raft_log();
     html! {
-        <div class="parts">
-            <StorySoFar {story} {others} />
-            <div class="arrival" data-testid="arrival">
-                if let Some(message) = message {
-                    { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
+        <>
+            <div class="parts">
+                <StorySoFar {story} {others} />
+                if *is_open {
+                    <div class="arrival" data-testid="arrival">
+                        if let Some(message) = message {
+                            { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
+                        }
+                    </div>
+                }
+                if has_rules {
+                    <div class="rules" data-testid="rules">
+                        if *is_open {
+                            { deciding_rule(&view, &calm, false) }
+                            <button type="button" class="plain" data-testid="to-all-rules" onclick={show_all}>
+                                { texts::exam::all_rules() }
+                            </button>
+                        } else {
+                            { plain_rule(&view, &calm) }
+                        }
+                    </div>
                 }
             </div>
-            if view.setup.system_kind().has_raft_log() {
-                <div class="rules" data-testid="rules">
-                    <InForce />
-                    { deciding_rule(&view, &calm, false) }
-                    <button type="button" class="plain" data-testid="to-all-rules" onclick={show_all}>{ texts::exam::all_rules() }</button>
-                </div>
-            }
-        </div>
+            <button type="button" class="variables" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}>
+                { if has_rules { write_story::variables() } else { write_story::only_message() } }
+            </button>
+        </>
     }
 }

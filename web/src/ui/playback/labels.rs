@@ -82,7 +82,8 @@ const COMMIT: &str = "commit";
 fn label(shown: &ShownMark) -> (Option<String>, &'static str) {
     let node = shown.mark.node;
     let (text, class) = match shown.mark.kind {
-        MarkKind::Elected { .. } => (Some(texts::playback::elected(node)), "elected"),
+        // The bar names the leader.
+        MarkKind::Elected { .. } => (Some("♛".into()), "elected"),
         MarkKind::Crashed | MarkKind::Halted(_) => {
             (Some(texts::playback::crashed(node)), "crashed")
         }

@@ -10,19 +10,22 @@ use crate::session::use_view;
 use crate::ui::widgets::px;
 
 use super::moments::{MomentScale, moments};
-use super::ribbon::ribbon;
-use super::timeline::window;
+use super::ribbon::{Naming, ribbon};
+use super::timeline::{use_times, window};
 
 #[component]
 pub(crate) fn ThinTimeline() -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
-    let (past, start, end) = use_view(|view| {
-        let step = |at: Micros| at / 20_000 * 20_000;
-        let past = Rc::clone(&view.throttled.timeline);
-        (past, step(view.window_start), step(view.end))
-    });
+    let past = use_view(|view| Rc::clone(&view.throttled.timeline));
+    let (_, start, end) = use_times();
     let scene = use_view(|view| view.throttled.lesson.clone());
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let naming = scene.is_none().then_some(Naming {
+        voice,
+        system,
+        font: size.height * 0.72,
+    });
     let window = window(end, scene.is_some());
     // The first and the last moment need room at the ends.
     let (side, bar) = match scene {
@@ -43,7 +46,7 @@ pub(crate) fn ThinTimeline() -> Html {
             <svg width={px(size.width)} height={px(size.height)}>
                 <g transform={format!("translate({side:.1} 0)")}>
                     <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
-                    { ribbon(&past, end, (y, bar), x) }
+                    { ribbon(&past, end, (y, bar), naming, &x) }
                     { for scene.map(|scene| moments(&scene, scale, x)) }
                 </g>
             </svg>

@@ -1,4 +1,4 @@
-//! The timeline: one bar in the colour of what happens in the highest term, with marks above it.
+//! The timeline: a bar with the terms and their leaders, and marks above it.
 
 use std::rc::Rc;
 
@@ -18,13 +18,13 @@ use crate::words;
 use super::labels::{Mark, fits_before, marks};
 use super::moments::{MomentScale, moments};
 use super::no_return::{MARK_PX, NoReturnMarks};
-use super::ribbon::ribbon;
+use super::ribbon::{Naming, ribbon};
 
 /// The free space at both ends, in CSS pixels.
 const SIDE_PX: f64 = 14.0;
 
 /// The height of the bar, in CSS pixels.
-const BAR_PX: f64 = 10.0;
+const BAR_PX: f64 = 18.0;
 
 /// A click this close to a mark goes to its event, in CSS pixels.
 const SNAP_PX: f64 = 4.0;
@@ -70,20 +70,18 @@ pub(super) fn window(end: Micros, has_lesson: bool) -> Micros {
     }
 }
 
-/// The shown moment, and the start and the end of the timeline, in steps of about half a pixel: smaller changes do not
-/// render.
+/// The shown moment, and the start and the end of the timeline. While the run plays, they change only with the throttled view,
+/// because each change makes the browser paint everything between the timeline and the messages.
 #[hook]
 pub(super) fn use_times() -> (Micros, Micros, Micros) {
-    use_view(|view| {
-        let step_us = TimelineWindow::length(view.end) / 2_000;
-        let step = |at: Micros| at / step_us * step_us;
-        let now = if view.playing {
-            step(view.now)
-        } else {
-            view.now
-        };
-        (now, step(view.window_start), step(view.end))
-    })
+    let view = use_store().view();
+    let _inputs = use_view(|later| {
+        (
+            later.throttled.now,
+            (!later.playing).then_some((later.now, later.window_start, later.end)),
+        )
+    });
+    (view.now, view.window_start, view.end)
 }
 
 #[component]
@@ -94,6 +92,13 @@ pub(super) fn Timeline() -> Html {
     let past = use_view(|view| Rc::clone(&view.throttled.timeline));
     let (now, start, end) = use_times();
     let scale = Scale::new(size.width, end, scene.is_some());
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    // The moments of a lesson would cover the names.
+    let naming = scene.is_none().then_some(Naming {
+        voice,
+        system,
+        font: 13.0,
+    });
     let scrub = use_scrubbing(&place, scale);
     let x = |at: Micros| scale.length(at.saturating_sub(start));
     let y = (size.height * 0.52).round();
@@ -143,11 +148,11 @@ pub(super) fn Timeline() -> Html {
                 <svg width={px(size.width)} height={px(size.height)} aria-hidden="true">
                     <g transform={format!("translate({SIDE_PX:.1} 0)")}>
                         <rect class="future" y={px(y - BAR_PX / 2.0)} width={px(scale.width)} height={px(BAR_PX)} rx="5" />
-                        <g data-testid="ribbon">{ ribbon(&past, end, (y, BAR_PX), x) }</g>
+                        { ribbon(&past, end, (y, BAR_PX), naming, &x) }
                         // The part after the shown moment.
                         <rect class="pale" x={px(head)} y={px(y - BAR_PX / 2.0)} width={px((x(end) - head).max(0.0))} height={px(BAR_PX)} />
                         <g class="playhead" transform={format!("translate({head:.1} {y:.1})")}>
-                            <path d="M0-10V8" /><circle cy="-11" r="4.5" />
+                            <path d="M0-10V10" /><circle cy="-10" r="3.5" />
                         </g>
                         { drawn }
                     </g>
@@ -166,11 +171,11 @@ fn draw_mark(mark: Mark, y: f64) -> Html {
         class,
     } = mark;
     let label = text.map(|text| {
-        html! { <text x={px(x)} y={px(y - 13.0)} data-event={event.0.to_string()}>{ text }</text> }
+        html! { <text x={px(x)} y={px(y - 14.0)} data-event={event.0.to_string()}>{ text }</text> }
     });
     html! {
         <g key={event.0} class={classes!("mark", class)} data-testid="timeline-mark">
-            <line x1={px(x)} x2={px(x)} y1={px(y - 10.0)} y2={px(y - 5.0)} />
+            <line x1={px(x)} x2={px(x)} y1={px(y - 13.0)} y2={px(y - BAR_PX / 2.0)} />
             <>{ label }</>
         </g>
     }
@@ -181,7 +186,7 @@ fn times(now: Micros, start: Micros, (head, width): (f64, f64), y: f64) -> Html 
     /// The room for a time.
     const TEXT_PX: f64 = 62.0;
     let time = |x: f64, anchor: &'static str, at: Micros| {
-        html! { <text class="axis" x={px(x)} y={px(y + 20.0)} text-anchor={anchor}>{ words::playback::time(at) }</text> }
+        html! { <text class="axis" x={px(x)} y={px(y + 21.0)} text-anchor={anchor}>{ words::playback::time(at) }</text> }
     };
     let anchor = if head > width - TEXT_PX / 2.0 {
         "end"

@@ -1,4 +1,4 @@
-//! "What happens if …": a few questions in the panel, and all of them in a dialog.
+//! "What happens if …": a few questions on the first screen, and all of them in a dialog.
 
 mod all;
 
@@ -8,61 +8,25 @@ use glassraft_lessons::questions::{Arrangement, WhatIf};
 use yew::prelude::*;
 
 use crate::model::{FuturesCommand, Prompt};
-use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
-use crate::ui::futures::name_and_key;
+use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::{browser, texts, words};
 
 const MAX_IN_PANEL: usize = 4;
 
 #[derive(PartialEq, Properties)]
-pub(crate) struct QuestionsProps {
-    /// Whether one line stands for all questions, because a story is under way.
-    pub(crate) is_folded: bool,
+pub(crate) struct FirstQuestionsProps {
     /// What is shown if there are no questions.
-    #[prop_or_default]
     pub(crate) children: Html,
 }
 
+/// The questions in the panel of a run in which the user has yet to act.
 #[component]
-pub(crate) fn Questions(props: &QuestionsProps) -> Html {
+pub(crate) fn FirstQuestions(props: &FirstQuestionsProps) -> Html {
     let store = use_store();
     let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
-    // Other clients begin and end stories all the time, so the questions would come and go.
-    let is_busy = use_view(|view| {
-        view.playing
-            && (view.frame.workload.clients > 0
-                || view.throttled.cluster.is_some() && view.throttled.actions > 0)
-    });
-    let asked = use_view(|view| view.throttled.running_question);
-    let (mut futures, is_at_stop) =
-        use_view(|view| (view.throttled.futures.clone(), view.stop().is_some()));
-    // Long after a write, its futures would only take the place of another question.
-    futures.retain(|offer| match offer {
-        FuturesCommand::Ask(question) => {
-            !is_busy && (props.is_folded || is_at_stop || question.write().is_none())
-        }
-        _ => true,
-    });
-    let about_futures = futures.iter().map(|offer| {
-        let (name, _) = name_and_key(offer);
-        html! {
-            <button key={name} type="button" class="futures-link" data-testid={format!("futures-{name}")}
-                onclick={store.on_click(offer.clone())}>
-                { words::futures::offer(offer) }
-            </button>
-        }
-    });
-    if offered.is_empty() && futures.is_empty() {
+    if offered.is_empty() {
         return html! { <div class="no-offers">{ props.children.clone() }</div> };
     }
-    let is_folded = props.is_folded || is_busy || asked.is_some();
-    let show_all = store.on(|click: MouseEvent| {
-        // The dialog would give the focus back to this button, and the space bar would then open it again.
-        if click.detail() > 0 {
-            browser::blur();
-        }
-        LectureCommand::Ask(Some(Prompt::WhatIf))
-    });
     let button = |question: &WhatIf| {
         html! {
             <button key={question.name()} type="button" data-testid={format!("offer-{}", question.name())}
@@ -73,15 +37,53 @@ pub(crate) fn Questions(props: &QuestionsProps) -> Html {
     };
     html! {
         <div class="panel-offers" data-testid="questions" role="group" aria-label={texts::questions::title()}>
-            <div class="futures-offers">{ for about_futures }</div>
-            if !is_folded {
-                <h2>{ texts::questions::title() }</h2>
-                <div class="offer-list">{ for offered.iter().take(MAX_IN_PANEL - futures.len()).map(button) }</div>
-            }
-            <button type="button" class="more-offers" data-testid="more-questions" aria-haspopup="dialog" onclick={show_all}>
-                { if is_folded { texts::questions::title() } else { texts::questions::more() } }
-                if let Some(question) = asked { <span class="asked">{ " " }{ words::questions::label(question, system) }</span> }
+            <h2>{ texts::questions::title() }</h2>
+            <div class="offer-list">{ for offered.iter().take(MAX_IN_PANEL).map(button) }</div>
+            <button type="button" class="more-offers" data-testid="more-questions" aria-haspopup="dialog" onclick={show_all(&store)}>
+                { texts::questions::more() }
             </button>
         </div>
     }
+}
+
+/// The button below a story that opens the dialog. In an example of a future, the way back stands beside it.
+#[component]
+pub(crate) fn AllQuestions() -> Html {
+    let store = use_store();
+    let (asked, is_empty, back) = use_view(|view| {
+        let (futures, system) = (&view.throttled.futures, view.setup.system_kind());
+        (
+            view.throttled
+                .running_question
+                .map(|question| words::questions::label(question, system)),
+            offers(view).is_empty() && futures.is_empty(),
+            futures
+                .iter()
+                .find(|offer| !matches!(offer, FuturesCommand::Ask(_)))
+                .cloned(),
+        )
+    });
+    html! {
+        <div class="all-questions" data-testid="questions">
+            <button type="button" data-testid="more-questions" aria-haspopup="dialog" disabled={is_empty} onclick={show_all(&store)}>
+                { texts::questions::title() }
+                if let Some(question) = asked { { " " }<b>{ question }</b> }
+            </button>
+            if let Some(offer) = back {
+                <button type="button" class="futures-link" data-testid="futures-return" onclick={store.on_click(offer.clone())}>
+                    { words::futures::offer(&offer) }
+                </button>
+            }
+        </div>
+    }
+}
+
+fn show_all(store: &Store) -> Callback<MouseEvent> {
+    store.on(|click: MouseEvent| {
+        // The dialog would give the focus back to this button, and the space bar would then open it again.
+        if click.detail() > 0 {
+            browser::blur();
+        }
+        LectureCommand::Ask(Some(Prompt::WhatIf))
+    })
 }

@@ -20,6 +20,8 @@ const MAX_CHARS: usize = 84;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DecidingRule {
     rule: Rule,
+    /// Whether the paper's variables are named, as they are outside the Cluster view.
+    has_variables: bool,
     /// The values that the node has compared.
     pub(crate) values: String,
     /// Whether the node has deliberately broken it.
@@ -37,15 +39,25 @@ impl DecidingRule {
         let commits = view.picture != Picture::Logs
             && matches!(view.stop().map(|stop| &stop.highlights[0]),
                 Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
+        let has_variables = view.picture != Picture::Cluster;
         Some(Self {
+            has_variables,
             rule: if commits { Rule::Majority } else { check.rule },
-            values: fitting_values(check),
+            values: if has_variables {
+                fitting_values(check)
+            } else {
+                String::new()
+            },
             is_broken: matches!(reasoning.note, Some(Note::Broken(_))),
         })
     }
 
     pub(crate) fn text(&self) -> &'static str {
-        self.rule.short_text()
+        if self.has_variables {
+            self.rule.short_text()
+        } else {
+            self.rule.plain_short_text()
+        }
     }
 
     /// The rule and its values, as the content of a paragraph.

@@ -7,5 +7,5 @@ mod shown;
 
 pub(crate) use catalogue::{Catalogue, InForce};
 pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
-pub(crate) use panel::{RulesPanel, deciding_rule};
+pub(crate) use panel::{RulesPanel, deciding_rule, plain_rule};
 pub(crate) use shown::{Explained, rule_caption, stop_caption};

@@ -25,6 +25,32 @@ pub(crate) fn RulesPanel() -> Html {
     }
 }
 
+/// The deciding rule alone, without the paper's variables.
+pub(crate) fn plain_rule(view: &View, insight: &Insight) -> Html {
+    let reasoning = reasoning(view, insight);
+    let deciding = reasoning.as_ref().and_then(|known| known.deciding);
+    let is_changed = reasoning
+        .as_ref()
+        .is_some_and(|known| !known.changed.is_empty());
+    let note = reasoning.and_then(|known| known.note);
+    html! {
+        <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
+            if let Some(rule) = deciding {
+                <p class="decides plain-rule">
+                    if is_changed {
+                        <s>{ rule.plain_text() }</s>
+                    } else {
+                        <span class="unseen">{ raft_rules::deciding() }{ " " }</span>{ rule.plain_text() }
+                    }
+                </p>
+            }
+            if let Some(Note::Broken(text)) = &note {
+                <p class="rules-note is-broken" data-testid="rule-note"><b>{ raft_rules::broken() }</b>{ " " }{ phrase_html(text) }</p>
+            }
+        </section>
+    }
+}
+
 /// The other checks are folded away, unless `is_open`.
 pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Html {
     let reasoning = reasoning(view, insight);

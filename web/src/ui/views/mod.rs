@@ -48,7 +48,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::{Size, use_size};
-use crate::model::{MenuTarget, PageView};
+use crate::model::MenuTarget;
 use crate::session::{View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
@@ -118,8 +118,6 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let kind = props.kind;
     let shown = use_view(|view| view.picture);
     let is_network = use_view(is_mesh);
-    // A window that becomes low changes the size of the picture, so this is asked again.
-    let names_only = use_view(|view| view.page == PageView::Full) && browser::is_low_window();
     let layout = use_memo((needs, size), move |(needs, size)| {
         Layout::new(needs, *size, kind)
     });
@@ -168,7 +166,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if is_drawn && is_network {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
-                    <ClusterPicture layout={layout.clone()} {glides} {names_only} shows_all={props.shows_all}
+                    <ClusterPicture layout={layout.clone()} {glides} is_usable=true shows_all={props.shows_all}
                         on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                     <Drag {layout} {picture} {on_order} />
                 }

@@ -152,6 +152,39 @@ impl Group {
 }
 
 impl Rule {
+    /// The rule without the variables of Figure 2.
+    pub fn plain_text(self) -> &'static str {
+        match self {
+            Self::CommittedPrefix => raft_rules::committed_prefix_plain(),
+            Self::LogMatch => raft_rules::log_match_plain(),
+            Self::FollowCommit => raft_rules::follow_commit_plain(),
+            Self::LaterPreVote => raft_rules::later_pre_vote_plain(),
+            Self::NewerTerm => raft_rules::newer_term_plain(),
+            Self::Apply => raft_rules::apply_plain(),
+            Self::Persist => raft_rules::persist_plain(),
+            Self::Start => raft_rules::start_plain(),
+            Self::Campaign => raft_rules::campaign_plain(),
+            Self::TakeOffice => raft_rules::take_office_plain(),
+            Self::Send => raft_rules::send_plain(),
+            Self::Acknowledged => raft_rules::acknowledged_plain(),
+            Self::BackUp => raft_rules::back_up_plain(),
+            Self::Majority => raft_rules::majority_plain(),
+            Self::OwnTerm => raft_rules::own_term_plain(),
+            Self::OldSnapshot => raft_rules::old_snapshot_plain(),
+            Self::Recover => raft_rules::recover_plain(),
+            Self::KnowCommit => raft_rules::know_commit_plain(),
+            _ => self.text(),
+        }
+    }
+
+    /// The same for one line on a projector.
+    pub fn plain_short_text(self) -> &'static str {
+        match self {
+            Self::LogMatch | Self::FollowCommit | Self::Send | Self::BackUp => self.plain_text(),
+            _ => self.short_text(),
+        }
+    }
+
     /// The rule that a change breaks. Sections 6 to 8 have finer rules here than in [`PaperRule`].
     pub fn of_change(change: RuleChange) -> Option<Self> {
         Some(match change {

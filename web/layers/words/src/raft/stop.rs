@@ -2,9 +2,10 @@
 
 use glassraft_explanation::stop::{Highlight, ReadStep, Stop, Verdict};
 use glassraft_raft::RuleChanges;
+use glassraft_run::RaftStep;
 use glassraft_world::Setup;
 
-use crate::texts::{raft_rules, write_story};
+use crate::texts::{Phrase, phrase, raft_rules, write_story};
 
 use super::reasoning::{Check, Reasoning, compare, set};
 use super::rule::Rule;
@@ -85,4 +86,23 @@ fn check(stop: &Stop, highlight: &Highlight) -> Option<Check> {
         _ => return None,
     };
     Some(Check { rule, values })
+}
+
+/// The sentence about a step outside the Logs view, where a leader backs up without naming the paper's variables.
+pub(crate) fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
+    let reasoning = explain(step, setup);
+    let backs_up = reasoning.deciding == Some(Rule::BackUp) && reasoning.changed.is_empty();
+    let plain = step.received().filter(|_| backs_up).and_then(|rejection| {
+        let (node, from, index) = (
+            step.node,
+            rejection.packet.from,
+            u64::from(rejection.packet.index),
+        );
+        let next = step.progress(from).1?.next_index();
+        Some(match reasoning.check(Rule::SendSnapshot) {
+            Some(_) => phrase!(raft_rules::BacksUpToSnapshotPlain, node, from),
+            None => phrase!(raft_rules::BacksUpPlain, node, from, index, next),
+        })
+    });
+    plain.unwrap_or(reasoning.sentence)
 }

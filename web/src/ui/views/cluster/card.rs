@@ -10,6 +10,7 @@ use crate::ui::widgets::px;
 
 use super::content::{Content, NodeContent};
 use super::layout::Layout;
+use super::measures::inset;
 
 /// The catalog: the same keys at the same heights in every column.
 pub(super) fn card(
@@ -20,7 +21,7 @@ pub(super) fn card(
     asking: &Asking,
 ) -> Html {
     let height = layout.measures.card;
-    let inset = (width * 0.036).clamp(2.0, 7.0);
+    let inset = inset(width);
     let inner = width - 2.0 * inset;
     let rows = content.keys.rows.iter().zip(&node.values).enumerate().map(|(place, (row, value))| {
         let (top, bottom) = (row.span.0 * height, row.span.1 * height);

@@ -5,7 +5,6 @@ use std::rc::Rc;
 use glassraft_base::NodeId;
 use glassraft_run::NodeState;
 use glassraft_world::SystemKind;
-use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -18,8 +17,10 @@ use crate::ui::widgets::px;
 use crate::words;
 
 use super::card::card;
-use super::content::{Cell, Content, NodeContent, index_em};
+use super::content::{Content, NodeContent};
 use super::layout::Layout;
+use super::log::{LogCell, applied_arrow, subject_frame};
+use super::measures::inset;
 use super::replicas::is_unacknowledged;
 
 #[derive(PartialEq, Properties)]
@@ -46,10 +47,9 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
             .filter(|_| !view.playing || view.frame.workload.clients == 0);
         let cells = nodes.flat_map(|node| {
             content
-                .places
-                .slots
+                .rows
                 .iter()
-                .map(move |slot| (node, slot.index))
+                .map(move |row| (node, node.last_index().min(*row.indexes.end())))
         });
         let waiting = cells.filter(|(node, index)| is_unacknowledged(view, node, *index));
         waiting
@@ -58,18 +58,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     });
     let nodes = props.content.nodes.iter();
     let columns = nodes.map(|node| column(props, node, system, &marked));
-    html! { <g class="columns" aria-hidden="true">{ for columns }</g> }
-}
-
-/// The entry below the pointer.
-pub(in crate::ui::views) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
-    let target = event.target_dyn_into::<Element>()?;
-    let chip = target.closest("[data-entry-term]").ok()??;
-    let number = |name| chip.get_attribute(name)?.parse().ok();
-    Some(EntryId {
-        index: number("data-index")?,
-        term: number("data-entry-term")?,
-    })
+    html! { <g class="columns" aria-hidden="true"><g>{ for columns }</g>{ subject_frame(&props.content) }</g> }
 }
 
 /// `marked` are the entries that are stored but not yet acknowledged.
@@ -94,7 +83,7 @@ fn column(
     let end = if layout.has_catalogs {
         row.end
     } else {
-        row.log + layout.measures.chip + 14.0
+        row.log + layout.measures.log_height + 6.0
     };
     let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
     let measures = &layout.measures;
@@ -107,9 +96,12 @@ fn column(
         (_, true, false) => texts::views::log_kept(),
         (_, false, _) => "",
     };
-    let sizes = (measures.least, measures.small.min(measures.arrow * 0.8));
+    let sizes = (
+        measures.least,
+        measures.small.min(measures.arrow * 0.8).max(measures.least),
+    );
     let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
-    let has_room = layout.has_catalogs && (node.keeps_catalog || !content.places.slots.is_empty());
+    let has_room = layout.has_catalogs && (node.keeps_catalog || !content.rows.is_empty());
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
     let log = log(props, node, column.width, marked);
     html! {
@@ -120,7 +112,7 @@ fn column(
             <g transform={format!("translate(0 {:.1})", row.log)}>
                 { log }
                 if let Some((kept, font)) = kept.zip(kept_font) {
-                    <text class="kept" x={px(column.width / 2.0)} y={px(layout.measures.chip + layout.measures.arrow * 0.52)} dy="0.36em"
+                    <text class="kept" x={px(column.width / 2.0)} y={px(measures.log_height + measures.arrow * 0.45)} dy="0.36em"
                         font-size={px(font)}>{ kept }</text>
                 }
             </g>
@@ -131,167 +123,19 @@ fn column(
     }
 }
 
-/// The entries with their indexes, and the arrow below the last applied one.
-fn log(props: &ColumnsProps, node: &NodeContent, width: f64, marked: &[(NodeId, u64)]) -> Html {
-    let (measures, places) = (&props.layout.measures, &props.content.places);
-    let (font, height) = (places.font, measures.chip);
-    let mut left = (width - places.slots.iter().map(|slot| slot.width).sum::<f64>()) / 2.0;
-    let (mut cells, mut indexes, mut middles) = (Vec::new(), Vec::new(), Vec::new());
-    for (slot, cell) in places.slots.iter().zip(&node.cells) {
-        let (gap, middle) = ((slot.width * 0.3).min(font * 0.16), left + slot.width / 2.0);
-        let is_marked = marked.contains(&(node.node, slot.index));
-        cells.push(draw_cell(
-            props,
-            slot.index,
-            cell,
-            (left + gap / 2.0, slot.width - gap),
-            is_marked,
-        ));
-        let label = match cell {
-            Cell::Missing => None,
-            Cell::Stack { count, .. } => Some(words::views::older(*count)),
-            _ => Some(slot.index.to_string()),
-        };
-        let fits = |text: &String| {
-            measures.index > 0.0 && index_em(text) * measures.index <= slot.width + 0.01
-        };
-        indexes.extend(label.filter(fits).map(|text| html! {
-            <text key={slot.index} data-above={slot.index.to_string()} x={px(middle)} y="-3.5">{ text }</text>
-        }));
-        middles.push(middle);
-        left += slot.width;
-    }
-    let arrow = node.applied.map(|place| {
-        let (x, end) = (middles[place], measures.arrow - 3.0);
-        let head = (end * 0.24).min(10.0);
-        html! {
-            <g class="applied" transform={format!("translate({x:.1} {:.1})", height + 3.0)}>
-                <path class="applied-line" d={format!("M0 0V{}", px(end - head))} />
-                <path d={format!("M-{head:.1} {0:.1}H{head:.1}L0 {end:.1}Z", end - head * 1.15)} />
-            </g>
-        }
+/// The entries, and the arrow from the last applied one.
+fn log(props: &ColumnsProps, node: &NodeContent, column: f64, marked: &[(NodeId, u64)]) -> Html {
+    let (measures, width) = (&props.layout.measures, column - 2.0 * inset(column));
+    let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
+        let is_awaited = marked.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_awaited} on_entry={&props.on_entry} /> }
     });
+    let head = (column * 0.04).clamp(3.5, 8.0);
+    let end = measures.log_height + measures.arrow;
     html! {
-        <>
-            <g class="index" font-size={px(measures.index)}>{ for indexes }</g>
-            <g class="log-line" font-size={px(font)}><>{ for cells }</><>{ arrow }</></g>
-        </>
-    }
-}
-
-/// The hourglass on the corner of an entry whose acknowledgement the leader is waiting for.
-pub(super) fn hourglass(x: f64, y: f64, font: f64) -> Html {
-    html! {
-        <g class="unacknowledged" transform={format!("translate({x:.1} {y:.1}) scale({:.2})", font / 16.0)}>
-            <circle r="8" />
-            <path d="M-3.2-4.4h6.4l-6.4 8.8h6.4z" />
-        </g>
-    }
-}
-
-/// The sign ≠ on the corner of a stack in which the logs differ.
-pub(super) fn unequal(x: f64, y: f64, font: f64) -> Html {
-    let scale = font / 16.0;
-    html! {
-        <g class="unequal" transform={format!("translate({x:.1} {y:.1}) scale({scale:.2})")}>
-            <circle r="8" />
-            <path d="M-4 -2h8M-4 2h8M2 -5L-2 5" />
-        </g>
-    }
-}
-
-/// What a node has at the index `key`, from the left edge `x` on.
-fn draw_cell(
-    props: &ColumnsProps,
-    key: u64,
-    cell: &Cell,
-    (x, width): (f64, f64),
-    is_marked: bool,
-) -> Html {
-    let ColumnsProps {
-        content, on_entry, ..
-    } = props;
-    let (height, font) = (props.layout.measures.chip, content.places.font);
-    let rect = |class: &'static str| {
-        html! { <rect {class} x={px(x)} width={px(width)} height={px(height)} rx="5" /> }
-    };
-    let (entry, text, has_term, committed, synced, doomed) = match cell {
-        Cell::Missing => {
-            return html! {
-                <g {key} class="gap" data-index={key.to_string()}>
-                    <path d={format!("M{x:.1} {:.1}h{width:.1}", height - 1.0)} />
-                </g>
-            };
-        }
-        Cell::Compacted => {
-            return html! { <g {key} class="chip" data-index={key.to_string()}>{ rect("box") }</g> };
-        }
-        Cell::Stack {
-            term, committed, ..
-        } => {
-            let class = classes!(
-                "chip",
-                "stack",
-                (*term > 0).then(|| format!("term-{}", term % 8)),
-                (!committed).then_some("uncommitted"),
-            );
-            let sheet = |place: f64| {
-                let x = px(x - 2.0 * place);
-                html! {
-                    <rect class="box sheet" {x} y={px(3.0 * place)} width={px(width)} height={px((height - 6.0 * place).max(0.0))}
-                        rx="5" />
-                }
-            };
-            return html! {
-                <g {key} {class} data-index={key.to_string()}>
-                    { sheet(2.0) }{ sheet(1.0) }{ rect("paper") }{ rect("box") }
-                    if content.folds_difference { { unequal(x, height, font) } }
-                </g>
-            };
-        }
-        Cell::Entry {
-            entry,
-            text,
-            has_term,
-            committed,
-            synced,
-            doomed,
-        } => (entry, text, *has_term, committed, synced, doomed),
-    };
-    let id = EntryId::of(entry);
-    let onclick = on_entry.reform(move |_: MouseEvent| id);
-    let class = classes!(
-        "chip",
-        format!("term-{}", id.term % 8),
-        (!committed).then_some("uncommitted"),
-        doomed.then_some("doomed"),
-    );
-    let term = has_term
-        .then(|| html! { <tspan class="term">{ words::views::short_term(id.term) }</tspan> });
-    let space = if has_term && !text.is_empty() {
-        " "
-    } else {
-        ""
-    };
-    let turn = if content.places.is_upright {
-        " rotate(-90)"
-    } else {
-        ""
-    };
-    let transform = format!(
-        "translate({:.1} {:.1}){turn}",
-        x + width / 2.0,
-        height / 2.0
-    );
-    html! {
-        <g {key} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()} data-value={text.clone()} {onclick}>
-            if !committed { { rect("paper") } }
-            { rect("box") }
-            if !synced { { rect("unsynced") } }
-            if has_term || !text.is_empty() {
-                <text {transform} dy="0.36em">{ term }{ space }{ text }</text>
-            }
-            if is_marked { { hourglass(x + width - font * 0.4, height + font * 0.15, font) } }
+        <g class="log-line" transform={format!("translate({:.1} 0)", inset(column))}>
+            <>{ for cells }</>
+            { node.applied.map(|start| applied_arrow(width - 2.0 * (head - 3.0), (start, end), head)) }
         </g>
     }
 }

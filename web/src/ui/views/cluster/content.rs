@@ -2,35 +2,38 @@
 
 mod catalog;
 mod log;
-mod places;
+mod rows;
 
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_lessons::in_sight::{NamedEntries, WantedKeys, newest_keys};
+use glassraft_lessons::in_sight::{
+    CaptionFocus, NamedEntries, WantedKeys, newest_index, newest_keys,
+};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 
-use crate::ui::entries::spells;
+use crate::ui::entries::key_lengths;
 use crate::ui::views::appearance::is_outdated;
 use crate::ui::views::data::{ShownValue, instances};
 use crate::ui::views::named::Named;
 use crate::words;
 
 use super::layout::Layout;
+use super::measures::inset;
 
 pub(super) use catalog::{CardRow, ShownKeys, background};
 pub(super) use log::Cell;
-pub(super) use places::{Places, index_em};
+pub(super) use rows::LogRow;
 
 /// Everything that the columns show.
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Content {
-    /// The layout, in which the logs are as high as their values need.
+    /// The layout, in which the logs are as high as their rows need.
     pub(super) layout: Rc<Layout>,
-    pub(super) places: Places,
-    /// Whether the logs differ in entries for which there is no room.
-    pub(super) folds_difference: bool,
+    pub(super) rows: Vec<LogRow>,
+    /// The index of the entry that the caption is about.
+    pub(super) subject: Option<u64>,
     pub(super) keys: ShownKeys,
     /// By [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
@@ -43,10 +46,10 @@ pub(super) struct NodeContent {
     pub(super) state: NodeState,
     /// Whether it leads an older term than another leader.
     pub(super) outdated: bool,
-    /// One for each slot.
-    pub(super) cells: Vec<Cell>,
-    /// The slot at which the arrow to the catalog begins.
-    pub(super) applied: Option<usize>,
+    /// One for each row.
+    pub(super) cells: Vec<Option<Cell>>,
+    /// How far below the top of the log the arrow to the catalog begins.
+    pub(super) applied: Option<f64>,
     /// One for each key.
     pub(super) values: Vec<ShownValue>,
     /// Whether the disk of a crashed node has its catalog.
@@ -90,37 +93,46 @@ impl Content {
         usual: &Layout,
         typed: Option<&str>,
         named: &Named,
+        focus: &CaptionFocus,
     ) -> Self {
         let widths = usual.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
         let room = narrowest - if usual.is_narrow() { 3.0 } else { 8.0 };
-        let for_log = places::Room {
-            width: room + 2.0,
-            height: usual.tallest_entry(),
-            font: usual.measures.log,
-            least: usual.measures.least,
-            index_font: usual.measures.index,
+        let entries = NamedEntries::of(named, frame);
+        // A student's program need not have a log.
+        let is_logless = system == SystemKind::Maelstrom && newest_index(frame) == 0;
+        let wanted_rows = (!named.hides_logs && !is_logless)
+            .then(|| rows::WantedRows::new(frame, focus.index, &entries));
+        let least = usual.measures.least;
+        let height = wanted_rows
+            .as_ref()
+            .map_or(0.0, |rows| rows.least_height(least));
+        let lettering = log::Lettering {
+            // In a wide column, the arrow to the catalog runs through the entries.
+            width: narrowest - 2.0 * inset(narrowest) - (narrowest * 0.2 - 16.0).clamp(0.0, 26.0),
+            least,
+            key_lengths: key_lengths(frame),
         };
-        let places = if named.hides_logs {
-            Places::default()
-        } else {
-            Places::of(frame, &NamedEntries::of(named, frame), for_log)
-        };
-        let layout = Rc::new(usual.with_entries_of(places.height()));
-        let logs: Vec<_> = frame
-            .nodes
-            .iter()
-            .map(|node| log::cells(frame, node, &places))
-            .collect();
-        let mut spelled = named.values.clone();
+        let mut spelled = entries.values.clone();
         spelled.retain(|value| {
-            logs.iter()
-                .flatten()
-                .any(|cell| matches!(cell, Cell::Entry { text, .. } if spells(text, value)))
+            wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)
         });
-        let wanted = WantedKeys::of(frame, typed, named, &spelled);
+        let mut wanted = WantedKeys::of(frame, typed, named, &spelled);
+        if let Some(key) = focus.key.as_ref().filter(|_| typed.is_none()) {
+            wanted.prefer(key);
+        }
+        // A named value of several words that is too long for an entry is broken into two lines in the catalogs.
+        let is_broken = entries
+            .values
+            .iter()
+            .any(|value| value.contains(' ') && !spelled.contains(value));
+        let layout =
+            Rc::new(usual.with_room_for(height, wanted.essential.max(2 * usize::from(is_broken))));
+        let rows = wanted_rows
+            .map(|rows| rows.rows(&layout.measures))
+            .unwrap_or_default();
         let (keys, mut values) = catalog::keys(frame, system, &layout, room, &wanted, named);
-        let node = |(frame_node, cells): (&Rc<NodeFrame>, Vec<Cell>)| {
+        let node = |frame_node: &Rc<NodeFrame>| {
             Rc::new(NodeContent {
                 node: frame_node.node,
                 state: match frame_node.state {
@@ -128,19 +140,22 @@ impl Content {
                     state => state,
                 },
                 outdated: is_outdated(frame, frame_node),
-                applied: log::applied(frame_node, &places.slots).filter(|_| layout.has_catalogs),
-                cells,
+                applied: log::applied(frame_node, &rows).filter(|_| layout.has_catalogs),
+                cells: rows
+                    .iter()
+                    .map(|row| log::cell(frame, frame_node, row, &lettering))
+                    .collect(),
                 values: std::mem::take(&mut values[frame_node.node.index()]),
                 keeps_catalog: frame_node.has_database,
                 has_empty_disk: frame_node.has_empty_disk(),
                 has_log: frame_node.last_index() > 0,
             })
         };
-        let nodes = frame.nodes.iter().zip(logs).map(node).collect();
+        let nodes = frame.nodes.iter().map(node).collect();
         Self {
-            folds_difference: places.folds_difference(frame),
+            subject: focus.index.filter(|index| *index <= newest_index(frame)),
             layout,
-            places,
+            rows,
             keys,
             nodes,
         }

@@ -159,6 +159,15 @@ fn broken(part: &Part, room_em: f64) -> Vec<Part> {
     let Part::Text(text, class) = part else {
         return vec![part.clone()];
     };
+    // A count stays in one piece below the name of its entry.
+    if let Some((name, count)) = text
+        .rsplit_once(": ")
+        .filter(|_| width_em(text, class) > room_em)
+    {
+        return [format!("{name}:"), count.to_owned()]
+            .map(|line| broken(&Part::Text(line, class), room_em))
+            .concat();
+    }
     let mut lines: Vec<String> = Vec::new();
     for word in texts::unbreakable(text) {
         match lines.last_mut() {

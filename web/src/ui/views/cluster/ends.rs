@@ -51,7 +51,7 @@ pub(super) fn Ends(props: &EndsProps) -> Html {
     let font = layout.measures.small;
     let drawn = ends.iter().filter_map(|(node, lines)| {
         let column = layout.columns.get(node.index())?;
-        let top = layout.rows.get(column.row)?.log + layout.measures.chip + 14.0;
+        let top = layout.rows.get(column.row)?.log + layout.measures.log_height + 14.0;
         #[expect(clippy::cast_possible_truncation, clippy::cast_sign_loss, reason = "a column has some letters")]
         let letters = (column.width / (font * LETTER_EM) - 1.0).max(1.0) as usize;
         let x = px(column.x + column.width / 2.0);

@@ -1,6 +1,7 @@
 //! The label that invites the user to the first click. The first crash removes it for good.
 
-use glassraft_world::SystemKind;
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use crate::browser;
@@ -8,20 +9,28 @@ use crate::model::PageView;
 use crate::session::use_view;
 use crate::texts;
 use crate::ui::hooks::{use_effect_with, use_state_eq};
-use crate::ui::views::geometry::Area;
-use crate::ui::views::text_width::text_em;
+use crate::ui::views::client;
+use crate::ui::views::geometry::{Area, Point};
+use crate::ui::views::text_width::bold_em;
 use crate::ui::widgets::px;
 use crate::words;
+
+use super::front::has_meter;
+use super::layout::Layout;
 
 /// The key in local storage that says that a node was crashed before.
 const DONE_KEY: &str = "glassraft.first-click";
 
-/// A narrower column has no room for the label.
-const NARROWEST_PX: f64 = 110.0;
+/// The smallest and the largest letters of the label.
+const FONTS_PX: (f64, f64) = (12.5, 19.0);
+
+/// The height of the label, and the length of the tip with which it points at the leader.
+const HEIGHT_EM: f64 = 2.9;
+const TIP_PX: f64 = 8.0;
 
 /// Whether the user has never crashed a node, and could do so now.
 #[hook]
-pub(super) fn use_first_click() -> bool {
+fn use_first_click() -> bool {
     let is_done = use_state_eq(|| browser::stored(DONE_KEY).is_some());
     let has_crashed = use_view(|view| view.frame.nodes.iter().any(|node| node.role().is_none()));
     let is_possible = use_view(|view| {
@@ -45,31 +54,78 @@ pub(super) fn use_first_click() -> bool {
     is_possible && !*is_done && !has_crashed
 }
 
-/// The label below the leader, inside of its column.
-pub(super) fn label(system: SystemKind, room: Area) -> Option<Html> {
-    // Its tip points at the leader from below.
-    let (x, y, width) = (room.x, room.y + 10.0, room.width);
-    let lines = [
-        words::systems::first_click(system),
-        texts::systems::it_crashes(),
-    ];
-    let widest = text_em(lines[0]).max(0.85 * text_em(lines[1]));
-    let font = ((width - 22.0) / widest).min(19.0);
-    let height = font * 3.7;
-    if width < NARROWEST_PX || y + height > room.bottom() {
-        return None;
-    }
-    let middle = x + width / 2.0;
-    let text = |place: usize, baseline: f64, size: f64| {
-        let class = if place == 0 { "what" } else { "" };
-        html! { <text {class} x={px(middle)} y={px(baseline)} font-size={px(size)}>{ lines[place] }</text> }
+#[derive(PartialEq, Properties)]
+pub(super) struct FirstClickProps {
+    pub(super) layout: Rc<Layout>,
+}
+
+/// The label stands below the leader, or beside it if its column is too small. It gives way to a meter, and there to a client.
+#[component]
+pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
+    let is_wanted = use_first_click();
+    let idle = use_view(move |view| {
+        let leader = view
+            .frame
+            .leader()
+            .filter(|node| is_wanted && !has_meter(view, node))?;
+        Some((
+            leader.node.index(),
+            view.setup.system_kind(),
+            client::all(view).is_empty(),
+        ))
+    });
+    let label = idle.and_then(|(leader, system, is_alone)| {
+        let lines = [
+            words::systems::first_click(system, browser::is_touch_screen()),
+            texts::systems::it_crashes(),
+        ];
+        let width_em = bold_em(lines[0]).max(bold_em(lines[1])) + 0.6;
+        let (area, tip) = below(&props.layout, leader, width_em)
+            .or_else(|| beside(&props.layout, leader, width_em).filter(|_| is_alone))?;
+        Some(draw(lines, area, tip))
+    });
+    html! { <g>{ label }</g> }
+}
+
+/// The place of the label, and the point of its edge that has the tip.
+fn below(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
+    let room = layout.front(leader, 1.0)?;
+    let font = (room.width / width_em)
+        .min((room.height - TIP_PX) / HEIGHT_EM)
+        .min(FONTS_PX.1);
+    let tip = Point {
+        x: room.middle().x,
+        y: room.y + TIP_PX - 2.0,
     };
-    Some(html! {
-        <g class="first-click" data-testid="first-click">
-            <path d={format!("M{:.1} {:.1}l12-13 12 13z", middle - 12.0, y + 1.0)} />
-            <rect x={px(x)} y={px(y)} width={px(width)} height={px(height)} rx="11" />
-            { text(0, y + font * 1.6, font) }
-            { text(1, y + font * 2.85, font * 0.82) }
+    let middle = Point {
+        y: tip.y + HEIGHT_EM * font / 2.0,
+        ..tip
+    };
+    (font >= FONTS_PX.0).then(|| (Area::around(middle, width_em * font, HEIGHT_EM * font), tip))
+}
+
+fn beside(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
+    let (node, font) = (layout.center(leader, 1.0)?, FONTS_PX.0);
+    let inwards = -(node.x - layout.size.width / 2.0).signum();
+    let tip = Point {
+        x: node.x + inwards * (layout.measures.radius + TIP_PX),
+        y: (node.y - layout.measures.radius * 0.5).max(HEIGHT_EM * font / 2.0),
+    };
+    let middle = Point {
+        x: tip.x + inwards * width_em * font / 2.0,
+        ..tip
+    };
+    Some((Area::around(middle, width_em * font, HEIGHT_EM * font), tip))
+}
+
+fn draw([what, why]: [&'static str; 2], area: Area, tip: Point) -> Html {
+    let Point { x, y } = area.middle();
+    html! {
+        <g class="first-click" data-testid="first-click" font-size={px(area.height / HEIGHT_EM)}>
+            <path d="M0-1 1 0 0 1-1 0z" transform={format!("translate({:.1} {:.1}) scale({TIP_PX})", tip.x, tip.y)} />
+            <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="9" />
+            <text class="what" x={px(x)} y={px(y)} dy="-0.22em">{ what }</text>
+            <text x={px(x)} y={px(y)} dy="0.95em">{ why }</text>
         </g>
-    })
+    }
 }

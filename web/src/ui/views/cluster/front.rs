@@ -17,7 +17,6 @@ use crate::ui::views::appearance::is_outdated;
 use crate::words;
 
 use super::counter::{self, Part, RESERVED};
-use super::first_click::{label, use_first_click};
 use super::layout::Layout;
 use super::replicas::meter_of;
 
@@ -52,15 +51,7 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
             .map(|node| front(view, node))
             .collect::<Vec<_>>()
     });
-    let is_first_click = use_first_click();
-    let (leader, system) = use_view(|view| {
-        let leader = view.frame.leader().map(|leader| leader.node.index());
-        (leader, view.setup.system_kind())
-    });
     let room = |node: usize| props.layout.front(node, *props.lifts.get(node)?);
-    let label = leader
-        .filter(|leader| is_first_click && fronts[*leader].is_none())
-        .and_then(|leader| label(system, room(leader)?));
     let drawn = fronts.into_iter().enumerate().filter_map(|(node, front)| {
         let Front { class: [kind, colour], index, forms } = front?;
         let counter = counter::draw(&props.layout.measures, &forms, room(node)?)?;
@@ -70,7 +61,11 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
             </g>
         })
     });
-    html! { <g class="fronts"><g>{ for drawn }</g><>{ label }</></g> }
+    html! { <g class="fronts">{ for drawn }</g> }
+}
+
+pub(super) fn has_meter(view: &View, node: &NodeFrame) -> bool {
+    front(view, node).is_some()
 }
 
 fn front(view: &View, node: &NodeFrame) -> Option<Front> {
@@ -99,7 +94,7 @@ fn front(view: &View, node: &NodeFrame) -> Option<Front> {
         Role::Leader if !is_newly_elected(view, node) => {
             copies(view, node).or_else(|| has_two_leaders().then(|| followers(view, node)))
         }
-        role => Some(votes(view, node, role)),
+        role => Some(votes(node, role)),
     }
 }
 
@@ -177,7 +172,7 @@ fn verdict(text: &str, is_true: bool) -> Part {
 }
 
 /// The votes that have arrived, in the order of their arrival.
-fn votes(view: &View, node: &NodeFrame, role: Role) -> Front {
+fn votes(node: &NodeFrame, role: Role) -> Front {
     let brief = meters(&node.configuration, &node.votes, &briefly);
     let full = meters(
         &node.configuration,
@@ -188,24 +183,13 @@ fn votes(view: &View, node: &NodeFrame, role: Role) -> Front {
         },
     );
     let is_elected = role == Role::Leader;
-    let boxes: Vec<Part> = brief.iter().step_by(2).cloned().collect();
     let elected = vec![verdict(texts::views::elected(), is_elected)];
+    let mut forms = vec![[&full[..], &elected].concat(), full];
+    forms.extend(is_elected.then(|| [brief, elected].concat()));
     Front {
         class: ["votes", if is_elected { "yes" } else { "" }],
         index: None,
-        // The elections of other systems have votes that no message to the candidate shows.
-        forms: if view.setup.system_kind().has_raft_log() && is_elected {
-            // Without a word, a leader's green meter would seem to count acknowledgements.
-            vec![
-                [&full[..], &elected].concat(),
-                full,
-                [brief, elected].concat(),
-            ]
-        } else if view.setup.system_kind().has_raft_log() {
-            vec![[full.clone(), elected].concat(), full, brief, boxes]
-        } else {
-            vec![boxes, brief]
-        },
+        forms,
     }
 }
 
@@ -324,18 +308,23 @@ fn copies(view: &View, leader: &NodeFrame) -> Option<Front> {
     let committed = Vec::from_iter(
         (system != SystemKind::Redis).then(|| verdict(texts::views::committed(), meter.is_green)),
     );
-    let brief = meters(&meter.configuration, &meter.nodes, &briefly);
-    let latest = if meter.is_green { &committed } else { &title };
+    // Where a long value has no room, the index of its row names the entry.
+    let numbered = meters(&meter.configuration, &meter.nodes, &|tally| {
+        format!("#{}: {}", meter.index, briefly(tally))
+    });
+    let mut forms = vec![[&full[..], &title, &committed].concat()];
+    // The two counts of a joint configuration leave the name to the title.
+    let is_joint = !meter.configuration.outgoing.is_empty();
+    forms.extend((meter.is_green && !is_joint).then(|| [&named[..], &committed].concat()));
+    forms.push([&full[..], &title].concat());
+    if is_joint {
+        forms.push([full, vec![Part::Text(format!("#{}", meter.index), "name")]].concat());
+    } else {
+        forms.extend([named, numbered]);
+    }
     Some(Front {
         class: ["copies", if meter.is_green { "yes" } else { "" }],
         index: Some(meter.index),
-        forms: vec![
-            [&full[..], &title, &committed].concat(),
-            [&full[..], latest].concat(),
-            [&brief[..], latest].concat(),
-            [&brief[..], &title].concat(),
-            named,
-            brief,
-        ],
+        forms,
     })
 }

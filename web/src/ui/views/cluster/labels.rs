@@ -10,9 +10,9 @@ use crate::texts;
 use crate::ui::views::data::more_keys;
 use crate::ui::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::widgets::px;
-use crate::words::readable;
+use crate::words::{self, readable};
 
-use super::content::{CardRow, Content};
+use super::content::{CardRow, Content, LogRow};
 use super::layout::{Layout, Row};
 
 /// The maximum length of a key in its tooltip.
@@ -49,39 +49,59 @@ pub(super) fn Labels(props: &LabelsProps) -> Html {
     html! { <g class={classes!("names", content.keys.are_services.then_some("services"))}>{ for rows }</g> }
 }
 
-/// The width for a name.
+/// Where the indexes and the keys end.
+fn right_edge(layout: &Layout) -> f64 {
+    layout.labels - if layout.is_narrow() { 1.5 } else { 7.0 }
+}
+
+/// The width for an index or a key. A phone has no titles beside them.
 fn room(layout: &Layout) -> f64 {
-    layout.labels - layout.indent() - if layout.is_narrow() { 0.0 } else { 4.0 }
+    right_edge(layout)
+        - if layout.is_narrow() {
+            1.0
+        } else {
+            layout.indent() + 1.3 * layout.measures.title
+        }
 }
 
 fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -> Html {
     let measures = &layout.measures;
-    let title = |y: f64, name: &'static str| {
-        let font = fitting_font(
-            bold_em(name),
-            room(layout),
-            (measures.least, measures.title),
-        )?;
-        Some(
-            html! { <text class="title" x={px(layout.indent())} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> },
-        )
+    let title = |name: &'static str, top: f64, height: f64| {
+        let font = fitting_font(bold_em(name), height, (measures.least, measures.title))?;
+        let (x, y) = (layout.indent() + measures.title / 2.0, top + height / 2.0);
+        let transform = format!("translate({x:.1} {y:.1}) rotate(-90)");
+        (!layout.is_narrow()).then(|| html! { <text class="title" {transform} dy="0.36em" font-size={px(font)}>{ name }</text> })
     };
-    let log = [texts::views::log(), texts::views::log_short()]
-        .into_iter()
-        .find_map(|name| title(row.log + measures.chip / 2.0, name));
+    let indexes = content
+        .rows
+        .iter()
+        .filter_map(|own| index(layout, row, own));
     let keys = content
         .keys
         .rows
         .iter()
         .map(|key| key_name(layout, row, key));
     html! {
-        <g key={px(row.card)}>
-            if !content.places.slots.is_empty() { { log } }
-            if !layout.is_narrow() && layout.has_catalogs { { title(row.log + measures.chip + measures.arrow * 0.5, catalog) } }
+        <g>
+            if !content.rows.is_empty() { { title(texts::views::log(), row.log, measures.log_height) } }
+            if layout.has_catalogs { { title(catalog, row.card, measures.card) } }
+            <g class="index">{ for indexes }</g>
             <>{ for keys }</>
             <>{ hidden_count(layout, row, content.keys.others) }</>
         </g>
     }
+}
+
+/// The indexes in a row. A long range gives up its start, which follows from the row above.
+fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
+    let (sizes, last) = ((layout.measures.least, row.font?), row.indexes.end());
+    [words::views::indexes(&row.indexes), format!("–{last}")].into_iter().find_map(|text| {
+        let font = fitting_font(text_em(&text), room(layout), sizes)?;
+        let y = nodes.log + row.y + row.height / 2.0;
+        Some(html! {
+            <text data-beside={last.to_string()} x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text>
+        })
+    })
 }
 
 /// How many keys are not shown, where no note below the catalogs says so.
@@ -89,22 +109,19 @@ fn hidden_count(layout: &Layout, row: &Row, count: usize) -> Option<Html> {
     if count == 0 || !layout.has_catalogs || layout.has_note && !layout.is_narrow() {
         return None;
     }
-    let font = layout.measures.least;
+    let (font, y) = (
+        layout.measures.least,
+        row.card - layout.measures.arrow / 2.0,
+    );
     let text = more_keys(count, room(layout) / font);
-    // A phone has no title above the keys.
-    let y = if layout.is_narrow() {
-        row.card - 2.0
-    } else {
-        row.end + 3.0
-    };
     Some(
-        html! { <text class="hidden-keys" x={px(layout.indent())} y={px(y)} font-size={px(font)}>{ text }</text> },
+        html! { <text class="hidden-keys" x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text> },
     )
 }
 
 /// The name of a key in as many lines as it needs and its row has. The kind of an object stands above it if there is room.
 fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
-    let (measures, x, room) = (&layout.measures, layout.indent(), room(layout));
+    let (measures, x, room) = (&layout.measures, right_edge(layout), room(layout));
     let (style, em): (_, fn(&str) -> f64) = match key.kind {
         _ if layout.is_narrow() => ("slim", text_em),
         Some(_) => ("object", bold_em),

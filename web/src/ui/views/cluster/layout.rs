@@ -4,13 +4,11 @@ use glassraft_base::NodeId;
 use glassraft_lessons::sides::Sides;
 
 use crate::browser::Size;
-use crate::ui::views::display::{DisplayKind, NARROW_PX};
+use crate::ui::views::display::{DisplayKind, NARROW_PX, least_font};
 use crate::ui::views::geometry::{Area, Point};
 
-use super::measures::{LINE, Measures, ROW_EM};
-
-/// The factors that are tried for a view that is too low for its usual sizes.
-const SHRUNK: [f64; 10] = [1.0, 0.92, 0.84, 0.76, 0.68, 0.6, 0.52, 0.45, 0.38, 0.3];
+use super::measures::{LINE, Measures};
+use super::proportions::{LOWEST, Proportions, choices};
 
 /// On a phone, more columns than this make two rows.
 const MAX_NARROW_COLUMNS: usize = 7;
@@ -18,7 +16,7 @@ const MAX_NARROW_COLUMNS: usize = 7;
 /// On a phone, columns that are wider than this give the rest to a named key.
 const ROOMY_COLUMN_PX: f64 = 80.0;
 
-/// On a phone, sides of at least this height stand one above the other.
+/// If a phone needs two rows, sides of at least this height stand one above the other.
 const LOWEST_SIDE_PX: f64 = 170.0;
 
 /// The space between two sides of a partition, and inside of the box of a side; the same on a phone.
@@ -26,18 +24,15 @@ const CUT_PX: (f64, f64) = (48.0, 8.0);
 
 const SIDE_PADDING_PX: (f64, f64) = (9.0, 1.5);
 
-/// Without catalogs, all else is as large as in a view that is higher by this factor.
-const HEIGHT_WITHOUT_CATALOGS: f64 = 1.25;
+/// The most rows of a log, and the same in a lesson in which nothing has been written.
+const MAX_LOG_ROWS: usize = 10;
+const MAX_IDLE_ROWS: usize = 3;
 
-/// What a leader counts needs this height, in small letters: a row of boxes and two lines, or three on a phone. On a
-/// low view, the catalogs give up some of their own for it.
-const COUNT_HEIGHT: (f64, f64) = (4.3, 5.0);
-
-/// Without catalogs, a leader stands at most so many radii above the others.
+/// A leader stands at most so many radii above the others, unless its meter needs more.
 const MAX_RISE: f64 = 3.0;
 
-/// The height of the line below the catalogs on a phone, and that of the lowest view that has this line.
-const NOTE_PX: f64 = 28.0;
+/// The height of the line below the catalogs, and that of the lowest view that has this line.
+const NOTE_PX: f64 = 24.0;
 
 const LOWEST_WITH_NOTE_PX: f64 = 340.0;
 
@@ -63,6 +58,9 @@ pub(in crate::ui::views) struct Needs {
     pub(super) is_modified: bool,
     /// The width of the longest key that the text beside the picture names.
     pub(super) key_em: f64,
+    /// The least height of a log and the least number of keys, for what must stay in sight.
+    pub(super) log_height: f64,
+    pub(super) keys: usize,
 }
 
 /// The place of a node's column.
@@ -96,15 +94,9 @@ pub(super) struct Row {
     pub(super) end: f64,
 }
 
-impl Row {
-    /// The height between a leader and its log.
-    fn count_height(&self, measures: &Measures) -> f64 {
-        self.log - measures.index - self.high - measures.foot() - 4.0
-    }
-}
-
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::ui::views) struct Layout {
+    pub(super) needs: Needs,
     pub(super) size: Size,
     pub(super) kind: DisplayKind,
     pub(super) measures: Measures,
@@ -146,44 +138,27 @@ impl Layout {
             size,
             kind,
         };
-        let mut tries = SHRUNK.into_iter().map(|shrunk| plan.layout(shrunk));
-        let fitting = tries.find(Self::fits);
-        fitting.unwrap_or_else(|| plan.layout(SHRUNK[SHRUNK.len() - 1]))
-    }
-
-    /// Whether a raised node has space above the others, and for two lines below itself.
-    fn fits(&self) -> bool {
-        let measures = &self.measures;
-        self.rows.iter().all(|row| {
-            row.low - row.high >= measures.radius * 0.55
-                && row.count_height(measures) >= 2.0 * LINE * measures.least
-        })
-    }
-
-    /// The height that entries can grow to, at the expense of the catalogs.
-    pub(super) fn tallest_entry(&self) -> f64 {
-        let Measures {
-            chip, card, least, ..
-        } = self.measures;
-        // Catalogs that have room for two keys keep it.
-        let for_rows = ROW_EM * least * (card / (ROW_EM * least)).floor().min(2.0) + 0.1;
-        let spare = card - for_rows.max(card * 0.65);
-        chip + if self.has_catalogs {
-            spare.max(0.0)
+        if plan.is_stacked() {
+            plan.stacked()
         } else {
-            0.0
+            plan.side_by_side()
         }
     }
 
-    /// The same layout with entries of at least this height. Nothing above them moves.
-    pub(super) fn with_entries_of(&self, height: f64) -> Self {
-        let (mut taller, added) = (self.clone(), (height - self.measures.chip).max(0.0));
-        taller.measures.chip += added;
-        taller.measures.card -= added;
-        for row in &mut taller.rows {
-            row.card += added;
+    /// The same layout if it has logs of this height and so many keys, and otherwise one in which the rest makes way for them.
+    pub(super) fn with_room_for(&self, log_height: f64, keys: usize) -> Self {
+        if log_height <= self.measures.log_height && keys <= self.measures.keys {
+            return self.clone();
         }
-        taller
+        Self::new(
+            &Needs {
+                log_height,
+                keys,
+                ..self.needs.clone()
+            },
+            self.size,
+            self.kind,
+        )
     }
 
     /// Where the texts at the left edge begin.
@@ -191,8 +166,8 @@ impl Layout {
         match (self.is_narrow(), self.kind) {
             (true, _) => 4.0,
             _ if self.columns.len() == 1 => self.labels * 0.6,
-            (false, DisplayKind::Page) => 14.0,
-            (false, DisplayKind::Projected) => self.labels * 0.2,
+            (false, DisplayKind::Page) => 10.0,
+            (false, DisplayKind::Projected) => self.labels * 0.12,
         }
     }
 
@@ -223,7 +198,7 @@ impl Layout {
             x: column.x + inset,
             y,
             width: column.width - 2.0 * inset,
-            height: self.rows.get(column.row)?.log - self.measures.index - 2.0 - y,
+            height: self.rows.get(column.row)?.log - 2.0 - y,
         })
     }
 
@@ -268,6 +243,12 @@ impl Layout {
     }
 }
 
+/// The size of the letters in the line that names the broken rules.
+pub(super) fn banner_font(kind: DisplayKind, size: Size) -> f64 {
+    let least = least_font(kind, size);
+    (size.height / 30.0).clamp(least, 1.3 * least)
+}
+
 /// What has to find its place.
 struct Plan<'a> {
     needs: &'a Needs,
@@ -286,32 +267,27 @@ impl Plan<'_> {
     /// The height of the line that names the broken rules.
     fn banner(&self) -> f64 {
         if self.needs.is_modified {
-            self.measures(self.size, self.size.width, 1.0).small * LINE
+            banner_font(self.kind, self.size) * LINE
         } else {
             0.0
         }
     }
 
     fn has_note(&self) -> bool {
-        if self.is_narrow {
-            !self.is_split && self.size.height >= LOWEST_WITH_NOTE_PX
-        } else {
-            self.kind == DisplayKind::Page && self.needs.base == Base::Catalogs
-        }
+        let is_wanted = self.is_narrow || self.kind == DisplayKind::Page;
+        is_wanted && self.needs.base == Base::Catalogs && self.size.height >= LOWEST_WITH_NOTE_PX
     }
 
-    fn layout(&self, shrunk: f64) -> Layout {
-        if self.is_stacked() {
-            self.stacked(shrunk)
-        } else {
-            self.side_by_side(shrunk)
-        }
+    /// The height that the banner and the note leave.
+    fn free_height(&self) -> f64 {
+        self.size.height - self.banner() - if self.has_note() { NOTE_PX } else { 0.0 }
     }
 
     /// Whether the groups stand one above the other.
     fn is_stacked(&self) -> bool {
         let height = self.size.height / self.groups.len().max(1) as f64;
-        self.is_narrow && (!self.is_split || height >= LOWEST_SIDE_PX)
+        let is_crowded = self.needs.nodes > MAX_NARROW_COLUMNS;
+        self.is_narrow && (!self.is_split || is_crowded && height >= LOWEST_SIDE_PX)
     }
 
     /// The larger of two sizes, or the one for a phone.
@@ -324,15 +300,17 @@ impl Plan<'_> {
         let width = self.size.width;
         match (self.is_narrow, self.kind) {
             (true, _) => {
-                let for_key = self.needs.key_em * self.measures(self.size, width, 1.0).least + 6.0;
+                let for_key = self.needs.key_em * least_font(self.kind, self.size) + 6.0;
                 let spare = width - self.needs.nodes as f64 * ROOMY_COLUMN_PX;
                 (for_key.min(spare).clamp(50.0, 100.0), 2.0)
             }
             _ if self.needs.nodes == 1 => (width / 3.0, width / 3.0),
-            (false, DisplayKind::Page) => ((width * 0.108).clamp(84.0, 126.0), 14.0),
+            (false, DisplayKind::Page) => ((width * 0.122).clamp(104.0, 140.0), 14.0),
             (false, DisplayKind::Projected) => {
                 let unit = width / 80.0;
-                (9.9 * unit, 2.1 * unit)
+                // The title stands beside the key, whose letters all have the same width.
+                let for_key = (1.2 * self.needs.key_em + 3.2) * least_font(self.kind, self.size);
+                (for_key.clamp(9.9 * unit, 16.0 * unit), 2.1 * unit)
             }
         }
     }
@@ -341,7 +319,7 @@ impl Plan<'_> {
         (pitch * 0.052).clamp(4.0, 12.0)
     }
 
-    fn side_by_side(&self, shrunk: f64) -> Layout {
+    fn side_by_side(&self) -> Layout {
         let (labels, right) = self.margins();
         let cut = self.sized(CUT_PX);
         let padding = if self.is_split {
@@ -388,7 +366,7 @@ impl Plan<'_> {
                 x: left,
                 y: top + 2.0,
                 width: x - left,
-                height: self.size.height - top - self.sized((6.0, 3.0)),
+                height: self.free_height() - 3.0,
             });
             if let (0, Some(bridge)) = (index, self.bridge)
                 && let Some(place) = places.get_mut(bridge.index())
@@ -403,16 +381,12 @@ impl Plan<'_> {
             }
             x += cut;
         }
-        let part = Size {
-            height: self.size.height - top,
-            ..self.size
-        };
-        let measures = self.fitted(part, width, shrunk);
-        let row = self.row(top, part.height, &measures);
+        let measures = self.fitted(self.free_height(), width);
+        let row = self.row(top, self.free_height(), &measures);
         self.finish(measures, places, vec![row], sides, labels)
     }
 
-    fn stacked(&self, shrunk: f64) -> Layout {
+    fn stacked(&self) -> Layout {
         let (labels, right) = self.margins();
         let longest = self.groups.iter().map(Vec::len).max().unwrap_or(1).max(1);
         // A bridge has a place at the end of the first row.
@@ -422,13 +396,8 @@ impl Plan<'_> {
         let width = pitch - gap;
         let cut = if self.is_split { 10.0 } else { 0.0 };
         let count = self.groups.len().max(1) as f64;
-        let note = if self.has_note() { NOTE_PX } else { 0.0 };
-        let height = (self.size.height - self.banner() - note - cut * (count - 1.0)) / count;
-        let part = Size {
-            width: self.size.width,
-            height,
-        };
-        let measures = self.fitted(part, width, shrunk);
+        let height = (self.free_height() - cut * (count - 1.0)) / count;
+        let measures = self.fitted(height, width);
         let mut places = vec![None; self.needs.nodes];
         let (mut sides, mut rows) = (Vec::new(), Vec::new());
         for (index, group) in self.groups.iter().enumerate() {
@@ -460,65 +429,77 @@ impl Plan<'_> {
         self.finish(measures, places, rows, sides, labels)
     }
 
-    /// The sizes for a part of the view with all its columns.
-    fn measures(&self, part: Size, column: f64, shrunk: f64) -> Measures {
-        let height = if self.needs.base == Base::Catalogs {
-            part.height
-        } else {
-            part.height * HEIGHT_WITHOUT_CATALOGS
-        };
-        let mut measures = Measures::new(self.kind, Size { height, ..part }, column, shrunk);
-        if self.needs.hides_logs {
-            (measures.chip, measures.index) = (0.0, 0.0);
-        }
+    /// The sizes with these proportions, for the parts that the view has.
+    fn measures(&self, column: f64, mut proportions: Proportions) -> Measures {
+        let (rows, keys) = (&mut proportions.log.0, &mut proportions.catalog.0);
+        // The title of a side takes the place of a row, so that nothing else changes its size.
+        *rows = (*rows - usize::from(self.is_split))
+            .max(1)
+            .min(self.max_log_rows());
+        *keys = self.needs.keys.max(*keys);
+        let mut measures = Measures::new(self.kind, self.size, column, proportions);
+        measures.log_height = measures.log_height.max(self.needs.log_height);
         measures
     }
 
-    /// The same, with catalogs that leave room for what a leader counts.
-    fn fitted(&self, part: Size, column: f64, shrunk: f64) -> Measures {
-        let mut measures = self.measures(part, column, shrunk);
-        let free = self
-            .row(0.0, part.height, &measures)
-            .count_height(&measures);
-        measures.lower_card(self.sized(COUNT_HEIGHT) * measures.small - free);
+    fn max_log_rows(&self) -> usize {
+        match self.needs.base {
+            _ if self.needs.hides_logs => 0,
+            Base::Nothing => MAX_IDLE_ROWS,
+            Base::Catalogs | Base::ProgramEnds => MAX_LOG_ROWS,
+        }
+    }
+
+    /// The largest sizes that fit into a height. What is left of it gives the logs more rows.
+    fn fitted(&self, height: f64, column: f64) -> Measures {
+        let spare = |measures: &Measures| self.rise(height, measures) - measures.meter;
+        let mut all = choices(self.kind, self.size).map(|choice| self.measures(column, choice));
+        let fitting = all.find(|measures| spare(measures) >= 0.0);
+        let mut measures = fitting.unwrap_or_else(|| self.measures(column, LOWEST));
+        let room = (measures.log_height + spare(&measures)).max(0.0);
+        let rows =
+            (1..=self.max_log_rows()).rfind(|rows| *rows as f64 * measures.pitch <= room + 0.01);
+        measures.set_log_rows(rows.unwrap_or(0));
+        measures.log_height = measures.log_height.max(self.needs.log_height.min(room));
         measures
+    }
+
+    /// The heights above the nodes, between the logs and the end of the columns, and below the columns.
+    fn borders(&self, measures: &Measures) -> [f64; 3] {
+        let base = match self.needs.base {
+            Base::Catalogs => measures.arrow + measures.card + self.sized((5.0, 2.0)),
+            Base::ProgramEnds => 14.0 + 3.0 * measures.small,
+            Base::Nothing => 8.0,
+        };
+        [
+            if self.is_split { measures.pitch } else { 0.0 },
+            base,
+            self.sized((6.0, 3.0)),
+        ]
+    }
+
+    /// How far a leader could stand above the others in a row of this height.
+    fn rise(&self, height: f64, measures: &Measures) -> f64 {
+        let node = measures.crown() + measures.foot() + 4.0;
+        height - self.borders(measures).iter().sum::<f64>() - measures.log_height - node
     }
 
     /// The heights in a row that starts at `y`.
     fn row(&self, y: f64, height: f64, measures: &Measures) -> Row {
-        let title = match (self.is_split, self.is_narrow) {
-            (false, _) => 0.0,
-            (true, false) => measures.title * 1.7,
-            (true, true) => 20.0,
-        };
-        // On the page, a line below the catalogs names the other keys.
-        let below = if self.has_note() && !self.is_narrow {
-            (measures.key * 1.9).max(26.0)
-        } else {
-            self.sized((8.0, 4.0))
-        };
-        let (top, bottom) = (y + title, y + height - below);
-        let base = match self.needs.base {
-            Base::Catalogs => measures.arrow + measures.card + self.sized((6.0, 3.0)),
-            Base::ProgramEnds => 14.0 + 3.0 * measures.small,
-            Base::Nothing => 14.0,
-        };
-        let log = bottom - base - measures.chip;
-        let rise = log - measures.index - top - measures.crown() - measures.foot() - 2.0;
+        let [title, base, below] = self.borders(measures);
+        let highest = (MAX_RISE * measures.radius).max(measures.meter + measures.pitch);
         // Height that the columns have no use for is shared between the top and the bottom.
-        let spare = match self.needs.base {
-            Base::Nothing => (rise - MAX_RISE * measures.radius).max(0.0) / 2.0,
-            _ => 0.0,
-        };
-        let air = (rise - 3.0 * measures.least).max(0.0) * 0.08 + spare;
-        let low = log - measures.index - measures.foot() - 2.0 - air;
+        let spare = (self.rise(height, measures) - highest).max(0.0) / 2.0;
+        let (top, end) = (y + title, y + height - below - spare);
+        let log = end - base - measures.log_height;
+        let low = log - measures.foot() - 2.0;
         Row {
             top,
-            high: (top + measures.crown() + air).min(low),
+            high: (top + measures.crown() + spare).min(low),
             low,
-            log: log - spare,
-            card: (log + measures.chip + measures.arrow).min(bottom),
-            end: bottom,
+            log,
+            card: (log + measures.log_height + measures.arrow).min(end),
+            end,
         }
     }
 
@@ -538,6 +519,7 @@ impl Plan<'_> {
             side: None,
         };
         Layout {
+            needs: self.needs.clone(),
             size: self.size,
             kind: self.kind,
             measures,

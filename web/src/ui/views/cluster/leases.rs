@@ -47,7 +47,7 @@ pub(super) fn Leases(props: &LeasesProps) -> Html {
         // Between the edge of the row and the value.
         let room = (card * (end - top) - shown.font * 0.8) / 2.0;
         let text = texts::views::lease(lease.seconds).text();
-        let y = row.card + card * top + 4.0;
+        let y = row.card + card * top + (room - 7.0).clamp(-2.0, 4.0);
         let width = column.width - 2.0 * inset;
         let has_text = room > font * 1.1 + 8.0 && text_em(&text) * font <= width;
         Some(html! {

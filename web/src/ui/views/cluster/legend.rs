@@ -13,7 +13,7 @@ use crate::ui::views::timer::arc;
 use crate::ui::widgets::MeterShape;
 use crate::words::{self, ClientStatus};
 
-use super::column::{hourglass, unequal};
+use super::log::{applied_arrow, hourglass};
 use super::queues::stack;
 
 /// The marks between the nodes, each with its meaning.
@@ -64,15 +64,15 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
         ),
         (
             help::missing(),
-            html! { <g class="gap"><path d="M-12 9H12" /></g> },
+            html! { <g class="gap">{ rect("outline") }</g> },
         ),
-        (help::older(), chip("chip term-1", words::views::older(6))),
-        (help::unequal(), unequal(0.0, 0.0, 16.0)),
-        (help::compacted(), chip("chip", String::new())),
+        (help::older(), chip("chip term-1", "×6".to_owned())),
         (
-            help::applied(),
-            html! { <g class="applied"><path class="applied-line" d="M0-11V4" /><path d="M-6 3H6L0 11Z" /></g> },
+            help::subject_row(),
+            html! { <g class="subject-row">{ rect("") }</g> },
         ),
+        (help::compacted(), chip("chip", String::new())),
+        (help::applied(), applied_arrow(0.0, (-9.0, 12.0), 5.0)),
         (help::newest_value(), value("value new")),
         (
             help::stale_value(),

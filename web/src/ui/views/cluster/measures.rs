@@ -1,7 +1,9 @@
 //! The sizes of letters and shapes in the view, in CSS pixels.
 
 use crate::browser::Size;
-use crate::ui::views::display::{DisplayKind, LEAST_PROJECTED_PX, LEAST_PX, NARROW_PX, least_font};
+use crate::ui::views::display::{DisplayKind, LEAST_PROJECTED_PX, NARROW_PX, least_font};
+
+use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, USUAL};
 
 /// The height of a line, as a part of its letters.
 pub(super) const LINE: f64 = 1.28;
@@ -55,8 +57,6 @@ pub(super) struct Measures {
     pub(super) second: f64,
     /// The letters in a log.
     pub(super) log: f64,
-    /// The letters of the indexes above a log; 0 in a view that is too low for them.
-    pub(super) index: f64,
     /// The letters of `Log` and `Catalog`.
     pub(super) title: f64,
     pub(super) key: f64,
@@ -66,150 +66,117 @@ pub(super) struct Measures {
     pub(super) least: f64,
     pub(super) details: Details,
     pub(super) radius: f64,
-    /// The height of an entry.
-    pub(super) chip: f64,
+    /// The least room for what a leader counts.
+    pub(super) meter: f64,
+    /// The number of rows in a log, the distance between them, and the height of the whole log.
+    pub(super) log_rows: usize,
+    pub(super) pitch: f64,
+    pub(super) log_height: f64,
     /// The space between log and catalog, for the arrow.
     pub(super) arrow: f64,
-    /// The height of a catalog.
+    /// The number of rows in a catalog, and its height.
+    pub(super) keys: usize,
     pub(super) card: f64,
 }
 
-/// On a page of 1440 × 900 the view is 536 pixels high.
-const PAGE: Measures = Measures {
+/// The usual sizes of the letters in [`Measures`].
+struct Letters {
+    value: f64,
+    second: f64,
+    log: f64,
+    title: f64,
+    key: f64,
+    small: f64,
+}
+
+/// On a page of 1440 × 900.
+const PAGE: Letters = Letters {
     value: 34.0,
-    second: 21.0,
-    log: 16.0,
-    index: 12.0,
-    title: 18.0,
-    key: 16.0,
+    second: 22.0,
+    log: 17.0,
+    title: 17.0,
+    key: 17.0,
     small: 14.0,
-    least: LEAST_PX,
-    details: Details::BothInside,
-    radius: 50.0,
-    chip: 34.0,
-    arrow: 40.0,
-    card: 132.0,
 };
 
-const PAGE_HEIGHT: f64 = 536.0;
-
 /// On a phone of 390 × 844.
-const PHONE: Measures = Measures {
-    value: 19.5,
-    second: 16.0,
-    log: 13.5,
-    index: LEAST_PX,
+const PHONE: Letters = Letters {
+    value: 20.0,
+    second: 18.0,
+    log: 14.5,
     title: 13.5,
     key: 14.0,
     small: 13.0,
-    least: LEAST_PX,
-    details: Details::BothInside,
-    radius: 29.0,
-    chip: 32.0,
-    arrow: 34.0,
-    card: 112.0,
 };
 
-const PHONE_HEIGHT: f64 = 444.0;
-
-/// On a projector of 1280 × 720, where the picture is 80 × 31.6 of these units.
-const PROJECTED: Measures = Measures {
+/// On a projector of 1280 × 720.
+const PROJECTED: Letters = Letters {
     value: 52.0,
-    second: 31.0,
-    log: 27.0,
-    index: 17.0,
-    title: 26.0,
-    key: 22.5,
-    small: 23.0,
-    least: LEAST_PROJECTED_PX,
-    details: Details::BothInside,
-    radius: 52.0,
-    chip: 46.0,
-    arrow: 36.0,
-    card: 172.0,
+    second: 28.0,
+    log: 22.0,
+    title: 21.0,
+    key: 22.0,
+    small: 20.0,
 };
 
-const PROJECTED_UNIT: f64 = 16.0;
-
-/// In a view that is smaller in both directions, nodes have at most this radius, so that a leader has room to count.
-const SMALL: Size = Size {
-    width: 700.0,
-    height: 400.0,
-};
-
-const SMALL_RADIUS_PX: f64 = 30.0;
-
-/// From this height on, a page can spare a line for the roles.
-const HEIGHT_FOR_ROLES_PX: f64 = 240.0;
-
-/// The same for the indexes, in the smallest letters.
-const HEIGHT_FOR_INDEXES_EM: f64 = 17.0;
-
-/// The lowest catalog, in the smallest letters.
-const LOWEST_CARD_EM: f64 = 2.6;
+/// The largest part of a row's height that its letters take.
+pub(super) const LETTERS_IN_ROW: f64 = 0.77;
 
 impl Measures {
-    /// The sizes for a part of a view with all its columns. `column` is the width of one, and `shrunk` a
-    /// factor for views that are too low.
-    pub(super) fn new(kind: DisplayKind, part: Size, column: f64, shrunk: f64) -> Self {
-        let is_narrow = part.width < NARROW_PX;
-        // Small letters shrink less than the shapes.
-        let (base, shapes, letters) = match (kind, is_narrow) {
-            (DisplayKind::Projected, false) => {
-                let unit = (part.width / 80.0).min(part.height / 31.6);
-                (PROJECTED, unit / PROJECTED_UNIT, unit / PROJECTED_UNIT)
-            }
-            (_, true) => {
-                let shapes = (part.height / PHONE_HEIGHT).clamp(0.5, 1.15);
-                (PHONE, shapes, shapes.max(0.9))
-            }
-            (DisplayKind::Page, false) => {
-                let shapes = (1.0 - (PAGE_HEIGHT - part.height) * 0.0012).clamp(0.5, 1.8);
-                (PAGE, shapes, 0.6 + 0.4 * shapes)
-            }
+    /// The sizes for a view whose columns have this width.
+    pub(super) fn new(
+        kind: DisplayKind,
+        size: Size,
+        column: f64,
+        proportions: Proportions,
+    ) -> Self {
+        let Proportions {
+            zoom,
+            log: (log_rows, pitch),
+            catalog: (keys, key_pitch),
+            ..
+        } = proportions;
+        let (is_narrow, least) = (size.width < NARROW_PX, least_font(kind, size));
+        let unit = least * zoom;
+        // On a screen, the letters change less than the shapes.
+        let (base, factor) = match kind {
+            _ if is_narrow => (PHONE, 0.55 + 0.45 * zoom / PHONE_ZOOM),
+            DisplayKind::Page => (PAGE, 0.55 + 0.45 * zoom / PAGE_ZOOM),
+            DisplayKind::Projected => (PROJECTED, unit / LEAST_PROJECTED_PX),
         };
-        let (shapes, letters) = (shapes * shrunk, letters * shrunk.max(0.8));
+        let font = |usual: f64, largest: f64| {
+            (usual * factor * pitch / USUAL.log.1)
+                .min(largest)
+                .max(least)
+        };
         let (value, of_column) = if is_narrow { (0.3, 0.44) } else { (0.25, 0.39) };
-        let is_small =
-            kind == DisplayKind::Page && part.width < SMALL.width && part.height < SMALL.height;
-        let largest = if is_small { SMALL_RADIUS_PX } else { f64::MAX };
-        let least = least_font(kind, part);
-        let radius = (base.radius * shapes)
-            .max(least * 1.2)
-            .min(column * of_column)
-            .min(largest);
-        let has_line_for_role =
-            kind == DisplayKind::Projected || part.height >= HEIGHT_FOR_ROLES_PX;
+        let radius = (proportions.radius * unit).min(column * of_column);
         Self {
-            value: (base.value * if is_narrow { letters } else { shapes })
-                .min(column * value)
-                .max(least),
-            second: (base.second * letters).min(column * 0.24).max(least),
-            // A column of many is narrow.
-            log: (base.log * letters)
-                .min((column * 0.17).max(13.0 * shrunk.max(0.8)))
-                .max(least),
-            index: if part.height >= HEIGHT_FOR_INDEXES_EM * least {
-                (base.index * letters).max(least)
-            } else {
-                0.0
-            },
-            title: (base.title * letters).max(least),
-            key: (base.key * letters).max(least),
-            small: (base.small * letters).max(least),
+            value: font(base.value, column * value),
+            second: font(base.second, column * 0.28),
+            log: font(base.log, (column * 0.17).max(14.0)),
+            title: font(base.title, f64::MAX),
+            key: font(base.key, f64::MAX),
+            small: font(base.small, f64::MAX),
             least,
-            details: Details::new(radius / least, column / least, has_line_for_role),
+            details: Details::new(
+                radius / least,
+                column / least,
+                proportions.has_roles || least >= LEAST_PROJECTED_PX,
+            ),
             radius,
-            chip: (base.chip * shapes).max(least * 1.6),
-            arrow: (base.arrow * shapes).max(least * LINE),
-            card: (base.card * shapes).max(least * LOWEST_CARD_EM),
+            meter: proportions.meter * unit,
+            log_rows,
+            pitch: pitch * unit,
+            log_height: log_rows as f64 * pitch * unit,
+            arrow: (pitch * 0.72).max(1.1) * unit,
+            keys,
+            card: keys as f64 * key_pitch * unit,
         }
     }
 
-    /// Takes up to this much height from the catalogs, which keep at least half of theirs.
-    pub(super) fn lower_card(&mut self, by: f64) {
-        let lowest = (self.card / 2.0).max(self.least * LOWEST_CARD_EM);
-        self.card = (self.card - by.max(0.0)).max(lowest);
+    pub(super) fn set_log_rows(&mut self, rows: usize) {
+        (self.log_rows, self.log_height) = (rows, rows as f64 * self.pitch);
     }
 
     /// The distance from the centre of a node to the end of so many lines below it.
@@ -252,4 +219,9 @@ impl Measures {
     pub(super) fn scale(&self) -> f64 {
         self.message() / 11.0
     }
+}
+
+/// The space between the edge of a column of this width and its entries or its catalog.
+pub(super) fn inset(column: f64) -> f64 {
+    (column * 0.036).clamp(2.0, 7.0)
 }

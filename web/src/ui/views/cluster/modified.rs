@@ -11,7 +11,7 @@ use crate::ui::views::text_width::{bold_em, fitting_font};
 use crate::ui::widgets::px;
 use crate::words;
 
-use super::layout::Layout;
+use super::layout::{Layout, banner_font};
 
 /// The space before the name of a rule.
 const GAP_EM: f64 = 0.6;
@@ -29,20 +29,21 @@ pub(super) fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
         return html! {};
     }
     let Layout { size, measures, .. } = &*props.layout;
+    let font = banner_font(props.layout.kind, *size);
     let (x, modified) = (props.layout.indent(), texts::views::modified());
     let opening = texts::views::modified_by(modified).text();
     let names_em: f64 = names.iter().map(|name| bold_em(name) + GAP_EM).sum();
     let with_names = fitting_font(
         bold_em(&opening) + names_em,
         size.width - 2.0 * x,
-        (measures.least, measures.small),
+        (measures.least, font),
     )
     .filter(|_| is_named);
     let rules = names
         .iter()
         .map(|name| html! { <tspan dx={format!("{GAP_EM}em")}>{ *name }</tspan> });
     html! {
-        <text class="modified" x={px(x)} y={px(measures.small)} font-size={px(with_names.unwrap_or(measures.small))} data-testid="modified">
+        <text class="modified" x={px(x)} y={px(font)} font-size={px(with_names.unwrap_or(font))} data-testid="modified">
             <title>{ words::changes::about(&names, system) }</title>
             if with_names.is_some() { { opening }<>{ for rules }</> } else { { modified } }
         </text>

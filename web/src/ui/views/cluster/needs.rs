@@ -35,6 +35,7 @@ pub(in crate::ui::views) fn use_needs() -> Needs {
                 .iter()
                 .map(|key| text_em(key))
                 .fold(0.0, f64::max),
+            ..Needs::default()
         }
     })
 }

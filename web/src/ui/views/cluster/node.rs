@@ -17,6 +17,7 @@ use crate::ui::views::shapes::node_shape;
 use crate::words;
 
 use super::layout::Layout;
+use super::measures::Details;
 use super::node_label::NodeLabel;
 
 #[derive(PartialEq, Properties)]
@@ -82,10 +83,15 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
     };
-    // The messages of a raised node would cover its button, unless that is low and faces the edge of the picture.
+    // The messages of a raised node would cover its button, unless that faces the edge of the picture.
     let outwards = (center.x - layout.size.width / 2.0).signum();
     let towards = if *lift > 0.0 {
-        (1.2 * outwards, 0.6)
+        // Lower down, the button of a small node would cover its term.
+        if layout.measures.details == Details::BothInside {
+            (1.2 * outwards, 0.6)
+        } else {
+            (outwards, -1.0)
+        }
     } else {
         UPPER_RIGHT
     };

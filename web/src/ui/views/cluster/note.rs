@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use crate::browser;
 use crate::model::{PageView, Tab};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
@@ -12,7 +13,6 @@ use crate::ui::views::display::DisplayKind;
 use crate::words::{self, readable};
 
 use super::content::{Content, background};
-use super::first_click::use_first_click;
 use super::layout::Layout;
 
 /// The longest key in the line.
@@ -27,8 +27,11 @@ pub(super) struct NoteProps {
 #[component]
 pub(super) fn Note(props: &NoteProps) -> Html {
     let store = use_store();
-    let is_first_click = use_first_click();
-    let system = use_view(|view| view.setup.system_kind());
+    let invitation = if browser::is_touch_screen() {
+        texts::ask::invitation_to_tap()
+    } else {
+        texts::ask::invitation()
+    };
     let has_tabs = use_view(|view| {
         let throttled = &view.throttled;
         view.page == PageView::Full && throttled.lesson.is_none() && throttled.task.is_none()
@@ -56,20 +59,18 @@ pub(super) fn Note(props: &NoteProps) -> Html {
             let kind = row.kind.as_ref();
             kind.map_or(name.clone(), |kind| format!("{kind} {name}"))
         });
-        let text = if is_first_click {
-            texts::systems::first_click(system).text()
-        } else if !layout.has_catalogs || keys.rows.is_empty() && keys.others > 0 {
+        let text = if keys.rows.is_empty() && keys.others > 0 {
             // The newest catalog can be empty, and an older one not.
             return html! {};
         } else if has_tabs && keys.rows.iter().all(|row| row.kind.is_none()) {
-            texts::ask::invitation().to_owned()
+            invitation.to_owned()
         } else {
             words::views::shown_keys(&names.collect::<Vec<_>>())
         };
         return html! { <p class="keys-note">{ text }</p> };
     }
     if keys.others == 0 {
-        return html! { if has_tabs && layout.sides.is_empty() { <p class="keys-note invitation">{ texts::ask::invitation() }</p> } };
+        return html! { if has_tabs { <p class="keys-note invitation">{ invitation }</p> } };
     }
     let onclick = store.on_click(SessionCommand::ShowTab(Tab::Tables));
     if background > 0 {

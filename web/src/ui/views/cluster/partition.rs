@@ -42,7 +42,7 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
             format!(
                 "M{at} {}V{}",
                 px(layout.sides[next].y + 12.0),
-                px(layout.size.height - 14.0)
+                px(layout.sides[next].bottom() - 10.0)
             )
         };
         html! { <path key={next} class="cut-line" d={path} /> }
@@ -95,7 +95,7 @@ fn title(layout: &Layout, index: usize, voters: SideVoters) -> Option<Html> {
         let indent_em = bold_em(count) + 0.6;
         let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
         let font = fitting_font(width_em, place.width, (layout.measures.least, layout.title_font()))?;
-        let y = place.y + place.height * 0.55;
+        let y = place.y + place.height * 0.58;
         Some(html! {
             <>
                 <text class="name" x={px(place.x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ count }</text>

@@ -20,6 +20,8 @@ use crate::ui::widgets::px;
 use super::column::Columns;
 use super::content::{Content, lift};
 use super::ends::Ends;
+use super::first_click::FirstClick;
+use super::focus::caption_focus;
 use super::front::Fronts;
 use super::labels::Labels;
 use super::layout::Layout;
@@ -39,6 +41,9 @@ pub(in crate::ui::views) struct ClusterPictureProps {
     pub(in crate::ui::views) layout: Rc<Layout>,
     /// Whether nodes move to their new places slowly.
     pub(in crate::ui::views) glides: bool,
+    /// Whether it takes clicks, unlike a picture in a file.
+    #[prop_or_default]
+    pub(in crate::ui::views) is_usable: bool,
     /// Whether nodes leave out their roles and terms.
     #[prop_or_default]
     pub(in crate::ui::views) names_only: bool,
@@ -66,12 +71,13 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     let fingerprint = use_view(Fingerprint::of);
     let named = use_named();
     let has_roles = !named.hides_roles;
+    let focus = use_view(caption_focus);
     let content = use_memo(
-        (fingerprint, Rc::clone(&props.layout), named),
-        |(_, layout, named)| {
+        (fingerprint, Rc::clone(&props.layout), named, focus),
+        |(_, layout, named, focus)| {
             let view = store.view();
             let (frame, typed) = (Fingerprint::frame(&view), Fingerprint::typed_key(&view));
-            Content::of(frame, view.setup.system_kind(), layout, typed, named)
+            Content::of(frame, view.setup.system_kind(), layout, typed, named, focus)
         },
     );
     let layout = &content.layout;
@@ -123,6 +129,7 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
             <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
                 on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
             <Strays layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
+            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /> }
             <ModifiedLabel layout={Rc::clone(layout)} />
         </svg>
         if real.is_none() { <Note layout={Rc::clone(layout)} content={Rc::clone(&content)} /> }

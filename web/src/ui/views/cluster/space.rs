@@ -33,7 +33,7 @@ impl Space {
         };
         let mut taken: Vec<Area> = rows
             .iter()
-            .map(|row| across(row.log - measures.index - 2.0, row.end))
+            .map(|row| across(row.log - 2.0, row.end))
             .collect();
         taken.extend((0..layout.sides.len()).filter_map(|side| layout.side_title(side)));
         let radius = measures.radius;

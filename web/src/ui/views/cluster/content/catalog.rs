@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::kubernetes;
-use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, hidden_keys};
+use glassraft_lessons::in_sight::{WantedKeys, hidden_keys};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::SystemKind;
 
@@ -11,7 +11,7 @@ use crate::ui::views::data::{Instance, KeyValues, ShownValue, instances};
 use crate::ui::views::named::Named;
 
 use super::super::layout::Layout;
-use super::super::measures::ROW_EM;
+use super::super::measures::{LETTERS_IN_ROW, ROW_EM};
 
 /// How much wider bold letters can be.
 const BOLD: f64 = 1.2;
@@ -54,11 +54,7 @@ pub(super) fn keys(
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let measures = &layout.measures;
     let roomy_rows = measures.card / (ROW_EM * measures.least);
-    let max_rows = match roomy_rows {
-        3.0.. => MAX_KEYS,
-        2.0.. => 2,
-        _ => 1,
-    };
+    let max_rows = measures.keys;
     let (mut keys, services) = (wanted.first(max_rows), instances(frame));
     let is_wanted = |service: &&Instance| keys.is_empty() || named.values.contains(&service.id);
     let mut listed: Vec<_> = services
@@ -99,8 +95,7 @@ pub(super) fn keys(
             key,
             font: base
                 .min(room / (of_key.widest_em() * BOLD))
-                .min(height - measures.least * 1.2)
-                .min(height * 0.58)
+                .min(height * if count == 1 { 0.58 } else { LETTERS_IN_ROW })
                 .max(measures.least),
             name: of_key.name,
             kind: of_key.kind,

@@ -1,73 +1,142 @@
-//! What each node has at the places of the logs.
+//! What each node has in the rows of the logs.
 
+use glassraft_explanation::narration::Subject;
+use glassraft_lessons::in_sight::first_where;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
-use crate::ui::entries::is_doomed;
+use crate::texts::{self, phrase};
+use crate::ui::entries::{is_doomed, keyed_value};
+use crate::ui::views::text_width::{fitting_font, text_em};
 
-use super::places::{Places, Slot};
+use super::rows::LogRow;
 
-/// What a node has at a place.
+/// The longest value, and the shortest cut of one that still says something.
+const MAX_CHARS: usize = 16;
+const MIN_CHARS: usize = 3;
+
+/// The most stripes of a fold. Older terms than these have none.
+const MAX_STRIPES: usize = 12;
+
+/// What a node has in a row.
 #[derive(Clone, Debug, PartialEq)]
-pub(in crate::ui::views) enum Cell {
-    Missing,
-    /// The entry is a part of the node's snapshot.
-    Compacted,
-    /// A stack of older entries, with the term of the last one.
-    Stack {
-        count: u64,
-        term: u64,
-        committed: bool,
-    },
-    Entry {
-        entry: LogEntry,
-        /// Empty for a bar.
-        text: String,
-        has_term: bool,
-        committed: bool,
-        synced: bool,
-        /// Whether the leader is about to delete it.
-        doomed: bool,
-    },
+pub(in crate::ui::views) struct Cell {
+    /// The terms of its entries, the oldest first. `None` stands for those that a snapshot has replaced.
+    pub(in crate::ui::views) terms: Vec<Option<u64>>,
+    /// The text and the size of its letters, if there is room for one.
+    pub(in crate::ui::views) label: Option<(String, f64)>,
+    /// Whether the text is a client's command, rather than a description.
+    pub(in crate::ui::views) is_command: bool,
+    /// These three hold for all of its entries.
+    pub(in crate::ui::views) committed: bool,
+    pub(in crate::ui::views) synced: bool,
+    /// Whether the leader is about to delete them.
+    pub(in crate::ui::views) doomed: bool,
 }
 
-pub(super) fn cells(frame: &Frame, node: &NodeFrame, places: &Places) -> Vec<Cell> {
-    let leader = frame.leader();
-    let commit = frame.known_commit(node);
-    let cell = |slot: &Slot| {
-        let held = slot.index.min(node.last_index());
-        if slot.is_stack && held > 0 {
-            return Cell::Stack {
-                count: held,
-                term: node.entry(held).map_or(0, LogEntry::term),
-                committed: held <= commit || node.lacks_commit(),
-            };
-        }
-        let Some(entry) = node.entry(slot.index) else {
-            return if slot.index < node.first_index {
-                Cell::Compacted
-            } else {
-                Cell::Missing
-            };
-        };
-        let (text, has_term) = places.text(frame, entry, slot);
-        Cell::Entry {
-            entry: entry.clone(),
-            text,
-            has_term,
-            committed: slot.index <= commit || node.lacks_commit(),
-            synced: slot.index <= node.synced,
-            doomed: leader.is_some_and(|leader| is_doomed(entry, node, leader, &frame.links)),
-        }
+/// What the texts of all cells have in common.
+pub(super) struct Lettering {
+    pub(super) width: f64,
+    pub(super) least: f64,
+    /// How much of its key a command may show, the best first.
+    pub(super) key_lengths: &'static [usize],
+}
+
+impl Lettering {
+    fn font(&self, text: &str, usual: f64) -> Option<f64> {
+        fitting_font(
+            text_em(text) + 0.3,
+            self.width,
+            ((usual * 0.7).max(self.least), usual),
+        )
+    }
+
+    /// Whether an entry has room for all of a value.
+    pub(super) fn can_spell(&self, value: &str, usual_font: f64) -> bool {
+        value.chars().count() <= MAX_CHARS && self.font(value, usual_font).is_some()
+    }
+
+    /// The first of these texts that has room in a row, with the size of its letters.
+    fn fit(&self, row: &LogRow, mut texts: impl Iterator<Item = String>) -> Option<(String, f64)> {
+        let usual = row.font?;
+        texts.find_map(|text| self.font(&text, usual).map(|font| (text, font)))
+    }
+
+    /// A whole value says more than its key with a few letters.
+    fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(String, f64)> {
+        let keyed = self.key_lengths.iter().map(|key| (*key, MAX_CHARS));
+        let bare = (MIN_CHARS..=MAX_CHARS).rev().map(|chars| (0, chars));
+        self.fit(
+            row,
+            keyed
+                .chain(bare)
+                .map(|(key, chars)| keyed_value(entry, key, chars)),
+        )
+    }
+}
+
+/// `None` if the node's log ends before the row.
+pub(super) fn cell(
+    frame: &Frame,
+    node: &NodeFrame,
+    row: &LogRow,
+    lettering: &Lettering,
+) -> Option<Cell> {
+    let (first, end) = (*row.indexes.start(), *row.indexes.end());
+    let last = end.min(node.last_index());
+    let (count, of) = (last.checked_sub(first)? + 1, end - first + 1);
+    let described = |choices: &[&str]| {
+        (
+            lettering.fit(row, choices.iter().map(|text| (*text).to_owned())),
+            false,
+        )
     };
-    places.slots.iter().map(cell).collect()
+    let (label, is_command) = match node.entry(last) {
+        _ if count < of => described(&[
+            &phrase!(texts::views::SomeEntries, count, of).text(),
+            &format!("{count}/{of}"),
+        ]),
+        None => described(&[texts::logs_view::snapshot()]),
+        Some(_) if count > 1 => {
+            described(&[&texts::views::entries(count).text(), &format!("×{count}")])
+        }
+        Some(entry) => match Subject::of_entry(entry) {
+            Subject::Empty(_) => described(&[texts::views::first_entry()]),
+            // What Kubernetes writes for itself would distract from the user's entries.
+            subject if frame.is_background(&subject) => described(&[]),
+            _ => (lettering.command(row, entry), true),
+        },
+    };
+    let is_compacted = last < node.first_index;
+    let contested = node.entry(first).zip(frame.leader());
+    Some(Cell {
+        terms: terms(node, first, last),
+        label,
+        is_command,
+        committed: is_compacted || last <= frame.known_commit(node) || node.lacks_commit(),
+        synced: is_compacted || last <= node.synced,
+        doomed: contested
+            .is_some_and(|(entry, leader)| is_doomed(entry, node, leader, &frame.links)),
+    })
 }
 
-/// The place of the last applied entry. `None` if the node has applied nothing, or is down.
-pub(super) fn applied(node: &NodeFrame, slots: &[Slot]) -> Option<usize> {
-    let applied = node.applied_index();
-    node.role().filter(|_| applied > 0)?;
-    slots
-        .iter()
-        .rposition(|slot| slot.index <= applied || slot.is_stack)
+/// The entries of a term follow each other, so a long fold costs hardly more than a short one.
+fn terms(node: &NodeFrame, first: u64, mut last: u64) -> Vec<Option<u64>> {
+    let term_at = |index| node.entry(index).map(LogEntry::term);
+    let mut terms = Vec::new();
+    while last >= first && terms.len() < MAX_STRIPES {
+        let term = term_at(last);
+        terms.insert(0, term);
+        last = first_where(first..last, |index| term_at(index) == term) - 1;
+    }
+    terms
+}
+
+/// How far below the top of the log the last applied entry is. `None` if the node has applied nothing, or is down.
+pub(super) fn applied(node: &NodeFrame, rows: &[LogRow]) -> Option<f64> {
+    node.role()?;
+    let index = node.applied_index().min(node.last_index());
+    let row = rows.iter().find(|row| row.indexes.contains(&index))?;
+    let (first, last) = (row.indexes.start(), row.indexes.end());
+    Some(row.y + row.height * ((index - first) as f64 + 1.0) / ((last - first) as f64 + 2.0))
 }

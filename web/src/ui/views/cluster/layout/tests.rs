@@ -81,7 +81,7 @@ fn the_sides_of_a_partition_have_boxes() {
                     base,
                     is_modified: true,
                     key_em: 8.0,
-                    hides_logs: false,
+                    ..Needs::default()
                 };
                 let layout = Layout::new(&needs, size, kind);
                 assert_eq!(layout.sides.len(), groups.len(), "{groups:?} {size:?}");

@@ -1,0 +1,31 @@
+//! Which entry and which key the shown caption is about.
+
+use std::rc::Rc;
+
+use glassraft_explanation::story::Topic;
+use glassraft_lessons::in_sight::CaptionFocus;
+
+use crate::session::View;
+
+pub(super) fn caption_focus(view: &View) -> CaptionFocus {
+    let (throttled, frame) = (&view.throttled, &view.frame);
+    // At its pauses, a lesson names what matters itself. Among the writes of other clients, the rows would never come to rest.
+    let is_at_pause = throttled
+        .lesson
+        .as_ref()
+        .is_some_and(|lesson| lesson.arrived && !lesson.left);
+    if is_at_pause || view.playing && frame.workload.clients > 0 {
+        return CaptionFocus::default();
+    }
+    let narrated = throttled.caption.as_ref().filter(|_| view.stop().is_none());
+    let stop = throttled.insight.subject.as_ref();
+    let mut focus = stop
+        .map(|it| CaptionFocus::of(it, narrated.map(|caption| &caption.sentence)))
+        .unwrap_or_default();
+    if let Some(Topic::Read(key)) = throttled.insight.story.as_ref().map(|story| &story.topic) {
+        focus.key.get_or_insert_with(|| Rc::from(&key[..]));
+    }
+    // Kubernetes reads and writes keys of its own all the time.
+    focus.key.take_if(|_| frame.has_kubernetes());
+    focus
+}

@@ -1,0 +1,148 @@
+//! The log of a node, from its first entry at the top, and the frame around the row that the caption is about.
+
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::ui::entries::EntryId;
+use crate::ui::views::text_width::{bold_em, text_em};
+use crate::ui::widgets::px;
+use crate::words;
+
+use super::content::{Cell, Content, LogRow};
+
+/// A narrower entry leaves its term to its colour.
+const WIDTH_FOR_TERM_EM: f64 = 6.0;
+
+/// The space before the term.
+const INDENT_EM: f64 = 0.5;
+
+/// The entry below the pointer.
+pub(in crate::ui::views) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
+    let target = event.target_dyn_into::<Element>()?;
+    let chip = target.closest("[data-entry-term]").ok()??;
+    let number = |name| chip.get_attribute(name)?.parse().ok();
+    Some(EntryId {
+        index: number("data-index")?,
+        term: number("data-entry-term")?,
+    })
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct LogCellProps {
+    pub(super) row: LogRow,
+    pub(super) cell: Option<Cell>,
+    pub(super) width: f64,
+    /// Whether the entry is stored but not yet acknowledged.
+    pub(super) is_awaited: bool,
+    pub(super) on_entry: Callback<EntryId>,
+}
+
+#[component]
+pub(super) fn LogCell(props: &LogCellProps) -> Html {
+    let (row, width) = (&props.row, props.width);
+    let (first, index) = (*row.indexes.start(), *row.indexes.end());
+    let gap = (row.height * 0.12).max(1.5);
+    let (y, height) = (row.y + gap / 2.0, (row.height - gap).max(0.0));
+    let part = |class: &'static str, x: f64| {
+        html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(height.min(25.0) / 5.0)} /> }
+    };
+    let Some(cell) = &props.cell else {
+        return html! { <g class="gap" data-index={index.to_string()}>{ part("outline", 0.0) }</g> };
+    };
+    let colour = |of: Option<u64>| of.map(|term| format!("term-{}", term % 8));
+    let is_striped = cell.terms.len() > 1;
+    let term = cell.terms[0].filter(|_| !is_striped);
+    let stripes = cell.terms.iter().enumerate().map(|(place, own)| {
+        html! { <g class={colour(*own)}>{ part("box", width * place as f64 / cell.terms.len() as f64) }</g> }
+    });
+    let id = term
+        .filter(|_| first == index)
+        .map(|term| EntryId { index, term });
+    let class = classes!(
+        "chip",
+        colour(term),
+        (first < index).then_some("stack"),
+        (!cell.committed).then_some("uncommitted"),
+        cell.doomed.then_some("doomed"),
+    );
+    let middle = y + height / 2.0;
+    html! {
+        <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}
+            data-value={cell.label.as_ref().filter(|_| cell.is_command).map(|(text, _)| text.clone())}
+            onclick={id.map(|it| props.on_entry.reform(move |_: MouseEvent| it))}>
+            if !cell.committed { { part("paper", 0.0) } }
+            if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
+            if !cell.synced { { part("unsynced", 0.0) } }
+            if let Some(font) = row.font {
+                { texts(cell, term, (width, middle), font) }
+                if props.is_awaited { { hourglass(font * 0.1, y + font * 0.1, font * 0.85) } }
+            }
+        </g>
+    }
+}
+
+/// The text of a cell stands in its middle, unless it has to make room for the term.
+fn texts(cell: &Cell, term: Option<u64>, (width, y): (f64, f64), font: f64) -> Html {
+    let length = cell.label.as_ref().map_or(0.0, |(text, size)| {
+        size * if cell.is_command {
+            bold_em(text)
+        } else {
+            text_em(text)
+        }
+    });
+    let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.4) * font;
+    let name = term.map(words::views::short_term).filter(|name| {
+        width >= WIDTH_FOR_TERM_EM * font && end_of(name) + length + 0.6 * font <= width
+    });
+    let x = (width / 2.0).max(name.as_ref().map_or(0.0, end_of) + length / 2.0);
+    html! {
+        <>
+            if let Some(name) = name {
+                <text class="term" x={px(INDENT_EM * font)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text>
+            }
+            if let Some((text, size)) = &cell.label {
+                <text class={(!cell.is_command).then_some("described")} x={px(x)} y={px(y)} dy="0.34em"
+                    font-size={px(*size)}>{ text }</text>
+            }
+        </>
+    }
+}
+
+/// The arrow from the last applied entry down to the catalog.
+pub(super) fn applied_arrow(x: f64, (start, end): (f64, f64), head: f64) -> Html {
+    let neck = end - head * 1.5;
+    html! {
+        <g class="applied" transform={format!("translate({x:.1} 0)")}>
+            <circle cy={px(start)} r={px(head * 0.6)} />
+            <path class="applied-line" d={format!("M0 {start:.1}V{neck:.1}")} />
+            <path d={format!("M-{head:.1} {neck:.1}H{head:.1}L0 {end:.1}Z")} />
+        </g>
+    }
+}
+
+/// The hourglass on an entry whose acknowledgement the leader is waiting for.
+pub(super) fn hourglass(x: f64, y: f64, font: f64) -> Html {
+    html! {
+        <g class="unacknowledged" transform={format!("translate({x:.1} {y:.1}) scale({:.2})", font / 16.0)}>
+            <circle r="8" />
+            <path d="M-3.2-4.4h6.4l-6.4 8.8h6.4z" />
+        </g>
+    }
+}
+
+/// The frame across all logs. It has two parts if the nodes stand in two rows.
+pub(super) fn subject_frame(content: &Content) -> Option<Html> {
+    let (index, layout) = (content.subject?, &content.layout);
+    let row = content
+        .rows
+        .iter()
+        .find(|row| row.indexes == (index..=index))?;
+    let label = (text_em(&index.to_string()) + 0.9) * row.font?;
+    let left = (layout.labels - label - 4.0).max(1.5);
+    let ends = layout.columns.iter().map(|column| column.x + column.width);
+    let right = (ends.fold(left, f64::max) + 4.0).min(layout.size.width - 1.5);
+    let parts = layout.rows.iter().map(|nodes| {
+        html! { <rect x={px(left)} y={px(nodes.log + row.y - 0.5)} width={px(right - left)} height={px(row.height + 1.0)} rx="7" /> }
+    });
+    Some(html! { <g class="subject-row" data-subject={index.to_string()}>{ for parts }</g> })
+}

@@ -460,6 +460,7 @@ fn refused_texts_have_an_error() {
     let text_found = found.join("\n");
     if std::env::var_os("GLASSRAFT_ACCEPT").is_some() {
         fs::write(&path, &text_found).expect("a file can be written");
+        return;
     }
     for (line, wanted) in text_found.lines().zip(file.lines()) {
         assert_eq!(line, wanted);

@@ -12,7 +12,7 @@ use glassraft_world::{
     Environment, EventKind, Node as _, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
 };
 
-use crate::commands::{PROGRAM, is_local_read, parse, printed};
+use crate::commands::{PROGRAM, REDIRECTED, is_local_read, parse, printed};
 use crate::name::PaperRaft;
 use crate::store::{Command, Proposal, Response};
 
@@ -180,7 +180,7 @@ impl ProgramHandler<PaperRaft> for Client {
                 call.server = hint.unwrap_or(cluster.after(heard.from));
                 (call.is_sent, call.is_redirected) = (false, hint.is_some());
                 if let Some(leader) = hint {
-                    remark(env, id, format!("-> redirected to {leader}"));
+                    remark(env, id, format!("{REDIRECTED}{leader}"));
                 }
                 set_timer(env, id, if is_fresh { 0 } else { cluster.pause_us() });
             }

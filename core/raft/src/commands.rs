@@ -1,10 +1,13 @@
 //! What a user types at the client program, and what it prints.
 
+use glassraft_base::NodeId;
 use glassraft_world::{KeyAccess, Outcome};
 
 use crate::store::{Command, MAX_TEXT_BYTES, Response};
 
 pub(crate) const PROGRAM: &str = "kv";
+
+pub(crate) const REDIRECTED: &str = "-> redirected to ";
 
 const USAGE: &str = "the commands are `put KEY VALUE', `get KEY', `append KEY VALUE' and `del KEY'";
 
@@ -55,6 +58,23 @@ pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
 #[must_use]
 pub fn is_local_read(words: &[String]) -> bool {
     matches!(words, [name, _, flag] if name == "get" && flag == LOCAL)
+}
+
+/// The command in a client's words as its entry shows it, and the key if it only reads one. `None` if it is not valid.
+#[must_use]
+pub fn command_in(words: &[String]) -> Option<(String, Option<String>)> {
+    let command = parse(words).ok()?;
+    let shown = command.to_string();
+    Some(match command {
+        Command::Get(key) => (shown, Some(key)),
+        _ => (shown, None),
+    })
+}
+
+/// The node to which a client says that it has been sent on.
+#[must_use]
+pub fn redirection_in(text: &str) -> Option<NodeId> {
+    NodeId::parse(text.trim_end().strip_prefix(REDIRECTED)?)
 }
 
 fn too_long() -> String {

@@ -86,6 +86,10 @@ impl Proposal {
 /// An entry of the log, as events show it.
 pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
     let text = match Proposal::of(entry) {
+        Some(Proposal {
+            command: Command::Get(key),
+            ..
+        }) => return LogEntry::read(entry.index(), entry.term(), "get", &key),
         Some(proposal) => proposal.command.to_string(),
         None if entry.data().is_empty() => "noop".to_owned(),
         None => String::from_utf8_lossy(entry.data()).into_owned(),

@@ -79,13 +79,10 @@ pub(crate) fn keyed_value(entry: &LogEntry, key_chars: usize, max_chars: usize) 
         (Subject::Put { .. } | Subject::Command(_), Some(_)) if !is_made_up(entry) => {
             words::with_key(subject.written_key(), key_chars, &text)
         }
-        (Subject::Command(command), None) => {
-            let read = command.strip_prefix("get ").map(str::as_bytes);
-            match subject.written_key().or(read) {
-                Some(key) => format!("{text} {}", words::ending(key, key_chars)),
-                None => text,
-            }
-        }
+        (Subject::Command(_), None) => match subject.written_key().or(entry.read_key()) {
+            Some(key) => format!("{text} {}", words::ending(key, key_chars)),
+            None => text,
+        },
         _ => text,
     }
 }

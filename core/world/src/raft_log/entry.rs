@@ -30,6 +30,8 @@ struct Inner {
     entry_type: i32,
     /// Shared, so decoding a request copies no keys and values.
     data: Bytes,
+    /// If the command only reads a key, where that key begins in the data. Neither traces nor hashes contain this.
+    read_key_at: Option<u8>,
     /// The decoded data, once it was asked for.
     request: OnceCell<Option<InternalRaftRequest>>,
 }
@@ -51,6 +53,7 @@ impl LogEntry {
             term: entry.term,
             entry_type: entry.entry_type,
             data: std::mem::take(&mut entry.data),
+            read_key_at: None,
             request: OnceCell::new(),
         }))
     }
@@ -71,6 +74,7 @@ impl LogEntry {
             term,
             entry_type: EntryType::EntryNormal as i32,
             data,
+            read_key_at: None,
             request: OnceCell::new(),
         }))
     }
@@ -83,8 +87,30 @@ impl LogEntry {
             term,
             entry_type: COMMAND,
             data: command.into(),
+            read_key_at: None,
             request: OnceCell::new(),
         }))
+    }
+
+    /// An entry with a command that only reads a key.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read(index: u64, term: u64, verb: &str, key: &str) -> Self {
+        Self(Rc::new(Inner {
+            index,
+            term,
+            entry_type: COMMAND,
+            data: format!("{verb} {key}").into(),
+            read_key_at: u8::try_from(verb.len() + 1).ok(),
+            request: OnceCell::new(),
+        }))
+    }
+
+    /// The key of such an entry.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn read_key(&self) -> Option<&[u8]> {
+        self.0.data.get(self.0.read_key_at?.into()..)
     }
 
     /// The command of another system than etcd.

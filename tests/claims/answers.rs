@@ -38,7 +38,7 @@ fn points(question: WhatIf, system: SystemKind) -> &'static [&'static str] {
         (WhatIf::SplitVote | WhatIf::EqualTimeouts, _) => {
             &["starts an election", "split vote", "term 3"]
         }
-        (WhatIf::MissedWrites, _) => &["restarts", "appends entries", "applies", "matchIndex"],
+        (WhatIf::MissedWrites, _) => &["restarts", "appends entries", "applies", "now matches"],
         (WhatIf::Snapshot, _) => &["restarts", "sends", "installs"],
         (WhatIf::MajorityCrashes, true) => &["Only 2 of 5", "two of five, but", "not a quorum"],
         (WhatIf::MajorityCrashes, false) => &["Only 2 of 5", "two of five, but"],

@@ -195,7 +195,12 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         let part = words::stops::highlighted(view.voice, &view.setup, stop, highlight).text();
         match highlight {
             // The claims in `rules` judge the sentence of every step.
-            Highlight::Decision => assert!(stop.own_step().is_some(), "{at}"),
+            Highlight::Decision => {
+                assert!(stop.own_step().is_some(), "{at}");
+                if view.frame.changed_rules().is_empty() && part.split(' ').any(is_variable) {
+                    findings.add(&part, format!("{at}: “{part}” names a variable"));
+                }
+            }
             Highlight::Narrated(_, id) if place == 0 => {
                 check_text(store, &(part + consequence), id.0 + 1, at, findings);
             }
@@ -230,6 +235,11 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         let narrated = words::sentence(view.voice, view.setup.system_kind(), &shown.sentence);
         check_text(store, &narrated.text(), shown.events, at, findings);
     }
+}
+
+/// Whether a word is spelled like the variables of Figure 2.
+fn is_variable(word: &str) -> bool {
+    word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase)
 }
 
 /// Checks a text about the last of the first `events` events.

@@ -2,7 +2,9 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
+use glassraft_lessons::in_sight::WantedKeys;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
+use glassraft_lessons::scene::Named;
 use glassraft_lessons::sides::Sides;
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
@@ -150,6 +152,32 @@ fn a_node_that_is_added_during_a_partition_is_on_its_leaders_side() {
             (2, Some(&added), None)
         );
     }
+}
+
+#[test]
+fn a_node_that_joins_from_the_console_is_on_its_leaders_side_too() {
+    for sides in ["n5 | rest", "n1 n2 n3 n4 | n4 n5"] {
+        let run = run_after(&format!(
+            "partition {sides}\nsleep 6\nmember add n6\njoin n6"
+        ));
+        assert_eq!(
+            Sides::of(run.frame()).groups[0].last(),
+            NodeId::new(6).as_ref(),
+            "{sides}"
+        );
+    }
+}
+
+#[test]
+fn two_rows_show_the_key_of_the_caption_and_the_disputed_one() {
+    let run = run_after(&format!(
+        "{}\npartition n1 n2 | rest\nn1$ etcdctl put y 8\n{}",
+        writes("n1", "xyz"),
+        writes("n3", "ab")
+    ));
+    let mut keys = WantedKeys::of(run.frame(), None, &Named::default(), &[]);
+    keys.prefer(&b"x"[..].into());
+    assert_eq!(keys.first(2).concat(), b"xy");
 }
 
 #[test]

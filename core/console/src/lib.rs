@@ -43,8 +43,8 @@ pub use lab::condition::{
 };
 pub use lab::wait::{ConditionWait, EventOrTime, WaitResult};
 pub use lab::{
-    NOT_CERTAIN, command_name, ends_with_client, is_client_line, is_valid_line, parse_actions,
-    parse_settings, parse_settings_of, presets,
+    NOT_CERTAIN, command_name, ends_with_client, is_client_line, is_valid_line, joining,
+    parse_actions, parse_settings, parse_settings_of, presets,
 };
 pub use logs::current_table;
 pub use player::{PlaybackError, PlaybackResult, Player};

@@ -886,3 +886,15 @@ await-index = Frage den Leader nach seinem Commit-Index und beantworte einen lin
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = Bis zum Read-Index anwenden, dann antworten
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node } erfährt, dass das Log von { $from } jetzt bis Eintrag { $index } mit dem eigenen übereinstimmt.
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node } sendet { $entries } an { $to }.
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node } will prüfen, wie weit das Log von { $to } mit dem eigenen übereinstimmt.
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node } überspringt die veraltete Nachricht von { $from }, weil das eigene Log schon bis Eintrag { $commit } committet ist.

@@ -353,3 +353,9 @@ confirm-short = A majority must confirm the leader
 
 await-index = Ask the leader for its commit index, and answer a linearizable read only after applying the log up to this read index.
 await-index-short = Apply up to the read index, then answer
+
+# Captions outside the Logs view, which name none of the paper's variables.
+records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+sends-plain = { $node } sends { $entries } to { $to }.
+probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.

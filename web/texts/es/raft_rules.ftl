@@ -886,3 +886,15 @@ await-index = Pide al líder su índice de commit y responde a una lectura linea
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = Aplica hasta el índice de lectura y responde
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node } se entera de que el log de { $from } ya coincide con el suyo hasta la entrada { $index }.
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node } envía { $entries } a { $to }.
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node } se dispone a comprobar hasta dónde coincide el log de { $to } con el suyo.
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node } omite el mensaje obsoleto de { $from }, porque su log ya está confirmado hasta la entrada { $commit }.

@@ -886,3 +886,15 @@ await-index = Demander au leader son index de commit, et ne répondre à une lec
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = Appliquer jusqu’à l’index, puis répondre
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node } apprend que le journal de { $from } correspond désormais au sien jusqu’à l’entrée { $index }.
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node } envoie { $entries } à { $to }.
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node } va vérifier jusqu’où le journal de { $to } correspond au sien.
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node } ignore le message périmé de { $from }, car son journal est déjà validé jusqu’à l’entrée { $commit }.

@@ -886,3 +886,15 @@ await-index = リーダーにコミットインデックスを尋ね、この読
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = 読み取りインデックスまで適用後に応答する
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node }は、{ $from }のログがエントリ{ $index }まで自分のログと一致したことを知ります。
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node }は{ $to }に{ $entries }を送ります。
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node }は、{ $to }のログがどこまで自分のログと一致するかを調べ始めます。
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node }のログはエントリ{ $commit }までコミット済みなので、{ $from }の古いメッセージを読み飛ばします。

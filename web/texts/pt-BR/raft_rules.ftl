@@ -886,3 +886,15 @@ await-index = Peça ao líder o índice de commit e responda a uma leitura linea
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = Aplique até o índice de leitura e responda
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node } fica sabendo que o log de { $from } agora coincide com o seu até a entrada { $index }.
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node } envia { $entries } para { $to }.
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node } vai verificar até onde o log de { $to } coincide com o seu.
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node } ignora a mensagem obsoleta de { $from }, pois seu log já está efetivado até a entrada { $commit }.

@@ -886,3 +886,15 @@ await-index = 向领导者询问提交索引，以它为读索引，把日志应
 
 # await-index-short = Apply up to the read index, then answer
 await-index-short = 先应用到读索引，再响应
+
+# records-plain = { $node } learns that { $from }'s log now matches its own up to entry { $index }.
+records-plain = { $node } 得知 { $from } 的日志到条目 { $index } 为止已与自己的一致。
+
+# sends-plain = { $node } sends { $entries } to { $to }.
+sends-plain = { $node } 向 { $to } 发送{ $entries }。
+
+# probes-plain = { $node } sets out to check how far { $to }'s log matches its own.
+probes-plain = { $node } 着手检查 { $to } 的日志与自己的一致到哪里。
+
+# skips-plain = { $node } skips { $from }'s outdated message, because its own log is already committed up to entry { $commit }.
+skips-plain = { $node } 的日志已提交到条目 { $commit }，因此跳过 { $from } 的过时消息。

@@ -13,7 +13,7 @@ use super::flags::{self, Flags, MAX_QUOTA_BYTES};
 use super::identify;
 use super::launch::{Launch, Next};
 use crate::context::{CommandContext, Process, Started};
-use crate::lab::next_options;
+use crate::lab::{joining, next_options};
 use crate::machines::{Machines, note};
 
 /// How long the command waits for its member to serve clients, in µs.
@@ -150,7 +150,9 @@ impl Server {
     fn try_to_join(&mut self, machines: &mut Machines<'_>) -> Result<(), String> {
         let join = Action::Join { node: self.node };
         if machines.run.check(&join).is_ok() {
-            machines.act(join)?;
+            for action in joining(machines.run.frame(), self.node) {
+                machines.act(action)?;
+            }
             // A new machine has the options of the run.
             self.restart(machines)?;
         } else if self.deadline <= Some(machines.run.now()) {

@@ -26,6 +26,7 @@ pub use condition::NOT_CERTAIN;
 pub(crate) use help::{CommandName, RUN_ANOTHER};
 pub use help::{command_name, ends_with_client, is_client_line};
 pub(crate) use members::unhealthy_reason;
+pub use nodes::joining;
 pub(crate) use nodes::next_options;
 
 #[cfg(test)]

@@ -4,8 +4,8 @@ use crate::notation;
 use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode};
 use glassraft_collections::DynSort as _;
 use glassraft_raft::RuleChange;
-use glassraft_run::{NodeFrame, NodeState, Run};
-use glassraft_world::{Action, ClockChange, DiskChange, ProgramAction, TimeoutRange};
+use glassraft_run::{Frame, NodeFrame, NodeState, Run};
+use glassraft_world::{Action, ClockChange, DiskChange, LinkChange, ProgramAction, TimeoutRange};
 
 use super::arguments::{Arguments, LabError};
 use super::command::{LabCommand, LabResult};
@@ -169,7 +169,32 @@ pub(crate) fn transfer(args: &mut Arguments<'_>) -> LabResult {
 pub(crate) fn join(args: &mut Arguments<'_>) -> LabResult {
     let node = args.parse("a new node, such as n6", NodeId::parse)?;
     args.end()?;
-    Ok(LabCommand::act([Action::Join { node }]))
+    Ok(LabCommand::act(joining(args.frame(), node)))
+}
+
+/// The actions that start a new node. During a partition, it is cut off from the same nodes as its leader, because it would
+/// otherwise bridge the sides.
+#[must_use]
+pub fn joining(frame: &Frame, node: NodeId) -> Vec<Action> {
+    let others = || frame.nodes.iter().filter(|other| other.node != node);
+    let is_partitioned = frame.links.iter().filter(|(.., link)| link.cut).count() > 2;
+    let host = frame.leader().or(others().max_by_key(|other| other.commit));
+    let mut actions = vec![Action::Join { node }];
+    if let Some(host) = host.filter(|_| is_partitioned) {
+        for other in others().map(|other| other.node) {
+            let is_cut =
+                frame.links.get(host.node, other).cut && frame.links.get(other, host.node).cut;
+            let links = [(node, other), (other, node)]
+                .into_iter()
+                .filter(|(from, to)| frame.links.get(*from, *to).cut != is_cut);
+            actions.extend(links.map(|(from, to)| Action::Link {
+                from,
+                to,
+                change: LinkChange::Cut(is_cut),
+            }));
+        }
+    }
+    actions
 }
 
 /// `restore FILE [NODES]`. The default is all stopped nodes.

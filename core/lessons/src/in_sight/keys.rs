@@ -34,6 +34,8 @@ pub struct WantedKeys {
     writes: Vec<Write>,
     /// The most important first.
     by_rank: Vec<Rc<[u8]>>,
+    /// The key of the newest write on which the logs conflict.
+    disputed: Option<Rc<[u8]>>,
     /// How many of those are named, or have a named value that the logs do not show.
     pub essential: usize,
 }
@@ -104,15 +106,18 @@ impl WantedKeys {
         Self {
             writes,
             by_rank,
+            disputed: disputed.into_iter().next(),
             essential,
         }
     }
 
-    /// Ranks the key that a caption is about before all but the essential ones.
-    pub fn prefer(&mut self, key: &Rc<[u8]>) {
-        if !self.by_rank[..self.essential].contains(key) {
-            self.by_rank.retain(|other| other != key);
-            self.by_rank.insert(self.essential, Rc::clone(key));
+    /// Ranks the key that a caption is about, and then a disputed one, before all but the essential ones.
+    pub fn prefer(&mut self, told: &Rc<[u8]>) {
+        for key in self.disputed.iter().chain([told]) {
+            if !self.by_rank[..self.essential].contains(key) {
+                self.by_rank.retain(|other| other != key);
+                self.by_rank.insert(self.essential, Rc::clone(key));
+            }
         }
     }
 

@@ -5,8 +5,6 @@ use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::HEALTH_INTERVAL_US;
 use glassraft_run::Run;
 
-use crate::sides::{Sides, move_node};
-
 use super::outcome::{Obstacle, Preparation};
 use super::stage::Stage;
 use super::voters::{is_awaited, needed_for_change};
@@ -78,26 +76,8 @@ impl MembershipChange {
             stage.show();
         }
         match self {
-            Self::Add(node, _) => join(stage, node),
+            Self::Add(node, _) => stage.type_line(&format!("join {node}")),
             Self::Promote(_) | Self::Remove(_) => Ok(()),
         }
     }
-}
-
-/// Starts a new node. It has no cut links, so a partition is renewed at once with the node on its leader's side.
-fn join(stage: &mut Stage<'_>, node: NodeId) -> Result<(), Obstacle> {
-    let Sides { mut groups, bridge } = Sides::of(stage.run.frame());
-    let leader = stage.run.frame().leader().map(|leader| leader.node);
-    stage.type_line(&format!("join {node}"))?;
-    groups.retain(|side| bridge.is_none() && leader.is_some_and(|own| side.contains(&own)));
-    let Some(companions) = groups.first() else {
-        return Ok(());
-    };
-    for action in move_node(stage.run.frame(), node, companions) {
-        stage
-            .run
-            .act(action)
-            .map_err(|error| Obstacle::Refused(error.to_string()))?;
-    }
-    Ok(())
 }

@@ -53,8 +53,7 @@ impl Session {
         };
         // A change of members that is under way ends first, because the next script relies on the new member.
         let mut actions = self.recording().actions.iter().map(|it| &it.action);
-        let last =
-            actions.rfind(|it| !matches!(it, Action::Partition { .. } | Action::Link { .. }));
+        let last = actions.rfind(|it| !matches!(it, Action::Link { .. }));
         if self.is_in_script() && matches!(last, Some(Action::Join { .. })) {
             self.show_newest();
         }
@@ -102,7 +101,7 @@ impl Session {
         else {
             return;
         };
-        let join = vec![Action::Join { node }];
+        let join = glassraft_console::joining(frame, node);
         if !self.act_remotely(&join)
             && !self.follows()
             && let Err(error) = self.act_now(join)

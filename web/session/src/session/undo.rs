@@ -211,28 +211,28 @@ impl Session {
                 .is_some_and(|(_, receipt)| receipt.events.start >= start)
         };
         // Without its machine, a new member of etcd would stay behind as a voter that nobody sees.
-        let begun = match shown {
-            [.., asked, _]
-                if matches!(
-                    (&asked.action, &last.action),
-                    (
-                        Action::Request {
-                            request: Request::MemberAdd(_),
-                            ..
-                        },
-                        Action::Join { .. }
-                    )
-                ) =>
-            {
-                asked
-            }
-            _ => last,
-        };
+        let (earlier, instant) = shown.split_at(shown.partition_point(|it| it.at < last.at));
+        let joins = matches!(instant[0].action, Action::Join { .. });
+        let asked = earlier.last().filter(|it| {
+            joins
+                && matches!(
+                    it.action,
+                    Action::Request {
+                        request: Request::MemberAdd(_),
+                        ..
+                    }
+                )
+        });
+        let begun = asked.unwrap_or(last);
         let first = shown
             .partition_point(|it| it.at < begun.at)
             .max(self.origin.prepared());
         Some((
-            Undoable::of(&last.action),
+            if joins {
+                Undoable::Members
+            } else {
+                Undoable::of(&last.action)
+            },
             (first..shown.len()).find(is_users)?,
         ))
     }

@@ -32,4 +32,4 @@ pub use rule::{Group, Rule};
 pub use state::on_disk;
 pub use step::explain;
 pub use stop::explain_stop;
-pub(crate) use stop::plain_sentence;
+pub use stop::plain_sentence;

@@ -3,11 +3,11 @@
 use glassraft_explanation::stop::{Highlight, ReadStep, Stop, Verdict};
 use glassraft_raft::RuleChanges;
 use glassraft_run::RaftStep;
-use glassraft_world::Setup;
+use glassraft_world::{MessageKind, Packet, PeerProgress, ProgressState, Setup};
 
 use crate::texts::{Phrase, phrase, raft_rules, write_story};
 
-use super::reasoning::{Check, Reasoning, compare, set};
+use super::reasoning::{Check, Reasoning, compare, named_entries, set};
 use super::rule::Rule;
 use super::step::explain;
 
@@ -88,21 +88,70 @@ fn check(stop: &Stop, highlight: &Highlight) -> Option<Check> {
     Some(Check { rule, values })
 }
 
-/// The sentence about a step outside the Logs view, where a leader backs up without naming the paper's variables.
-pub(crate) fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
+/// The sentence about a step outside the Logs view. It names the paper's variables only if the user has changed a rule.
+pub fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
     let reasoning = explain(step, setup);
-    let backs_up = reasoning.deciding == Some(Rule::BackUp) && reasoning.changed.is_empty();
-    let plain = step.received().filter(|_| backs_up).and_then(|rejection| {
-        let (node, from, index) = (
-            step.node,
-            rejection.packet.from,
-            u64::from(rejection.packet.index),
+    without_variables(step, &reasoning).unwrap_or(reasoning.sentence)
+}
+
+/// `None` if the usual sentence has none.
+fn without_variables(step: &RaftStep, reasoning: &Reasoning) -> Option<Phrase> {
+    let (node, rule) = (
+        step.node,
+        reasoning
+            .deciding
+            .filter(|_| reasoning.changed.is_empty())?,
+    );
+    if matches!(rule, Rule::Send | Rule::ProbeAgain) {
+        let append = step
+            .sent
+            .iter()
+            .map(|message| message.packet)
+            .find(|packet| packet.kind == MessageKind::Append);
+        let Some(Packet {
+            to,
+            index,
+            entries: count @ 1..,
+            ..
+        }) = append
+        else {
+            let probed = step.progress_after.iter().find(|peer| {
+                peer.state() == ProgressState::Probe && !step.progress_before.contains(peer)
+            });
+            let to = append
+                .map(|packet| packet.to)
+                .or(probed.map(PeerProgress::peer))?;
+            return Some(phrase!(raft_rules::ProbesPlain, node, to));
+        };
+        let entries = named_entries(
+            &step.after,
+            &(u64::from(index) + 1..=u64::from(index) + u64::from(count)),
         );
-        let next = step.progress(from).1?.next_index();
-        Some(match reasoning.check(Rule::SendSnapshot) {
-            Some(_) => phrase!(raft_rules::BacksUpToSnapshotPlain, node, from),
-            None => phrase!(raft_rules::BacksUpPlain, node, from, index, next),
-        })
-    });
-    plain.unwrap_or(reasoning.sentence)
+        return Some(phrase!(raft_rules::SendsPlain, node, to, entries));
+    }
+    let received = step.received()?.packet;
+    let (from, index) = (received.from, u64::from(received.index));
+    Some(match rule {
+        Rule::BackUp if reasoning.check(Rule::SendSnapshot).is_some() => {
+            phrase!(raft_rules::BacksUpToSnapshotPlain, node, from)
+        }
+        Rule::BackUp => phrase!(
+            raft_rules::BacksUpPlain,
+            node,
+            from,
+            index,
+            next = step.progress(from).1?.next_index()
+        ),
+        Rule::Outdated if received.reject => phrase!(raft_rules::NoLongerAsks, node, from),
+        Rule::Acknowledged if received.kind == MessageKind::AppendResponse => {
+            phrase!(raft_rules::RecordsPlain, node, from, index)
+        }
+        Rule::CommittedPrefix | Rule::OldSnapshot => phrase!(
+            raft_rules::SkipsPlain,
+            node,
+            from,
+            commit = step.before.commit
+        ),
+        _ => return None,
+    })
 }

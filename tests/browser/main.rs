@@ -37,6 +37,7 @@ mod manual;
 mod navigation;
 mod one_file;
 mod opening;
+mod outcomes;
 mod page;
 mod paper_raft;
 mod practice;

@@ -84,14 +84,14 @@ fn points(question: WhatIf, system: SystemKind) -> &'static [&'static str] {
 }
 
 /// Returns whether there was another stop.
-fn step(store: &Store) -> bool {
-    let events = store.view().frame.events;
+pub(super) fn step(store: &Store) -> bool {
+    let before = store.view();
     store.step_still(true);
-    store.view().frame.events > events
+    (store.view().frame.events, store.view().now) > (before.frame.events, before.now)
 }
 
 /// A cluster that has finished writing emma.
-fn settled(system: SystemKind) -> Store {
+pub(super) fn settled(system: SystemKind) -> Store {
     let store = Store::stepping_through(system, 5, 7);
     while step(&store) {}
     store

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::Sentence;
-use glassraft_explanation::stop::{Highlight, Meter, Stop};
+use glassraft_explanation::stop::{Highlight, Meter, Stop, previous_stop};
 use glassraft_lessons::scene::Picture;
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::{Event, EventId, SystemKind};
@@ -29,7 +29,7 @@ const RARE: [u64; 9] = [18, 85, 115, 140, 288, 318, 545, 881, 884];
 const STOPS_PER_PICTURE: u32 = 45;
 
 /// A line for the console of a node.
-fn improvise(view: &View, random: &mut Pcg64) -> (NodeId, String) {
+pub(super) fn improvise(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     let nodes = &view.frame.nodes;
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
     let (key, value) = (
@@ -216,7 +216,12 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
         }
         let view = store.view();
         let at = format!("seed {seed}, event {}", view.frame.events);
-        is_idle = view.frame.events == before.frame.events;
+        is_idle = (view.frame.events, view.now) == (before.frame.events, before.now);
+        if view.outcome().is_some() && !is_idle {
+            check_shown(&store, &[], &at, findings);
+            store.show_in(view.voice);
+            continue;
+        }
         if is_idle {
             let mut played = store
                 .query(|session| Run::replay(session.recording()))
@@ -230,7 +235,15 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
             continue;
         }
         let stop = view.stop().expect(&at);
-        for fault in store.query(|session| faults(&view, stop, &before.frame, session.run())) {
+        // On the way to the deletion of a lost write, a step passes over stops, which a step back then reaches.
+        let previous = store.query(|session| {
+            let last = previous_stop(session.run(), view.step_by(), view.frame.events).expect(&at);
+            let passed = last.filter(|id| !acts && id.0 >= before.frame.events);
+            passed.map_or(before.frame.clone(), |id| {
+                session.run().frame_after(id.0 + 1).expect(&at)
+            })
+        });
+        for fault in store.query(|session| faults(&view, stop, &previous, session.run())) {
             findings.add(
                 fault,
                 format!(

@@ -4,7 +4,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::narration::{Sentence, has_several_keys};
+use glassraft_explanation::outcome::Finding;
 use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
 use glassraft_raft::Order;
@@ -14,8 +15,8 @@ use glassraft_world::{Action, EventId, SystemKind, Workload};
 
 use crate::session::Store;
 use crate::texts::Voice;
+use crate::ui::current_caption;
 use crate::ui::views::still::{self, SCREENS, Screen};
-use crate::ui::{current_caption, stop_caption};
 use crate::words;
 
 use super::lectures::lecture;
@@ -182,9 +183,25 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         return;
     };
     let caption = view.throttled.caption.as_ref();
+    if let Some(outcome) = view.outcome() {
+        for finding in &outcome.findings {
+            let part = words::outcome::finding(
+                view.setup.system_kind(),
+                finding,
+                has_several_keys(&view.frame),
+            )
+            .text();
+            let events = match finding {
+                Finding::Read { event, .. } | Finding::Response(_, event) => event.0 + 1,
+                _ => outcome.events,
+            };
+            check_text(store, &part, events, at, findings);
+        }
+        return;
+    }
     let subject = view.throttled.insight.subject.as_ref();
     let told =
-        subject.and_then(|stop| Some((stop, text.strip_prefix(&stop_caption(&view)?.text())?)));
+        subject.and_then(|stop| Some((stop, text.strip_prefix(&view.stop_caption()?.text())?)));
     let Some((stop, consequence)) = told else {
         if let Some(shown) = caption {
             check_text(store, &text, shown.events, at, findings);

@@ -1,13 +1,19 @@
 //! What explains the steps of a run.
 //!
+//! - `fact` classifies each event once, and the others select from that;
+//! - [`quorum`] says which nodes can work together;
 //! - [`narration`] chooses the events that are worth a sentence;
 //! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`stop`] decides where the app's steps stop, and what each stop is about;
 //! - [`story`] follows a write, a read, an election, a recovery or a membership change from stop to stop;
+//! - [`outcome`] sums up what has come of the user's actions once the cluster is at rest;
 //! - [`survival`] finds the step from which an entry can no longer be lost.
 
 mod by_system_id;
+mod fact;
 pub mod narration;
+pub mod outcome;
+pub mod quorum;
 pub mod sequence;
 pub mod stop;
 pub mod story;

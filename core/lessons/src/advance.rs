@@ -2,7 +2,8 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_console::Console;
-use glassraft_explanation::stop::{Finder, MAX_WAIT_US, has_own_stops, reaches};
+use glassraft_explanation::quorum::reaches;
+use glassraft_explanation::stop::{Finder, MAX_WAIT_US, has_own_stops};
 use glassraft_run::{Frame, NodeState, Run, SEARCH_LIMIT_US, StepBy};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, EventKind, NodeEvent};

@@ -3,6 +3,7 @@
 mod actions;
 mod clients;
 mod elections;
+mod endings;
 mod kubernetes;
 mod leaders;
 mod log;
@@ -39,6 +40,7 @@ const ETCD: &[&[Claim]] = &[
     restarts::CLAIMS,
     stops::CLAIMS,
     outcomes::CLAIMS,
+    endings::CLAIMS,
     reads::CLAIMS,
     streams::CLAIMS,
 ];
@@ -52,6 +54,7 @@ const OTHERS: &[&[Claim]] = &[
     quiet::CLAIMS,
     stops::CLAIMS,
     outcomes::CLAIMS,
+    endings::CLAIMS,
     reads::CLAIMS,
 ];
 

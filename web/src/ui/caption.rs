@@ -1,11 +1,9 @@
 //! The sentence about what is shown: above the view, and as the title of its pictures.
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Sentence;
-use glassraft_explanation::stop::Highlight;
 use glassraft_lessons::scene::{Pause, PlayedScene, Text};
 
-use crate::session::{LessonView, View};
+use crate::session::View;
 use crate::ui::rules;
 use crate::words::{self, Phrase};
 
@@ -64,49 +62,7 @@ pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
     if let Some(explained) = explained(view) {
         return Some(explained);
     }
-    let told = rules::rule_caption(view);
-    // The sentence whose consequences for the cluster are worth adding.
-    let cause = match (view.stop().map(|stop| &stop.highlights[0]), &told) {
-        (Some(Highlight::Narrated(first, _)), _) if told == rules::stop_caption(view) => first,
-        (_, Some(_)) => return told,
-        (_, None) => &view.throttled.caption.as_ref()?.sentence,
-    };
-    let system = view.setup.system_kind();
-    let sentence = told.unwrap_or_else(|| {
-        let plain = words::sentence(view.voice, system, cause);
-        if view.names_keys() {
-            words::keyed::sentence(plain, cause)
-        } else {
-            plain
-        }
-    });
-    let mut nodes = view.throttled.frame.nodes.iter();
-    let has_pre_vote = view.setup.options.pre_vote
-        || nodes.any(|node| {
-            let options = node.next_options.as_ref();
-            options.is_some_and(|options| options.pre_vote)
-        });
-    let situation = &view.throttled.situation;
-    let keyed = |phrase, about| {
-        if view.names_keys() {
-            words::keyed::situation(phrase, about, &view.throttled.frame)
-        } else {
-            phrase
-        }
-    };
-    let consequence =
-        words::after(system, cause, situation, has_pre_vote).map(|phrase| keyed(phrase, situation));
-    // What follows is often the answer.
-    let scene = view.throttled.lesson.as_ref();
-    let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
-    let whole = match after {
-        Some(after) => sentence.then(after),
-        None => sentence,
-    };
-    Some(match cause {
-        Sentence::Quiet(quiet) => keyed(whole, quiet),
-        _ => whole,
-    })
+    view.narration(rules::rule_caption(view))
 }
 
 /// The operations that no order explains, or the moment that helps to explain them. While the programs are paused,

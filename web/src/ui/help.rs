@@ -74,10 +74,11 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 26] = [
+    let all: [(&[&'static str], &'static str); 27] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
+        (&[">"], texts::outcomes::skip()),
         (&[keys::home(), keys::end()], texts::help::go_to_ends()),
         (
             &[texts::undo::undo_key(), texts::undo::redo_key()],

@@ -84,6 +84,8 @@ pub(super) fn KeyLine() -> Html {
             .is_some_and(|scene| scene.left)
     });
     let steps_through = use_view(|view| view.steps_through);
+    let can_skip =
+        use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);
     let may_start = !browser::is_served_live();
     let close = key_button("Escape", keys::escape(), lecture::close());
@@ -110,6 +112,9 @@ pub(super) fn KeyLine() -> Html {
             html! {
                 <>
                     { arrows(has_lesson && !(has_left && steps_through)) }
+                    if can_skip {
+                        { key_button(">", ">", texts::outcomes::skip_key()) }
+                    }
                     if is_improvising {
                         <button type="button" class="primary" data-testid="back-to-lecture" data-key-of="0"
                             title={texts::plan::back()}>

@@ -375,6 +375,7 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
                 SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system_kind()))
             }
         },
+        ">" => SessionCommand::SkipToOutcome,
         "Home" => SessionCommand::GoTo(0),
         "End" => SessionCommand::ToLive,
         "+" | "=" => SessionCommand::SetSpeed(view.speed.shifted(1)),

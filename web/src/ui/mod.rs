@@ -77,5 +77,3 @@ mod workloads;
 pub(crate) use app::{App, AppProps};
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) use caption::current_caption;
-#[cfg(all(test, not(target_family = "wasm")))]
-pub(crate) use rules::stop_caption;

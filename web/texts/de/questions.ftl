@@ -123,3 +123,6 @@ last-voter = Der einzige Stimmberechtigte des Clusters lässt sich nicht entfern
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = Das geht im jetzigen Zustand des Clusters nicht: { $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = Einen neuen Cluster mit so vielen Knoten starten:

@@ -288,3 +288,9 @@ system-raft-about = Ein neuer Lauf beginnt, und der vorige bleibt erhalten.
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = Stellt diese Situation im Cluster her, damit du die Antwort siehst.
+
+# outcome = Skip to the outcome
+outcome = Zum Ergebnis springen
+
+# outcome-about = Show what has come of your last action.
+outcome-about = Zeigt, was aus der letzten Aktion geworden ist.

@@ -228,3 +228,12 @@ stored-snapshot = { $node } hat den Snapshot gespeichert und sendet { $leader } 
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = Betroffen ist die Nachricht { $kind } von { $from } an { $to }.
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = { $node } hat die Nachricht vor seinem Ausfall gesendet.
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = { $node } hat ihn dazu aufgefordert, um die Führung zu übergeben.
+
+# reunited = { $nodes } now have a quorum.
+reunited = { $nodes } haben jetzt ein Quorum.

@@ -42,3 +42,6 @@ no-leader = This needs a leader that a majority follows, but the cluster has non
 too-few = etcd refuses this change, because it needs { $needed } connected voters to keep a majority, and has only { $connected }. Restart a node or heal the network first.
 last-voter = The cluster's only voter cannot be removed.
 refused = This does not work in the current state of the cluster: { $reason }
+
+# It is followed by a button for each size.
+new-size = Start a new cluster with this many nodes:

@@ -98,3 +98,5 @@ system-consul-about = Start over with a new run and keep the previous one.
 system-raft = Switch to the paper's Raft
 system-raft-about = Start over with a new run and keep the previous one.
 what-if-about = Arrange this situation in the cluster, and watch the answer.
+outcome = Skip to the outcome
+outcome-about = Show what has come of your last action.

@@ -105,3 +105,8 @@ other-nodes = The same applies to { $nodes }.
 
 # After the user has delayed or dropped a message. $kind is its name, such as RequestVote.
 which-message = It is { $from }'s { $kind } to { $to }.
+
+# These add the reason for a step, or its consequence.
+sender-down = { $node } sent the message before it went down.
+handed-over = { $node } has told it to, in order to hand over the leadership.
+reunited = { $nodes } now have a quorum.

@@ -123,3 +123,6 @@ last-voter = No se puede retirar al único votante del clúster.
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = Esto no funciona en el estado actual del clúster: { $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = Iniciar un clúster nuevo con este número de nodos:

@@ -288,3 +288,9 @@ system-raft-about = Empieza una ejecución nueva y conserva la anterior.
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = Provoca esta situación en el clúster para que veas la respuesta.
+
+# outcome = Skip to the outcome
+outcome = Saltar al resultado
+
+# outcome-about = Show what has come of your last action.
+outcome-about = Muestra en qué acabó tu última acción.

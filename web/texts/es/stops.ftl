@@ -228,3 +228,12 @@ stored-snapshot = { $node } ha guardado el snapshot, así que envía un acuse de
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = Se trata del mensaje { $kind } de { $from } a { $to }.
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = { $node } envió el mensaje antes de caer.
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = { $node } se lo ha pedido para cederle el liderazgo.
+
+# reunited = { $nodes } now have a quorum.
+reunited = { $nodes } tienen ahora quórum.

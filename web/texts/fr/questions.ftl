@@ -123,3 +123,6 @@ last-voter = Le seul votant du cluster ne peut pas être retiré.
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = Cela ne fonctionne pas dans l’état actuel du cluster : { $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = Démarrer un nouveau cluster avec ce nombre de nœuds :

@@ -288,3 +288,9 @@ system-raft-about = Lance une nouvelle exécution et conserve la précédente.
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = Provoque cette situation dans le cluster pour vous montrer la réponse.
+
+# outcome = Skip to the outcome
+outcome = Passer au résultat
+
+# outcome-about = Show what has come of your last action.
+outcome-about = Montre ce qu’a donné la dernière action.

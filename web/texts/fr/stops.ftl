@@ -228,3 +228,12 @@ stored-snapshot = { $node } a stocké le snapshot, et envoie donc un acquittemen
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = Il s’agit du message { $kind } de { $from } à { $to }.
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = { $node } a envoyé le message avant sa panne.
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = { $node } le lui a demandé pour lui passer la main.
+
+# reunited = { $nodes } now have a quorum.
+reunited = { $nodes } ont maintenant un quorum.

@@ -123,3 +123,6 @@ last-voter = クラスターで唯一の投票ノードは外せません。
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = クラスターの現在の状態では実行できません：{ $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = このノード数で新しいクラスタを開始：

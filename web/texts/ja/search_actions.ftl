@@ -288,3 +288,9 @@ system-raft-about = 前の実行を残したまま、新しい実行を始めま
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = この状況をクラスターで再現して、答えを確かめます。
+
+# outcome = Skip to the outcome
+outcome = 結果まで進む
+
+# outcome-about = Show what has come of your last action.
+outcome-about = 直前の操作がどうなったかを表示します。

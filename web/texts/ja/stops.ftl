@@ -228,3 +228,12 @@ stored-snapshot = { $node }がスナップショットを保存したので、{ 
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = 対象は{ $from }から{ $to }への{ $kind }です。
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = このメッセージは、{ $node }が停止する前に送ったものです。
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = リーダーを譲るために、{ $node }がそう指示しました。
+
+# reunited = { $nodes } now have a quorum.
+reunited = これで{ $nodes }が過半数になります。

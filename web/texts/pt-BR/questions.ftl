@@ -123,3 +123,6 @@ last-voter = O único votante do cluster não pode ser removido.
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = Isso não funciona no estado atual do cluster: { $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = Iniciar um novo cluster com este número de nós:

@@ -288,3 +288,9 @@ system-raft-about = Começa uma nova execução e guarda a anterior.
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = Provoca esta situação no cluster para que você veja a resposta.
+
+# outcome = Skip to the outcome
+outcome = Pular para o resultado
+
+# outcome-about = Show what has come of your last action.
+outcome-about = Mostra no que deu sua última ação.

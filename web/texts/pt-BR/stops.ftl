@@ -228,3 +228,12 @@ stored-snapshot = { $node } gravou o snapshot, então envia uma confirmação a 
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = Trata-se da mensagem { $kind } de { $from } para { $to }.
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = { $node } enviou a mensagem antes de cair.
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = { $node } pediu isso para lhe passar a liderança.
+
+# reunited = { $nodes } now have a quorum.
+reunited = { $nodes } agora têm quórum.

@@ -123,3 +123,6 @@ last-voter = 无法移除集群中唯一的投票成员。
 
 # refused = This does not work in the current state of the cluster: { $reason }
 refused = 在集群的当前状态下无法完成：{ $reason }
+
+# new-size = Start a new cluster with this many nodes:
+new-size = 以此节点数启动新集群：

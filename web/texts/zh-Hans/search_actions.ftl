@@ -288,3 +288,9 @@ system-raft-about = 开始一次新的运行，并保留上一次。
 
 # what-if-about = Arrange this situation in the cluster, and watch the answer.
 what-if-about = 在集群中制造这种情形，观察结果。
+
+# outcome = Skip to the outcome
+outcome = 跳到结果
+
+# outcome-about = Show what has come of your last action.
+outcome-about = 显示上一个操作的最终结果。

@@ -228,3 +228,12 @@ stored-snapshot = { $node } 已将快照落盘，于是向 { $leader } 发送确
 
 # which-message = It is { $from }'s { $kind } to { $to }.
 which-message = 这是 { $from } 发给 { $to } 的 { $kind }。
+
+# sender-down = { $node } sent the message before it went down.
+sender-down = 这条消息是 { $node } 停机之前发出的。
+
+# handed-over = { $node } has told it to, in order to hand over the leadership.
+handed-over = 这是 { $node } 为了移交领导权而要求的。
+
+# reunited = { $nodes } now have a quorum.
+reunited = { $nodes } 现在构成多数。

@@ -5,6 +5,7 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{MessageKind, Packet};
 
 use super::{Refusal, Sentence, Tally};
+use crate::fact::Fact;
 
 /// Whether a node runs etcd. The servers of other systems report what they hold.
 pub(super) fn is_etcd(node: &NodeFrame) -> bool {
@@ -19,29 +20,28 @@ pub(super) fn reports_candidacy(node: &NodeFrame) -> bool {
 /// `heard` is the last message that has arrived.
 pub(super) fn narrate_role(
     was: &NodeFrame,
-    role: Role,
-    term: u64,
+    fact: &Fact<'_>,
     heard: Option<(Micros, Packet)>,
     before: &Frame,
 ) -> Option<Sentence> {
     let node = was.node;
-    match (was.role()?, role) {
-        (Role::Leader, Role::Leader) => None,
-        (_, Role::Leader) => Some(Sentence::Elected { node, term }),
-        (previous @ (Role::Leader | Role::Candidate), Role::Follower) => {
+    let previous = was.role()?;
+    match *fact {
+        Fact::Won { term } => Some(Sentence::Elected { node, term }),
+        Fact::Followed { term, led, .. } if led || previous == Role::Candidate => {
             let told_by = heard.filter(|(_, packet)| {
                 packet.to == node && u64::from(packet.term) == term && term > was.term
             });
             let followed = before.followed_leader();
             Some(Sentence::SteppedDown {
                 node,
-                led: previous == Role::Leader,
+                led,
                 term,
                 told_by: told_by.map(|(_, packet)| packet.from),
                 was_followed: followed.is_some_and(|leader| leader.node == node),
             })
         }
-        (_, Role::Candidate) if reports_candidacy(was) => {
+        Fact::Stood { term, .. } if reports_candidacy(was) => {
             let timer = was.election_timer;
             Some(Sentence::StartedElection {
                 node,
@@ -49,7 +49,7 @@ pub(super) fn narrate_role(
                 timed_out: timer.is_some_and(|timer| timer.expires_at <= before.at),
             })
         }
-        (_, Role::PreCandidate) => Some(Sentence::StartedPreVote {
+        Fact::Polled => Some(Sentence::StartedPreVote {
             node,
             term: was.term + 1,
         }),
@@ -63,9 +63,6 @@ pub(super) fn narrate_vote(
     term: u64,
     after: &Frame,
 ) -> Option<Sentence> {
-    if node == candidate {
-        return None;
-    }
     let configuration = &after.node(candidate)?.configuration;
     let has_voted = |voter: NodeId| {
         let voter = after.node(voter);

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId, TimerKind};
+use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId};
 use glassraft_redis::RedisContents;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{
@@ -18,6 +18,7 @@ use super::elections::{
 };
 use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
 use super::{Refusal, Sentence, Subject};
+use crate::fact::Fact;
 
 /// A node that lacks more than this many entries has restarted, or was cut off. Others lack the last ones
 /// until they hear that these are committed.
@@ -171,63 +172,57 @@ impl Narrator {
     ) -> Option<Sentence> {
         let was = before.node(node)?;
         let is = after.node(node)?;
-        match node_event {
-            NodeEvent::Started { .. } => self.narrate_start(is, before, after),
+        let fact = Fact::of_node(node_event, was);
+        match fact {
+            Fact::Started => self.narrate_start(is, before, after),
             // A node that has stopped by itself has a sentence already.
-            NodeEvent::Crashed(_) => was.role().map(|_| Sentence::Crashed {
+            Fact::Crashed { .. } => was.role().map(|_| Sentence::Crashed {
                 node,
                 led: before.leader().is_some_and(|leader| leader.node == node),
                 lost_entries: lost_entries(was, is),
             }),
             // The servers of other systems report their new role later, or not at all.
-            NodeEvent::TimedOut(TimerKind::Election) if !reports_candidacy(is) => {
-                Some(Sentence::StartedElection {
-                    node,
-                    term: was.term + 1,
-                    timed_out: true,
-                })
-            }
-            NodeEvent::Became { term, .. }
-                if is_first_start(before) || is_configured(was, *term) =>
-            {
-                None
-            }
-            NodeEvent::Became { role, term, .. } => {
-                let mut sentence = narrate_role(was, *role, *term, self.heard, before);
+            Fact::TimedOut if !reports_candidacy(is) => Some(Sentence::StartedElection {
+                node,
+                term: was.term + 1,
+                timed_out: true,
+            }),
+            Fact::Polled | Fact::Stood { .. } | Fact::Won { .. } | Fact::Followed { .. } => {
+                let term = fact.term().unwrap_or(was.term);
+                let mut sentence = narrate_role(was, &fact, self.heard, before);
                 if let Some(Sentence::SteppedDown { was_followed, .. }) = &mut sentence {
-                    *was_followed &= *term != self.handed_over;
+                    *was_followed &= term != self.handed_over;
                 }
-                sentence
+                sentence.filter(|_| !is_first_start(before) && !is_configured(was, term))
             }
-            NodeEvent::Voted { term, candidate } => narrate_vote(node, *candidate, *term, after),
-            NodeEvent::Appended { entries } => narrate_append(entries.first()?, was, is, after.at),
-            NodeEvent::Synced { through } if *through > was.synced => {
-                narrate_sync(is, *through, after)
+            Fact::Voted { term, candidate } => narrate_vote(node, candidate, term, after),
+            Fact::Appended { entries, .. } => narrate_append(entries.first()?, was, is, after.at),
+            Fact::Stored(through) if through > was.synced => narrate_sync(is, through, after),
+            Fact::Committed { .. } if self.has_new_cluster && is.leader != Some(node) => None,
+            Fact::Committed { index, .. } if index > self.commit => {
+                self.narrate_commit(was, is, index)
             }
-            NodeEvent::Committed { .. } if self.has_new_cluster && is.leader != Some(node) => None,
-            NodeEvent::Committed { index } if *index > self.commit => {
-                self.narrate_commit(was, is, *index)
+            Fact::Applied { index, .. } if self.behind[node.index()] => {
+                self.narrate_catch_up(node, index, before)
             }
-            NodeEvent::Applied { index, .. } if self.behind[node.index()] => {
-                self.narrate_catch_up(node, *index, before)
-            }
-            NodeEvent::Applied { index, changes } => {
-                self.narrate_applied(is, *index, changes.is_empty(), event.at)
-            }
+            Fact::Applied {
+                index,
+                changes_nothing,
+            } => self.narrate_applied(is, index, changes_nothing, event.at),
             // A configuration counts as soon as a node has appended it.
-            NodeEvent::Configured { .. } if is.has_paper_raft() => {
+            Fact::Configured(_) if is.has_paper_raft() => {
                 let is_new = is.synced < is.last_index()
                     && !is.log.is_empty()
                     && was.configuration != is.configuration;
                 is_new.then(|| describe(event))
             }
             // The rest of installing a snapshot is no news.
-            NodeEvent::Compacted { snapshot, .. }
-                if is.has_paper_raft() && *snapshot == was.snapshot_index =>
+            Fact::Compacted { snapshot, .. }
+                if is.has_paper_raft() && snapshot == was.snapshot_index =>
             {
                 None
             }
-            NodeEvent::Configured { configuration } => {
+            Fact::Configured(configuration) => {
                 // The first node that applies a change is narrated. Other nodes follow, and a
                 // restarted node applies the old changes again.
                 let mut others = before.nodes.iter();
@@ -238,36 +233,18 @@ impl Narrator {
                 self.configured_at = is.applied;
                 Some(describe(event))
             }
-            NodeEvent::Restored(restored) => Some(Sentence::RestoredSnapshot {
-                node,
-                index: restored.index,
-                own: restored.index <= was.snapshot_index,
-                is_needed: after
-                    .leader()
-                    .is_some_and(|leader| leader.first_index > was.last_index() + 1),
-            }),
-            // Unless a client has been waiting for it, this would only hide how the node has caught up.
-            NodeEvent::ServesClients(true) => {
-                let mut waiting = before.requests.values();
-                waiting
-                    .any(|request| request.node == node)
-                    .then(|| describe(event))
+            Fact::Installed(index) if matches!(node_event, NodeEvent::Restored(_)) => {
+                Some(Sentence::RestoredSnapshot {
+                    node,
+                    index,
+                    own: index <= was.snapshot_index,
+                    is_needed: after
+                        .leader()
+                        .is_some_and(|leader| leader.first_index > was.last_index() + 1),
+                })
             }
-            NodeEvent::Service(message) if message.stale.is_some() => Some(describe(event)),
-            NodeEvent::TimedOut(TimerKind::CheckQuorum)
-            | NodeEvent::Compacted { .. }
-            | NodeEvent::Logged(_)
-            | NodeEvent::Halted { .. } => Some(describe(event)),
-            NodeEvent::TimedOut(TimerKind::Heartbeat | TimerKind::Election)
-            | NodeEvent::TimerReset { .. }
-            | NodeEvent::LeasesTimed { .. }
-            | NodeEvent::Synced { .. }
-            | NodeEvent::Committed { .. }
-            | NodeEvent::LogReset { .. }
-            | NodeEvent::ServesClients(false)
-            | NodeEvent::Heard(_)
-            | NodeEvent::Service(_)
-            | NodeEvent::Updated(_) => None,
+            Fact::LostQuorum | Fact::Compacted { .. } | Fact::Halted(_) => Some(describe(event)),
+            _ => is_worth_quoting(node, node_event, before).then(|| describe(event)),
         }
     }
 
@@ -353,6 +330,19 @@ impl Narrator {
                 }),
             },
         })
+    }
+}
+
+/// Whether a report that means nothing to Raft is worth a sentence.
+fn is_worth_quoting(node: NodeId, event: &NodeEvent, before: &Frame) -> bool {
+    match event {
+        // Unless a client has been waiting for it, this would only hide how the node has caught up.
+        NodeEvent::ServesClients(true) => {
+            before.requests.values().any(|request| request.node == node)
+        }
+        NodeEvent::Service(message) => message.stale.is_some(),
+        NodeEvent::Logged(_) => true,
+        _ => false,
     }
 }
 

@@ -9,6 +9,7 @@ use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, Syst
 
 use super::items::{Answer, Party, Remark};
 use super::payload::{Payload, kept};
+use crate::fact::is_timeout;
 
 /// Something that a client asks or hears.
 pub(super) struct Exchange {
@@ -125,13 +126,7 @@ fn answer(result: &Result<Response, Error>) -> Answer {
         },
         Ok(Response::Txn(txn)) => Answer::Compared(txn.succeeded),
         Ok(_) => Answer::Ok,
-        Err(
-            Error::DeadlineExceeded
-            | Error::NotProposed
-            | Error::Timeout
-            | Error::TimeoutDueToLeaderFail
-            | Error::TimeoutDueToConnectionLost,
-        ) => Answer::TimedOut,
+        Err(error) if is_timeout(error) => Answer::TimedOut,
         Err(_) => Answer::Failed,
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::VecDeque;
 use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeId, Role, TimerKind};
+use glassraft_base::{Micros, NodeId, Role};
 use glassraft_collections::SortedMap;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::{BranchId, Frame, NodeFrame, NodeState, Run, Trace};
@@ -12,6 +12,7 @@ use glassraft_world::{
     SystemKind,
 };
 
+use crate::fact::Fact;
 use crate::narration::Tally;
 
 use super::axis::{SLANT_EM, Scale, Step};
@@ -20,7 +21,7 @@ use super::clients::{Clients, Exchange};
 use super::heartbeat::as_shown;
 use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
 use super::payload::Payload;
-use super::routine::{Routine, confirms_query, is_change, repeats_configuration};
+use super::routine::{Routine, confirms_query};
 
 /// After each this many events, the chart notes which messages are under way.
 const UNDER_WAY_EVERY: u64 = 512;
@@ -141,7 +142,8 @@ impl Recorder {
             self.chart().under_way.insert(id.0, under_way);
         }
         let votes_before = self.votes_of(event.node());
-        let is_repeated = repeats_configuration(event, &self.frame);
+        let fact = Fact::of(trace.system_kind(), event, &self.frame);
+        let is_repeated = matches!(fact, Fact::Configured(new) if self.frame.nodes[event.node().index()].configuration == *new);
         self.frame.apply(event);
         let exchange = self
             .clients
@@ -165,9 +167,15 @@ impl Recorder {
                     message.is_late = true;
                 }
             }
-            EventKind::Node { event: inner, .. } if !is_repeated => {
-                self.node_event(trace, step, id.0, inner);
-            }
+            EventKind::Node {
+                event: NodeEvent::Service(message),
+                ..
+            } => self.call(step, id.0, message),
+            EventKind::Node {
+                event: NodeEvent::ServesClients(_),
+                ..
+            } => self.show_trigger(trace),
+            EventKind::Node { .. } if !is_repeated => self.node_event(trace, step, id.0, &fact),
             EventKind::Acted { action, .. } => self.act(trace, step, id.0, action),
             _ => {}
         }
@@ -352,43 +360,40 @@ impl Recorder {
         }
     }
 
-    fn node_event(&mut self, trace: &Trace, step: Step, id: u64, event: &NodeEvent) {
-        if is_change(event) {
+    fn node_event(&mut self, trace: &Trace, step: Step, id: u64, fact: &Fact<'_>) {
+        if fact.changes_node() {
             self.show_trigger(trace);
         }
         let node = step.node;
         let lane = self.chart.lanes.get(node.index());
         let before = lane.and_then(|spans| spans.last()).copied();
         let has_changed = self.follow_lane(step, id, node);
-        let remark = match event {
-            NodeEvent::TimedOut(TimerKind::Election) => Some(Remark::TimesOut),
-            NodeEvent::TimedOut(TimerKind::CheckQuorum) => Some(Remark::LosesQuorum),
-            NodeEvent::Voted { candidate, .. } => {
-                (*candidate != node).then_some(Remark::VotesFor(*candidate))
+        let remark = match *fact {
+            Fact::TimedOut => Some(Remark::TimesOut),
+            Fact::LostQuorum => Some(Remark::LosesQuorum),
+            Fact::Voted { candidate, .. } => Some(Remark::VotesFor(candidate)),
+            Fact::Won { term } | Fact::KeptOffice { term } if has_changed => {
+                self.end_count(node, id);
+                Some(Remark::Leads(term))
             }
-            NodeEvent::Became { role, term, .. } if has_changed => {
-                if *role == Role::Leader {
-                    self.end_count(node, id);
-                }
+            Fact::Polled | Fact::Stood { .. } | Fact::Followed { .. } if has_changed => {
                 self.counts.remove(&node);
-                (*role == Role::Leader).then_some(Remark::Leads(*term))
+                None
             }
             // A primary of Redis waits for no majority.
-            NodeEvent::Committed { index } if trace.system_kind() != SystemKind::Redis => {
-                let known = self.frame.node(node);
-                let leader = known.filter(|known| known.role() == Some(Role::Leader));
-                let entry = leader.and_then(|leader| leader.entry(*index));
+            Fact::Committed { index, leads: true } if trace.system_kind() != SystemKind::Redis => {
+                let entry = self.frame.node(node).and_then(|leader| leader.entry(index));
                 entry.and_then(Payload::of_entry).map(Remark::Commits)
             }
-            NodeEvent::Crashed(_) if has_changed => {
+            Fact::Crashed { .. } if has_changed => {
                 let ran = before.is_some_and(|span| is_running(span.state));
                 ran.then_some(Remark::Crashes)
             }
-            NodeEvent::Halted { .. } => Some(Remark::Stops),
-            NodeEvent::Compacted { snapshot, .. } if trace.system_kind() == SystemKind::Raft => {
-                Some(Remark::Snapshot(*snapshot))
+            Fact::Halted(_) => Some(Remark::Stops),
+            Fact::Compacted { snapshot, .. } if trace.system_kind() == SystemKind::Raft => {
+                Some(Remark::Snapshot(snapshot))
             }
-            NodeEvent::Configured { configuration } => {
+            Fact::Configured(configuration) => {
                 let leads =
                     |own: &&Rc<NodeFrame>| own.has_paper_raft() && own.role() == Some(Role::Leader);
                 self.frame
@@ -396,8 +401,7 @@ impl Recorder {
                     .filter(leads)
                     .map(|_| Remark::Configures(Rc::clone(configuration)))
             }
-            NodeEvent::Started { .. } => before.filter(|span| span.stops).map(|_| Remark::Restarts),
-            NodeEvent::Service(message) => return self.call(step, id, message),
+            Fact::Started => before.filter(|span| span.stops).map(|_| Remark::Restarts),
             _ => None,
         };
         // The votes and commits of a table happened before the run.

@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_collections::SortedMap;
 use glassraft_run::systems::is_of_program;
 use glassraft_run::{Frame, News, NodeState, Trace};
-use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, Note, Packet};
 use serde_json::Value;
 
 /// What was said last on each link, since saying it again is routine.
@@ -92,32 +92,4 @@ fn empty_append(line: &str) -> Option<Value> {
     let mut body = message.get_mut("body")?.take();
     body.as_object_mut()?.remove("msg_id");
     body["entries"].as_array()?.is_empty().then_some(body)
-}
-
-/// Whether an event changes more in a node than its timers.
-pub(super) fn is_change(event: &NodeEvent) -> bool {
-    matches!(
-        event,
-        NodeEvent::Became { .. }
-            | NodeEvent::Voted { .. }
-            | NodeEvent::Appended { .. }
-            | NodeEvent::Committed { .. }
-            | NodeEvent::Restored(_)
-            | NodeEvent::LogReset { .. }
-            | NodeEvent::ServesClients(_)
-    )
-}
-
-/// Whether a node reports the configuration that it already uses.
-pub(super) fn repeats_configuration(event: &Event, before: &Frame) -> bool {
-    let EventKind::Node {
-        node,
-        event: NodeEvent::Configured { configuration },
-    } = &event.kind
-    else {
-        return false;
-    };
-    before
-        .node(*node)
-        .is_some_and(|own| own.configuration == *configuration)
 }

@@ -2,10 +2,10 @@
 
 use glassraft_base::Role;
 use glassraft_run::{Frame, NodeFrame, RaftStep, Trace};
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, Packet};
+use glassraft_world::{Event, EventId, EventKind, Packet};
 
 use super::highlight::Highlight;
-use super::instant::node_event;
+use crate::fact::Fact;
 use crate::narration::{Sentence, describe};
 
 /// What the highlights of a stop are derived from.
@@ -20,6 +20,8 @@ pub(super) struct Change<'a> {
     pub(super) is: &'a NodeFrame,
     /// The step of Raft among the events, if there is exactly one.
     pub(super) step: Option<&'a RaftStep>,
+    /// What each of the events means.
+    pub(super) facts: Vec<Fact<'a>>,
     pub(super) sentences: Vec<(EventId, Sentence)>,
 }
 
@@ -49,13 +51,10 @@ impl Change<'_> {
             })
     }
 
-    /// What the node has reported.
-    pub(super) fn reports(&self) -> impl DoubleEndedIterator<Item = (EventId, &NodeEvent)> {
-        let own = self
-            .events
-            .iter()
-            .filter(|(_, event)| event.node() == self.is.node);
-        own.filter_map(|(id, event)| Some((*id, node_event(event)?)))
+    /// What the node has done.
+    pub(super) fn reports(&self) -> impl DoubleEndedIterator<Item = (EventId, &Fact<'_>)> {
+        let all = self.events.iter().zip(&self.facts);
+        all.filter_map(|((id, event), fact)| (event.node() == self.is.node).then_some((*id, fact)))
     }
 
     /// The narrator's last sentence of a kind.
@@ -68,7 +67,7 @@ impl Change<'_> {
     }
 
     /// The sentence for the node's last report of a kind, even if the narrator passes over it.
-    pub(super) fn described(&self, is_wanted: impl Fn(&NodeEvent) -> bool) -> Option<Highlight> {
+    pub(super) fn described(&self, is_wanted: impl Fn(&Fact<'_>) -> bool) -> Option<Highlight> {
         let (id, _) = self.reports().rfind(|(_, event)| is_wanted(event))?;
         Some(Highlight::Narrated(describe(self.trace.get(id)?), id))
     }

@@ -1,6 +1,5 @@
 //! Why a client's request gets no result.
 
-use glassraft_base::etcd_api::Error;
 use glassraft_run::NodeState;
 use glassraft_world::{EventId, EventKind, MessageKind};
 
@@ -8,8 +7,9 @@ use super::change::Change;
 use super::highlight::Highlight;
 use super::instant::{appended, earlier};
 use super::reads::ReadStep;
-use super::votes::reaches;
+use crate::fact::{is_timeout, rules_out};
 use crate::narration::{Sentence, Subject, Tally};
+use crate::quorum::reaches;
 
 impl Change<'_> {
     /// A highlight, together with what the client cannot know about the failure of its request.
@@ -67,13 +67,10 @@ impl Change<'_> {
             .peekable();
         replicas.peek()?;
         let is_lost = replicas.all(|entry| {
-            let knowing = self
-                .after
+            self.after
                 .nodes
                 .iter()
-                .filter(|node| node.commit >= entry.index());
-            let terms = Vec::from_iter(knowing.filter_map(|node| node.term_at(entry.index())));
-            !terms.is_empty() && !terms.contains(&entry.term())
+                .any(|node| node.commit >= entry.index() && rules_out(node, entry))
         });
         let may_return = self
             .after
@@ -82,15 +79,4 @@ impl Change<'_> {
             .any(|flight| flight.packet.kind == MessageKind::Proposal);
         (is_lost && !may_return).then_some(write)
     }
-}
-
-fn is_timeout(error: &Error) -> bool {
-    matches!(
-        error,
-        Error::Timeout
-            | Error::TimeoutDueToLeaderFail
-            | Error::TimeoutDueToConnectionLost
-            | Error::DeadlineExceeded
-            | Error::NotProposed
-    )
 }

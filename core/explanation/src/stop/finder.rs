@@ -7,7 +7,7 @@
 use std::iter::from_fn;
 use std::mem::take;
 
-use glassraft_base::{Micros, Role, TimerKind};
+use glassraft_base::Micros;
 use glassraft_run::{
     Frame, NodeFrame, Run, SEARCH_LIMIT_US, SeekError, StepBy, StepKind, StepMatcher, Trace,
 };
@@ -19,7 +19,9 @@ use glassraft_world::{
 use super::acknowledgements::beginning_with;
 use super::instant::{arrival, effects, is_boundary, node_event, produced, span};
 use super::reads::ReadStep;
-use super::votes::reaches;
+use super::tampered::Tampered;
+use crate::fact::Fact;
+use crate::quorum::reaches;
 
 /// How far a step looks ahead for a timer or a message that is due, in µs.
 pub const MAX_WAIT_US: Micros = 120_000_000;
@@ -189,6 +191,7 @@ impl Finder {
             .flat_map(|ack| ack.entries);
         let mut entries = acknowledged.filter_map(|index| node.entry(index));
         is_told
+            || Tampered::of(trace, event, frame).is_some()
             || entries.any(|entry| !frame.is_background(&Subject::of_entry(entry)))
             || !ReadStep::beginning_with(trace, event, frame).is_empty()
     }
@@ -250,19 +253,19 @@ pub(crate) fn backs_up(
 
 fn changes_node(trace: &Trace, id: EventId, event: &NodeEvent, was: &NodeFrame) -> bool {
     let arrived = || arrival(trace, id).map(|message| message.packet);
-    match event {
-        NodeEvent::Became { term, leader, .. } => {
+    match Fact::of_node(event, was) {
+        Fact::Followed { term, leader, .. } => {
             let finds_leader = leader.is_some() && was.leader.is_none();
-            *term != was.term || finds_leader && arrived().is_some_and(|packet| packet.entries == 0)
+            term != was.term || finds_leader && arrived().is_some_and(|packet| packet.entries == 0)
         }
         // The node catches up on what was committed without it.
-        NodeEvent::Appended { .. } => arrived().is_some_and(|packet| {
+        Fact::Appended { .. } => arrived().is_some_and(|packet| {
             packet.kind == MessageKind::Append && u64::from(packet.commit) > was.last_index()
         }),
-        NodeEvent::Committed { .. } => was.role() == Some(Role::Leader) && !was.has_kubernetes(),
-        NodeEvent::Configured { configuration } => *configuration != was.configuration,
-        NodeEvent::Compacted { first, .. } => *first > was.first_index,
-        NodeEvent::TimedOut(TimerKind::Election) => true,
-        _ => false,
+        Fact::Committed { leads, .. } => leads && !was.has_kubernetes(),
+        Fact::Configured(configuration) => *configuration != was.configuration,
+        Fact::Compacted { first, .. } => first > was.first_index,
+        Fact::TimedOut => true,
+        other => other.term().is_some_and(|term| term != was.term),
     }
 }

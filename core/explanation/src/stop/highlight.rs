@@ -8,6 +8,7 @@ use glassraft_world::{Action, EventId, Packet};
 
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
+use super::tampered::Tampered;
 use crate::narration::{Sentence, Subject, Tally};
 
 /// One thing that has happened at a stop. “The node” is [that of the stop](super::Stop::node).
@@ -38,6 +39,12 @@ pub enum Highlight {
     Abandoned(Subject),
     /// The message on which the user has acted.
     Affected(Packet),
+    /// Such a message arrives.
+    Tampered(Tampered),
+    /// The message that has arrived was sent before this node crashed.
+    SenderDown(NodeId),
+    /// These nodes reach a majority, which none did before.
+    Reunited(Vec<NodeId>),
     /// What the leader's new entry would do to a member.
     Concerns(NodeId, MemberFate),
     /// A read gets one step further.
@@ -73,6 +80,8 @@ pub enum Highlight {
 
     /// The node has not won the previous term, and stands again.
     StoodAgain,
+    /// It stands because this leader has told it to.
+    HandedOver(NodeId),
     /// This node is the only other candidate of the term.
     Rival(NodeId),
     /// The candidate reaches only these voters, which are no majority.

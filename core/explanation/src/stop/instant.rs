@@ -2,12 +2,11 @@
 
 use std::ops::Range;
 
-use glassraft_base::NodeId;
 use glassraft_raft::Order;
 use glassraft_run::Trace;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
-    Action, Event, EventId, EventKind, MessageFault, NodeEvent, Packet, ProgramEvent, RaftMessage,
+    Action, Event, EventId, EventKind, MessageFault, NodeEvent, Packet, RaftMessage,
 };
 
 /// How many events are searched for the one that has led to another.
@@ -76,19 +75,6 @@ pub(crate) fn produced(trace: &Trace, id: EventId) -> impl Iterator<Item = Packe
             .chain(event.waiting_messages())
             .map(|message| message.packet)
     })
-}
-
-/// The node to which a client of the paper's Raft is sent on.
-pub(crate) fn redirection(event: &Event) -> Option<NodeId> {
-    let EventKind::Program {
-        event: ProgramEvent::Printed(output),
-        ..
-    } = &event.kind
-    else {
-        return None;
-    };
-    let number = output.text.trim_end().strip_prefix("-> redirected to n")?;
-    NodeId::new(number.parse().ok()?)
 }
 
 /// Whether a stop can lie before an event. One command may change many links or nodes, with an action for each, and these

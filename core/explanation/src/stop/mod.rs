@@ -18,6 +18,7 @@ mod read_result;
 mod reads;
 mod replication;
 mod subject;
+mod tampered;
 mod votes;
 
 pub(crate) use acknowledgements::beginning_with;
@@ -26,10 +27,10 @@ pub use finder::{Finder, MAX_WAIT_US, has_own_stops, horizon, next_stop, previou
 pub(crate) use finder::{backs_up, is_new_rejection};
 pub use highlight::{Count, Highlight, MemberFate, Verdict};
 pub use instant::arrival;
-pub(crate) use instant::redirection;
 pub(crate) use precedence::catalog_lags;
 pub use read_result::ReadResult;
 pub use reads::ReadStep;
 pub use subject::{Meter, Stop};
-pub use votes::reaches;
-pub(crate) use votes::{answer_to, split_vote};
+pub use tampered::{Effect, Tampered};
+pub(crate) use votes::answer_to;
+pub use votes::split_vote;

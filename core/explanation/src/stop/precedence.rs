@@ -7,14 +7,17 @@ use glassraft_collections::DynSort as _;
 use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Action, EventKind, MessageKind, NodeEvent, ProgramEvent, SystemKind};
+use glassraft_world::{Action, EventKind, MessageKind, ProgramEvent, SystemKind};
 
 use super::change::{Change, narrated};
 use super::highlight::Highlight;
-use super::instant::{action, produced, redirection};
+use super::instant::{action, produced};
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
+use super::tampered::{Effect, Tampered};
+use crate::fact::Fact;
 use crate::narration::{Sentence, Subject, Tally, describe, last_written};
+use crate::quorum::with_quorum;
 
 /// Whether a node's log has writes that it does not know to be committed.
 pub(crate) fn catalog_lags(node: &NodeFrame) -> bool {
@@ -30,7 +33,7 @@ impl Change<'_> {
         let is_raft =
             self.trace.system_kind().has_raft_log() && self.after.changed_rules().is_empty();
         let is_beginning = first.0 == 0 || self.after.loaded_at() != self.before.loaded_at();
-        let told = if let Some(actions) = self.actions() {
+        let mut told = if let Some(actions) = self.actions() {
             vec![actions]
         } else if !is_raft || is_beginning {
             let upheaval = narrated!(
@@ -49,11 +52,48 @@ impl Change<'_> {
                 .or_else(|| self.restart())
                 .unwrap_or_else(|| self.course())
         };
-        if !told.is_empty() {
-            return told;
+        let tampered = Tampered::of(self.trace, input, self.before)
+            .filter(|it| is_raft && it.effect != Effect::Lost);
+        if told.is_empty() && tampered.is_none_or(|it| it.effect == Effect::Usual) {
+            let plain = self.decision().or_else(|| self.narrated(|_| true));
+            told.push(plain.unwrap_or_else(|| Highlight::Narrated(describe(input), first)));
         }
-        let plain = self.decision().or_else(|| self.narrated(|_| true));
-        vec![plain.unwrap_or_else(|| Highlight::Narrated(describe(input), first))]
+        // No sentence can begin after a program's own words.
+        if is_raft
+            && !is_beginning
+            && !matches!(
+                told.last(),
+                Some(Highlight::Narrated(Sentence::Program { .. }, _))
+            )
+        {
+            told.extend(
+                tampered
+                    .map(Highlight::Tampered)
+                    .or_else(|| self.sender_down()),
+            );
+            told.extend(self.reunion());
+        }
+        told
+    }
+
+    fn sender_down(&self) -> Option<Highlight> {
+        let stored = || {
+            self.sent()
+                .find(|reply| reply.kind == MessageKind::AppendResponse)
+                .map(|reply| reply.to)
+        };
+        let sender = self
+            .arrival()
+            .map(|(_, packet)| packet.from)
+            .or_else(stored)?;
+        (self.after.node(sender)?.state == NodeState::Down).then_some(Highlight::SenderDown(sender))
+    }
+
+    fn reunion(&self) -> Option<Highlight> {
+        matches!(self.facts[0], Fact::Acted(Action::Partition { .. })).then_some(())?;
+        let nodes = with_quorum(self.after);
+        (nodes.len() > 1 && with_quorum(self.before).is_empty())
+            .then_some(Highlight::Reunited(nodes))
     }
 
     fn actions(&self) -> Option<Highlight> {
@@ -153,11 +193,11 @@ impl Change<'_> {
                     | Highlight::AppliedToo { responds: true, .. }
             )
         );
-        let command = self
+        let is_logged_read = self
             .is
             .entry(self.is.applied)
-            .and_then(LogEntry::as_command);
-        let is_logged_read = command.is_some_and(|text| text.starts_with("get "));
+            .and_then(LogEntry::read_key)
+            .is_some();
         // The result of a read, or a new configuration, shows that its entry has been applied.
         let is_implied = |highlight: &Highlight| {
             matches!(highlight, Highlight::AppliedToo { count: 1, .. })
@@ -256,7 +296,8 @@ impl Change<'_> {
             });
         // A read that is answered at once has no need for a sentence about its request.
         let request = asked.filter(|_| fate != Some(Highlight::Read(ReadStep::Local)));
-        [acted.or(lost), self.affected(), request, fate]
+        let affected = self.affected().filter(|_| acted.is_some());
+        [acted.or(lost), affected, request, fate]
             .into_iter()
             .flatten()
             .collect()
@@ -279,9 +320,12 @@ impl Change<'_> {
 
     fn response(&self) -> Option<Highlight> {
         let redirected = self
-            .events
+            .facts
             .iter()
-            .find_map(|(_, event)| redirection(event))
+            .find_map(|fact| match fact {
+                Fact::Redirected { to, .. } => Some(*to),
+                _ => None,
+            })
             .filter(|leader| self.is.leader == Some(*leader) && !self.leads())
             .map(
                 |leader| match self.after.node(leader).and_then(|node| node.role()) {
@@ -319,6 +363,6 @@ impl Change<'_> {
         if is_plain {
             return Some(Highlight::Majority([added, removed].concat()));
         }
-        self.described(|report| matches!(report, NodeEvent::Configured { .. }))
+        self.described(|report| matches!(report, Fact::Configured(_)))
     }
 }

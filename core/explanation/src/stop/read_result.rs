@@ -2,11 +2,12 @@
 
 use bytes::Bytes;
 use glassraft_base::NodeId;
-use glassraft_base::etcd_api::{Request, Response};
+use glassraft_base::etcd_api::Response;
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
+use glassraft_world::{EventId, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
 
 use super::instant::{earlier, node_event};
+use crate::fact::Fact;
 
 /// The result of reading one key in etcd or the paper's Raft.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -21,31 +22,6 @@ pub struct ReadResult {
 }
 
 impl ReadResult {
-    /// The key whose current value a client asks for in an event.
-    pub(crate) fn key_in(system: SystemKind, event: &Event) -> Option<Bytes> {
-        match &event.kind {
-            EventKind::Requested { request, .. } => match &**request {
-                Request::Range(range)
-                    if range.range_end.is_empty()
-                        && range.revision == 0
-                        && !range.keys_only
-                        && !range.count_only =>
-                {
-                    Some(range.key.clone())
-                }
-                _ => None,
-            },
-            EventKind::Program {
-                event: ProgramEvent::Typed(words),
-                ..
-            } if system == SystemKind::Raft => match &words[..] {
-                [verb, key, ..] if verb == "get" => Some(key.clone().into()),
-                _ => None,
-            },
-            _ => None,
-        }
-    }
-
     /// The result that a client receives in an event. `frame` includes that event.
     #[must_use]
     pub fn of(trace: &Trace, id: EventId, frame: &Frame) -> Option<Self> {
@@ -62,26 +38,20 @@ impl ReadResult {
                 id: client,
                 event: ProgramEvent::Printed(output),
                 ..
-            } if system == SystemKind::Raft && output.outcome == Some(Outcome::Done) => {
-                let quoted = output
-                    .text
-                    .trim_end()
-                    .strip_prefix('"')
-                    .and_then(|rest| rest.strip_suffix('"'));
-                (client, quoted.map(|text| Bytes::from(text.to_owned())))
-            }
+            } if system == SystemKind::Raft && output.outcome == Some(Outcome::Done) => (
+                client,
+                (glassraft_raft::INFO.value)(&output.text).map(Bytes::from),
+            ),
             _ => return None,
         };
-        let (asked_at, request) = earlier(trace, id).find(|(_, event)| match &event.kind {
-            EventKind::Requested { id: of, .. }
-            | EventKind::Program {
-                id: of,
-                event: ProgramEvent::Typed(_),
-                ..
-            } => of == client,
-            _ => false,
-        })?;
-        let key = Self::key_in(system, request)?;
+        let (asked_at, read) =
+            earlier(trace, id).find_map(|(at, event)| match Fact::of_client(system, event) {
+                Fact::Asked {
+                    client: of, reads, ..
+                } if of == *client => Some((at, reads)),
+                _ => None,
+            })?;
+        let key = read?;
         let running = frame.nodes.iter().filter(|node| node.role().is_some());
         let newest =
             running.max_by_key(|node| (node.applied_index(), node.leader == Some(node.node)));

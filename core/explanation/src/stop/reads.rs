@@ -10,7 +10,7 @@ use glassraft_world::{
 };
 
 use super::instant::{effects, node_event, produced};
-use super::read_result::ReadResult;
+use crate::fact::Fact;
 
 /// What a node does for a read.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -161,8 +161,10 @@ impl Input<'_> {
                 is_external,
                 ..
             } => {
-                ReadResult::key_in(SystemKind::Etcd, self.event).is_some()
-                    && !self.before.is_background_request(request, *is_external)
+                matches!(
+                    Fact::of_client(SystemKind::Etcd, self.event),
+                    Fact::Asked { reads: Some(_), .. }
+                ) && !self.before.is_background_request(request, *is_external)
                     && !self
                         .effects()
                         .any(|event| matches!(event.kind, EventKind::Responded { .. }))

@@ -17,6 +17,7 @@ use super::highlight::{Count, Highlight, MemberFate, Verdict};
 use super::instant::{appended, earlier};
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
+use crate::fact::{Fact, is_configuration};
 use crate::narration::{Sentence, Subject, last_written};
 
 impl Change<'_> {
@@ -59,17 +60,19 @@ impl Change<'_> {
                 vec![Highlight::Repeated(subject)]
             }
             Some(told) => {
-                let is_read = match &told {
+                let has_peers = matches!(
+                    told,
                     Highlight::Narrated(
                         Sentence::Proposed {
-                            subject: Subject::Command(command),
                             is_alone: false,
                             ..
                         },
-                        _,
-                    ) => command.starts_with("get ") && self.leads(),
-                    _ => false,
-                };
+                        _
+                    )
+                );
+                let is_read = has_peers
+                    && self.leads()
+                    && self.newest().and_then(LogEntry::read_key).is_some();
                 [told]
                     .into_iter()
                     .chain(is_read.then_some(Highlight::Read(ReadStep::Logged)))
@@ -163,7 +166,7 @@ impl Change<'_> {
     fn receiving(&self, replaces: bool) -> Option<Highlight> {
         let leader = self.is.leader.filter(|leader| *leader != self.is.node)?;
         let firsts = self.reports().filter_map(|(_, report)| match report {
-            NodeEvent::Appended { entries } => Some(entries.first()?.index()),
+            Fact::Appended { entries, .. } => Some(entries.first()?.index()),
             _ => None,
         });
         Some(Highlight::Received {
@@ -206,7 +209,7 @@ impl Change<'_> {
         let acks = beginning_with(self.trace, input, self.before);
         let ack = acks.iter().find(|ack| ack.from == from)?;
         let commit = self.reports().find_map(|(_, report)| match report {
-            NodeEvent::Committed { index } => Some(*index),
+            Fact::Committed { index, .. } => Some(*index),
             _ => None,
         });
         let index = commit.unwrap_or(*ack.entries.end());
@@ -265,9 +268,8 @@ impl Change<'_> {
         let (mut first, mut last) = (self.was.applied + 1, None);
         for (_, report) in self.reports() {
             match report {
-                NodeEvent::Restored(restored) => first = restored.index + 1,
-                NodeEvent::LogReset { before } => first = before + 1,
-                NodeEvent::Applied { index, .. } => last = Some(*index),
+                Fact::Installed(index) => first = index + 1,
+                Fact::Applied { index, .. } => last = Some(*index),
                 _ => {}
             }
         }
@@ -309,6 +311,12 @@ impl Change<'_> {
                 .or(self.was.entry(index))
                 .map(Subject::of_entry)
         };
+        let configures = |indexes: RangeInclusive<u64>| {
+            self.is.has_paper_raft()
+                && indexes
+                    .filter_map(|index| self.is.entry(index).or(self.was.entry(index)))
+                    .any(is_configuration)
+        };
         let mut commands = entries
             .clone()
             .map(subject_at)
@@ -318,11 +326,9 @@ impl Change<'_> {
             (None, _) => subject_at(*entries.end())
                 .filter(|_| last_written(self.is, *entries.end(), *entries.end()).is_some()),
             // “The new configuration” would be taken for the one that follows it in the log.
-            (Some(Some(only)), None)
-                if is_configuration(&only)
-                    && (entries.end() + 1..=self.is.last_index())
-                        .filter_map(subject_at)
-                        .any(|later| is_configuration(&later)) =>
+            (Some(_), None)
+                if configures(entries.clone())
+                    && configures(entries.end() + 1..=self.is.last_index()) =>
             {
                 None
             }
@@ -364,8 +370,4 @@ impl Change<'_> {
             },
         )
     }
-}
-
-fn is_configuration(subject: &Subject) -> bool {
-    matches!(subject, Subject::Command(command) if command.starts_with("members "))
 }

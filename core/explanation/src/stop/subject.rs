@@ -8,6 +8,7 @@ use glassraft_run::{Frame, NodeFrame, RaftStep, Run, StepBy, StepKind};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Event, EventId, EventKind, MessageKind, NodeEvent, Outcome, ProgramEvent, RaftMessage,
+    SystemKind,
 };
 
 use super::change::Change;
@@ -15,6 +16,7 @@ use super::finder::stops;
 use super::highlight::Highlight;
 use super::instant::{appended, earlier, node_event, span, step_end};
 use super::reads::ReadStep;
+use crate::fact::Fact;
 use crate::narration::{Narrator, Sentence, Subject, has_several_keys, last_written};
 
 /// What the world has done at once, and how the app explains it.
@@ -63,7 +65,7 @@ impl Stop {
                 .take_while(|(each, _)| each.0 < ids.end),
         );
         let before = run.frame_after(ids.start).ok()?;
-        let (after, sentences) = narrate(&before, &events);
+        let (after, facts, sentences) = narrate(trace.system_kind(), &before, &events);
         let stepping = events
             .iter()
             .rev()
@@ -87,6 +89,7 @@ impl Stop {
             was,
             is,
             step: own.as_deref(),
+            facts,
             sentences,
         };
         let highlights = change.highlights();
@@ -136,12 +139,18 @@ impl Stop {
     }
 }
 
-/// The frame after some events, and the narrator's sentences about them.
-fn narrate(before: &Frame, events: &[(EventId, &Event)]) -> (Frame, Vec<(EventId, Sentence)>) {
+/// The frame after some events, their facts, and the narrator's sentences about them.
+fn narrate<'a>(
+    system: SystemKind,
+    before: &Frame,
+    events: &[(EventId, &'a Event)],
+) -> (Frame, Vec<Fact<'a>>, Vec<(EventId, Sentence)>) {
+    let mut facts = Vec::new();
     let (mut narrator, mut frame, mut sentences) =
         (Narrator::at(before), before.clone(), Vec::new());
     for (id, event) in events {
         let previous = frame.clone();
+        facts.push(Fact::of(system, event, &frame));
         frame.apply(event);
         sentences.extend(
             narrator
@@ -149,7 +158,7 @@ fn narrate(before: &Frame, events: &[(EventId, &Event)]) -> (Frame, Vec<(EventId
                 .map(|sentence| (*id, sentence)),
         );
     }
-    (frame, sentences)
+    (frame, facts, sentences)
 }
 
 /// The step that has appended the entry which a disk write stores, or has made the refusal which it releases. One write can

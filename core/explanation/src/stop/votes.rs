@@ -2,30 +2,24 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::has_majority;
-use glassraft_run::{Frame, NodeFrame, NodeState, Trace};
-use glassraft_world::{EventId, MessageKind, NodeEvent, Packet, Ruling};
+use glassraft_run::{Frame, NodeFrame, Trace};
+use glassraft_world::{EventId, MessageKind, Packet, Ruling};
 
 use super::change::{Change, narrated};
 use super::highlight::Highlight;
 use super::instant::produced;
+use crate::fact::Fact;
 use crate::narration::{Sentence, Tally};
-
-/// Whether a node can get a reply from another.
-#[must_use]
-pub fn reaches(frame: &Frame, from: NodeId, to: NodeId) -> bool {
-    let runs = frame
-        .node(to)
-        .is_some_and(|node| matches!(node.state, NodeState::Up(_)));
-    runs && (from == to || !frame.links.get(from, to).cut && !frame.links.get(to, from).cut)
-}
+use crate::quorum::{has_quorum, reaches};
 
 /// The reply to the request for a vote that arrives in an event; `None` if its receiver ignores it.
 pub(crate) fn answer_to(trace: &Trace, id: EventId, request: &Packet) -> Option<Packet> {
     produced(trace, id).find(|reply| reply.kind.is_vote() && reply.to == request.from)
 }
 
-/// The candidates of a term, if several of them reach a majority but none can get its votes any more.
-pub(crate) fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
+/// The candidates of a term that reach a majority, if there are several but none can get its votes any more.
+#[must_use]
+pub fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
     let standing = || {
         frame.nodes.iter().filter(|node| {
             node.term == term && node.vote == Some(node.node) && node.role().is_some()
@@ -43,17 +37,16 @@ pub(crate) fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
             may_vote || votes.arrived.contains(&id) || votes.under_way.contains(&id)
         })
     };
-    let rivals = standing().filter(|node| {
-        has_majority(&node.configuration, |voter| {
-            reaches(frame, node.node, voter)
-        })
-    });
+    let rivals = Vec::from_iter(
+        standing()
+            .map(|own| own.node)
+            .filter(|node| has_quorum(frame, *node)),
+    );
     let is_decided = frame
         .nodes
         .iter()
         .any(|node| node.term == term && node.leader.is_some());
-    (rivals.count() > 1 && !is_decided && !standing().any(|node| can_win(node)))
-        .then(|| standing().map(|node| node.node).collect())
+    (rivals.len() > 1 && !is_decided && !standing().any(|node| can_win(node))).then_some(rivals)
 }
 
 impl Change<'_> {
@@ -64,7 +57,13 @@ impl Change<'_> {
         // A vote names its term.
         let is_told = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
         let term = self.following().filter(|_| !is_told);
-        [role, term, answer, self.prospects()]
+        let order = self.arrival().filter(|(_, packet)| {
+            packet.kind == MessageKind::TimeoutNow
+                && self.is.role() == Some(Role::Candidate)
+                && self.is.term > self.was.term
+        });
+        let reason = order.map(|(_, packet)| Highlight::HandedOver(packet.from));
+        [role, reason, term, answer, self.prospects()]
             .into_iter()
             .flatten()
             .collect()
@@ -145,8 +144,9 @@ impl Change<'_> {
 
     /// Why the vote that the node has just cast, perhaps for itself, will elect nobody.
     fn prospects(&self) -> Option<Highlight> {
-        self.reports()
-            .find(|(_, report)| matches!(report, NodeEvent::Voted { .. }))?;
+        self.reports().find(|(_, report)| {
+            matches!(report, Fact::Voted { .. } | Fact::VotedForItself { .. })
+        })?;
         let (is, configuration) = (self.is, &self.is.configuration);
         let reached = Tally::of(&configuration.voters, |voter| {
             reaches(self.after, is.node, voter)
@@ -166,11 +166,11 @@ impl Change<'_> {
     fn rival(&self) -> Option<Highlight> {
         let stands =
             |node: &NodeFrame| node.role() == Some(Role::Candidate) && node.term == self.is.term;
-        let mut others = self
-            .after
-            .nodes
-            .iter()
-            .filter(|node| node.node != self.is.node && stands(node));
+        let mut others = self.after.nodes.iter().filter(|node| {
+            node.node != self.is.node
+                && stands(node)
+                && reaches(self.after, self.is.node, node.node)
+        });
         let only = others
             .next()
             .filter(|_| stands(self.is) && others.next().is_none())?;

@@ -1,21 +1,23 @@
 //! Which events belong to the story of an election.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::NodeId;
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, SystemKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::StoryEvent;
+use crate::fact::Fact;
+use crate::quorum::has_quorum;
 use crate::stop::{answer_to, arrival, split_vote};
 
-/// A node that is cut off stands again and again, so the story starts over after this many terms.
+/// Elections may fail again and again, so the story starts over after this many terms.
 const MAX_TERMS: u64 = 4;
 
-/// What the last event of a frame contributes to an election. `was` is the role of its node before it.
+/// What the last event of a frame contributes to an election.
 pub(super) fn story_event(
     trace: &Trace,
     event: &Event,
-    was: Option<Role>,
+    fact: &Fact<'_>,
     frame: &Frame,
 ) -> Option<(NodeId, StoryEvent)> {
     let (system, node) = (trace.system_kind(), event.node());
@@ -39,39 +41,45 @@ pub(super) fn story_event(
             let is_current = frame.node(node)?.term == u64::from(packet.term);
             return is_current.then_some((packet.from, StoryEvent::Counted(node)));
         }
-        EventKind::Node { event: inner, .. } => match *inner {
-            NodeEvent::Crashed(_) if was == Some(Role::Leader) && frame.leader().is_none() => {
-                StoryEvent::Crashed
-            }
-            NodeEvent::Voted { candidate, .. }
-                if candidate != node && system != SystemKind::ZooKeeper =>
-            {
+        _ => match *fact {
+            Fact::Crashed { led: true } if frame.leader().is_none() => StoryEvent::Crashed,
+            Fact::Voted { candidate, .. } if system != SystemKind::ZooKeeper => {
                 StoryEvent::Voted(candidate)
             }
-            NodeEvent::Became { role, term, leader } => match role {
-                Role::PreCandidate => StoryEvent::Polled,
-                Role::Candidate => StoryEvent::Stood(is_raft.then_some(term)),
-                Role::Follower if is_raft && was == Some(Role::Leader) && leader.is_none() => {
-                    StoryEvent::SteppedDown
-                }
-                Role::Follower => StoryEvent::Followed(leader?),
-                Role::Leader if was == Some(Role::Leader) => return None,
-                Role::Leader => {
-                    let vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
-                        is_raft
-                            && message.packet.kind == MessageKind::VoteResponse
-                            && frame.changed_rules().is_empty()
-                    });
-                    return Some(vote.map_or((node, StoryEvent::Won), |last| {
-                        (last.packet.from, StoryEvent::Elected(node))
-                    }));
-                }
-            },
+            Fact::Polled => StoryEvent::Polled,
+            Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
+            Fact::Followed {
+                leader: None,
+                led: true,
+                ..
+            } if is_raft => StoryEvent::SteppedDown,
+            Fact::Followed { leader, .. } => StoryEvent::Followed(leader?),
+            Fact::Won { .. } => {
+                let vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
+                    is_raft
+                        && message.packet.kind == MessageKind::VoteResponse
+                        && frame.changed_rules().is_empty()
+                });
+                return Some(vote.map_or((node, StoryEvent::Won), |last| {
+                    (last.packet.from, StoryEvent::Elected(node))
+                }));
+            }
             _ => return None,
         },
-        _ => return None,
     };
     Some((node, story_event))
+}
+
+/// Whether an event belongs to the election of a candidate that reaches no majority.
+pub(super) fn is_hopeless(node: NodeId, story_event: &StoryEvent, frame: &Frame) -> bool {
+    match *story_event {
+        StoryEvent::Polled | StoryEvent::Stood(_) => !has_quorum(frame, node),
+        StoryEvent::Voted(candidate)
+        | StoryEvent::Denied(candidate)
+        | StoryEvent::Ignored(candidate)
+        | StoryEvent::Counted(candidate) => !has_quorum(frame, candidate),
+        _ => false,
+    }
 }
 
 /// Whether an event begins a new story, instead of continuing the latest one.
@@ -92,12 +100,11 @@ pub(super) fn begins(story_event: &StoryEvent, latest: Option<&RecordedStory>) -
 }
 
 /// The story event for the last event of a frame, if that is a vote in a term whose votes are split.
-pub(super) fn split(system: SystemKind, event: &Event, frame: &Frame) -> Option<StoryEvent> {
-    match event.kind {
-        EventKind::Node {
-            event: NodeEvent::Voted { term, .. },
-            ..
-        } if system.has_raft_log() && frame.changed_rules().is_empty() => {
+pub(super) fn split(system: SystemKind, fact: &Fact<'_>, frame: &Frame) -> Option<StoryEvent> {
+    match *fact {
+        Fact::Voted { term, .. } | Fact::VotedForItself { term }
+            if system.has_raft_log() && frame.changed_rules().is_empty() =>
+        {
             split_vote(frame, term).map(|_| StoryEvent::Split(term))
         }
         _ => None,

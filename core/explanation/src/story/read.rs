@@ -1,47 +1,45 @@
 //! Follows one read from its request to its result.
 
-use glassraft_base::{NodeId, RequestId, Role};
+use bytes::Bytes;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Frame, Trace};
+use glassraft_world::EventId;
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
-use crate::stop::{Acknowledgement, ReadResult, ReadStep, redirection};
+use crate::fact::Fact;
+use crate::stop::{Acknowledgement, ReadResult, ReadStep};
 
 #[derive(Debug)]
 pub(super) struct Read {
     pub(super) recorded_story: RecordedStory,
     client: RequestId,
     node: NodeId,
-    /// What its entry says, if it goes through the log.
-    command: String,
-    /// That entry, and the leader that has appended it last.
+    key: Bytes,
+    /// Its entry if it goes through the log, and the leader that has appended it last.
     entry: Option<(LogEntry, NodeId)>,
     pub(super) has_ended: bool,
 }
 
 impl Read {
     /// The read that a client begins in the last event of a frame.
-    pub(super) fn new(system: SystemKind, event: &Event, frame: &Frame) -> Option<Self> {
-        let key = ReadResult::key_in(system, event)?;
-        let (EventKind::Requested {
-            id: client, node, ..
-        }
-        | EventKind::Program {
-            id: client, node, ..
-        }) = event.kind
+    pub(super) fn new(node: NodeId, fact: &Fact<'_>, frame: &Frame) -> Option<Self> {
+        let Fact::Asked {
+            client,
+            reads: Some(key),
+            ..
+        } = fact.clone()
         else {
             return None;
         };
-        let command = format!("get {}", String::from_utf8_lossy(&key));
-        let mut recorded_story = RecordedStory::new(Topic::Read(key), frame);
+        let mut recorded_story = RecordedStory::new(Topic::Read(key.clone()), frame);
         recorded_story.add(frame, node, StoryEvent::Asked);
         Some(Self {
             recorded_story,
             client,
             node,
-            command,
+            key,
             entry: None,
             has_ended: false,
         })
@@ -81,48 +79,23 @@ impl Read {
         }
     }
 
-    /// Looks at the last event of a frame. `was` is the role of its node before it.
-    pub(super) fn observe(
-        &mut self,
-        trace: &Trace,
-        event: &Event,
-        was: Option<Role>,
-        frame: &Frame,
-    ) {
-        let (node, id) = (event.node(), EventId(frame.events - 1));
-        let story_event = match &event.kind {
-            EventKind::Responded {
-                id: client, result, ..
-            } if *client == self.client => {
-                self.has_ended = true;
-                Some(result.as_ref().as_ref().map_or_else(
-                    |error| StoryEvent::Failed(error.to_string()),
-                    |_| StoryEvent::Responded,
-                ))
+    /// Looks at the last event of a frame.
+    pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
+        let id = EventId(frame.events - 1);
+        let story_event = match fact {
+            Fact::Redirected { client, to } if *client == self.client => {
+                Some(StoryEvent::Redirected(*to))
             }
-            EventKind::Program {
-                id: client,
-                event: ProgramEvent::Printed(output),
-                ..
-            } if *client == self.client => {
-                self.has_ended = output.outcome.is_some();
-                redirection(event).map(StoryEvent::Redirected).or_else(|| {
-                    output
-                        .outcome
-                        .map(|_| StoryEvent::Failed(output.text.clone()))
-                })
-            }
-            EventKind::Program {
-                id: client,
-                event: ProgramEvent::Ended(_),
-                ..
-            } if *client == self.client => {
-                self.has_ended = true;
+            Fact::Answered { client, reply } if *client == self.client => Some(reply.into()),
+            Fact::Left { client, .. } if *client == self.client => {
                 Some(StoryEvent::Failed(String::new()))
             }
-            EventKind::Node { event: inner, .. } => self.at_node(node, inner, was, frame),
-            _ => None,
+            _ => self.at_node(node, fact, frame),
         };
+        self.has_ended = matches!(
+            story_event,
+            Some(StoryEvent::Responded | StoryEvent::Failed(_))
+        );
         let found = self
             .has_ended
             .then(|| ReadResult::of(trace, id, frame))
@@ -140,48 +113,38 @@ impl Read {
         }
     }
 
-    fn at_node(
-        &mut self,
-        node: NodeId,
-        event: &NodeEvent,
-        was: Option<Role>,
-        frame: &Frame,
-    ) -> Option<StoryEvent> {
-        let (is, led) = (frame.node(node)?, was == Some(Role::Leader));
+    fn at_node(&mut self, node: NodeId, fact: &Fact<'_>, frame: &Frame) -> Option<StoryEvent> {
+        let is = frame.node(node)?;
         let held = self
             .entry
             .as_ref()
             .map(|(entry, _)| entry)
             .filter(|entry| is.entry(entry.index()) == Some(entry))
             .map(LogEntry::index);
-        match event {
-            NodeEvent::Appended { entries }
-                if led
-                    && self
-                        .entry
-                        .as_ref()
-                        .is_none_or(|(_, leader)| *leader != node) =>
+        match *fact {
+            Fact::Appended {
+                entries,
+                leads: true,
+                ..
+            } if self
+                .entry
+                .as_ref()
+                .is_none_or(|(_, leader)| *leader != node) =>
             {
                 let entry = entries
                     .iter()
-                    .find(|entry| entry.as_command() == Some(&self.command))?;
+                    .find(|entry| entry.read_key() == Some(&self.key))?;
                 self.entry = Some((entry.clone(), node));
                 Some(StoryEvent::Appended(entry.index()))
             }
-            NodeEvent::Synced { through } => (*through >= held?).then_some(StoryEvent::Stored),
-            NodeEvent::Committed { index } => {
-                (led && *index >= held? && !self.recorded_story.has(&StoryEvent::Committed))
-                    .then_some(StoryEvent::Committed)
-            }
-            NodeEvent::Crashed(_) => Some(StoryEvent::Crashed),
-            NodeEvent::Became {
-                role: Role::Leader, ..
-            } => (!led).then_some(StoryEvent::Won),
-            NodeEvent::Became {
-                role: Role::Candidate,
-                ..
-            } => Some(StoryEvent::Stood(None)),
-            NodeEvent::Became { .. } => led.then_some(StoryEvent::SteppedDown),
+            Fact::Stored(through) => (through >= held?).then_some(StoryEvent::Stored),
+            Fact::Committed { index, leads: true } => (index >= held?
+                && !self.recorded_story.has(&StoryEvent::Committed))
+            .then_some(StoryEvent::Committed),
+            Fact::Crashed { .. } => Some(StoryEvent::Crashed),
+            Fact::Won { .. } => Some(StoryEvent::Won),
+            Fact::Stood { .. } => Some(StoryEvent::Stood(None)),
+            Fact::Followed { led: true, .. } => Some(StoryEvent::SteppedDown),
             _ => None,
         }
     }

@@ -1,11 +1,12 @@
 //! Follows a node that has restarted, or has fallen behind, until it has caught up.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::NodeId;
 use glassraft_run::{Frame, NodeFrame, Trace};
-use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
+use glassraft_world::{Event, EventId, EventKind, MessageKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
+use crate::fact::Fact;
 use crate::stop::{backs_up, catalog_lags, is_new_rejection};
 
 /// A node that has been running needs a story only if it lacks more than this many committed entries.
@@ -24,13 +25,10 @@ pub(super) struct Recovery {
 
 impl Recovery {
     /// The recovery that begins with the last event of a frame.
-    pub(super) fn new(event: &Event, frame: &Frame) -> Option<Self> {
+    pub(super) fn new(event: &Event, fact: &Fact<'_>, frame: &Frame) -> Option<Self> {
         let is = frame.node(event.node())?;
         let told = match &event.kind {
-            EventKind::Node {
-                event: NodeEvent::Started { .. },
-                ..
-            } if event.cause().is_some() => None,
+            _ if matches!(fact, Fact::Started) && event.cause().is_some() => None,
             EventKind::Delivered { packet, .. }
                 if packet.label == 0 && u64::from(packet.term) >= is.term =>
             {
@@ -56,7 +54,7 @@ impl Recovery {
     }
 
     /// Looks at the last event of a frame.
-    pub(super) fn observe(&mut self, trace: &Trace, event: &Event, frame: &Frame) {
+    pub(super) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         let (id, is) = (EventId(frame.events - 1), &frame.nodes[self.node.index()]);
         let story_event = match &event.kind {
             EventKind::Delivered { packet, .. } => match packet.kind {
@@ -71,9 +69,7 @@ impl Recovery {
                 }
                 _ => None,
             },
-            EventKind::Node { node, event: inner } if *node == self.node => {
-                self.at_node(inner, frame)
-            }
+            EventKind::Node { node, .. } if *node == self.node => self.at_node(fact, frame),
             _ => None,
         };
         if let Some(story_event) = story_event {
@@ -88,31 +84,20 @@ impl Recovery {
         }
     }
 
-    fn at_node(&mut self, event: &NodeEvent, frame: &Frame) -> Option<StoryEvent> {
+    fn at_node(&mut self, fact: &Fact<'_>, frame: &Frame) -> Option<StoryEvent> {
         let (last, _) = self.told?;
-        Some(match event {
-            NodeEvent::Became {
-                role: Role::Follower,
-                leader,
-                ..
-            } => StoryEvent::Followed((*leader)?),
-            NodeEvent::Became {
-                role: Role::Candidate,
-                ..
-            } => StoryEvent::Stood(None),
-            NodeEvent::Became {
-                role: Role::Leader, ..
-            } => StoryEvent::Won,
-            NodeEvent::Voted { candidate, .. } if *candidate != self.node => {
-                StoryEvent::Voted(*candidate)
-            }
-            NodeEvent::Crashed(_) => StoryEvent::Crashed,
-            NodeEvent::Restored(_) | NodeEvent::LogReset { .. } => {
+        Some(match *fact {
+            Fact::Followed { leader, .. } => StoryEvent::Followed(leader?),
+            Fact::Stood { .. } => StoryEvent::Stood(None),
+            Fact::Won { .. } => StoryEvent::Won,
+            Fact::Voted { candidate, .. } => StoryEvent::Voted(candidate),
+            Fact::Crashed { .. } => StoryEvent::Crashed,
+            Fact::Installed(_) => {
                 let is = frame.node(self.node)?;
                 self.told = Some((is.last_index(), is.applied));
                 StoryEvent::Replaced
             }
-            NodeEvent::Appended { entries } => {
+            Fact::Appended { entries, .. } => {
                 let first = entries.first()?.index();
                 if first <= last {
                     self.recorded_story

@@ -4,10 +4,10 @@ use std::collections::VecDeque;
 use std::ops::Range;
 use std::rc::Rc;
 
-use glassraft_base::{NodeId, RequestId, Role};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Frame, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, ProgramEvent, SystemKind};
 
 use super::ahead::is_called_off;
 use super::read::Read;
@@ -16,6 +16,8 @@ use super::recovery::Recovery;
 use super::story_event::{StoryEvent, Topic};
 use super::write::Write;
 use super::{election, focus};
+use crate::fact::{Fact, is_configuration};
+use crate::outcome::Outcomes;
 use crate::stop::{Acknowledgement, ReadStep, beginning_with};
 use crate::survival::Survival;
 
@@ -49,16 +51,20 @@ pub struct Stories {
     commands: VecDeque<(RequestId, Rc<[String]>)>,
     acknowledgements: VecDeque<Acknowledgement>,
     survival: Survival,
+    outcomes: Outcomes,
+    /// Whether a candidate without a quorum has had a line since the user's last action.
+    has_told_minority: bool,
 }
 
 impl Stories {
     /// Begins at the oldest event that a run still has.
     #[must_use]
     pub fn new(run: &Run) -> Self {
-        let oldest = run.frame_after(run.trace().dropped());
+        let oldest = run
+            .frame_after(run.trace().dropped())
+            .unwrap_or_else(|_| run.frame().clone());
         Self {
             system: run.setup().system_kind(),
-            frame: oldest.unwrap_or_else(|_| run.frame().clone()),
             writes: Vec::new(),
             reads: Vec::new(),
             recoveries: Vec::new(),
@@ -68,6 +74,9 @@ impl Stories {
             commands: VecDeque::new(),
             acknowledgements: VecDeque::new(),
             survival: Survival::new(run),
+            outcomes: Outcomes::new(run, &oldest),
+            frame: oldest,
+            has_told_minority: false,
         }
     }
 
@@ -117,6 +126,12 @@ impl Stories {
         &self.survival
     }
 
+    /// What has come of the user's actions among the events that have been read.
+    #[must_use]
+    pub fn outcomes(&self) -> &Outcomes {
+        &self.outcomes
+    }
+
     fn recorded_stories(&self) -> impl Iterator<Item = &RecordedStory> {
         let writes = self.writes.iter().map(|write| &write.recorded_story);
         let reads = self.reads.iter().map(|read| &read.recorded_story);
@@ -143,23 +158,27 @@ impl Stories {
 
     fn observe(&mut self, trace: &Trace, event: &Event) {
         let acks = beginning_with(trace, event, &self.frame);
-        let was = self.frame.node(event.node()).and_then(|node| node.role());
+        let fact = Fact::of(self.system, event, &self.frame);
         let read_steps = ReadStep::beginning_with(trace, event, &self.frame);
         let is_by_user = self.note_action(event);
+        self.has_told_minority &= !is_by_user;
+        self.outcomes
+            .prepare(trace, event, &fact, is_by_user, &self.frame);
         self.frame.apply(event);
+        self.outcomes.observe(trace, event, &fact, &self.frame);
         self.survival.observe(trace, event, &self.frame);
         if event.cause().is_some() && event.cause() == self.frame.loaded_at() {
             // These events only report a table.
             return;
         }
-        if let Some((node, story_event)) = election::story_event(trace, event, was, &self.frame) {
+        if let Some((node, story_event)) = election::story_event(trace, event, &fact, &self.frame) {
             self.add_to_election(node, story_event);
         }
         for write in &mut self.writes {
             for ack in &acks {
                 write.count(ack, &self.frame);
             }
-            write.observe(event, was, &self.frame);
+            write.observe(event, &fact, &self.frame);
         }
         for write in self
             .writes
@@ -167,10 +186,10 @@ impl Stories {
         {
             push(&mut self.ended, write.recorded_story, MAX_ENDED);
         }
-        self.tell_split_vote(event);
+        self.tell_split_vote(event.node(), &fact);
         if is_by_user && self.reads.len() < MAX_OPEN {
             self.reads
-                .extend(Read::new(self.system, event, &self.frame));
+                .extend(Read::new(event.node(), &fact, &self.frame));
         }
         for read in &mut self.reads {
             for step in &read_steps {
@@ -180,16 +199,16 @@ impl Stories {
             for ack in &acks {
                 read.count(ack, &self.frame);
             }
-            read.observe(trace, event, was, &self.frame);
+            read.observe(trace, event.node(), &fact, &self.frame);
         }
         for read in self.reads.extract_if(.., |read| read.has_ended) {
             push(&mut self.ended, read.recorded_story, MAX_ENDED);
         }
-        self.follow_recoveries(trace, event);
+        self.follow_recoveries(trace, event, &fact);
         for ack in acks {
             push(&mut self.acknowledgements, ack, MAX_ACKNOWLEDGEMENTS);
         }
-        self.find_writes(event, was);
+        self.find_writes(event, fact);
     }
 
     /// Returns whether the next event belongs to an action of the user.
@@ -208,8 +227,8 @@ impl Stories {
         true
     }
 
-    fn tell_split_vote(&mut self, event: &Event) {
-        let Some(story_event) = election::split(self.system, event, &self.frame) else {
+    fn tell_split_vote(&mut self, node: NodeId, fact: &Fact<'_>) {
+        let Some(story_event) = election::split(self.system, fact, &self.frame) else {
             return;
         };
         let writes = self
@@ -221,12 +240,12 @@ impl Stories {
             .chain(&mut self.election)
         {
             if !recorded_story.has(&story_event) {
-                recorded_story.add(&self.frame, event.node(), story_event.clone());
+                recorded_story.add(&self.frame, node, story_event.clone());
             }
         }
     }
 
-    fn follow_recoveries(&mut self, trace: &Trace, event: &Event) {
+    fn follow_recoveries(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>) {
         let node = event.node();
         let mut is_repair =
             event.message().is_some() && self.writes.iter().any(|write| write.is_doomed_at(node));
@@ -234,7 +253,7 @@ impl Stories {
         let is_told = self.recoveries.iter().any(|recovery| recovery.node == node) || is_repair;
         if self.system.has_raft_log()
             && !is_told
-            && let Some(recovery) = Recovery::new(event, &self.frame)
+            && let Some(recovery) = Recovery::new(event, fact, &self.frame)
         {
             self.recoveries.push(recovery);
             is_repair = true;
@@ -245,7 +264,7 @@ impl Stories {
             }
         }
         for recovery in &mut self.recoveries {
-            recovery.observe(trace, event, &self.frame);
+            recovery.observe(trace, event, fact, &self.frame);
         }
         for recovery in self
             .recoveries
@@ -256,6 +275,13 @@ impl Stories {
     }
 
     fn add_to_election(&mut self, node: NodeId, story_event: StoryEvent) {
+        if self.system.has_raft_log()
+            && self.frame.changed_rules().is_empty()
+            && election::is_hopeless(node, &story_event, &self.frame)
+            && std::mem::replace(&mut self.has_told_minority, true)
+        {
+            return;
+        }
         if election::begins(&story_event, self.election.as_ref()) {
             if let Some(earlier) = self.election.take() {
                 push(&mut self.ended, earlier, MAX_ENDED);
@@ -274,34 +300,36 @@ impl Stories {
         }
     }
 
-    fn find_writes(&mut self, event: &Event, was: Option<Role>) {
-        match &event.kind {
-            EventKind::Requested {
-                id, node, request, ..
-            } => self.request(Subject::of_request(request), *id, *node),
-            EventKind::Program {
-                id, event: inner, ..
-            } => match inner {
-                ProgramEvent::Typed(words)
-                    if self.system == SystemKind::Raft && words.len() == 3 && words[0] == "put" =>
-                {
-                    self.commands.retain(|(of, _)| of != id);
-                    self.request(Subject::Command(words.join(" ")), *id, event.node());
-                }
-                ProgramEvent::Started(words) | ProgramEvent::Typed(words) => {
-                    push(&mut self.commands, (*id, Rc::clone(words)), MAX_OPEN);
-                }
-                ProgramEvent::Printed(output) if output.outcome.is_some() => {
-                    self.commands.retain(|(of, _)| of != id);
-                }
-                _ => {}
-            },
-            EventKind::Node {
-                node,
-                event: NodeEvent::Appended { entries },
-            } if was == Some(Role::Leader) => {
+    fn find_writes(&mut self, event: &Event, fact: Fact<'_>) {
+        match (fact, &event.kind) {
+            (
+                Fact::Asked {
+                    client, subject, ..
+                },
+                _,
+            ) => {
+                self.commands.retain(|(of, _)| *of != client);
+                self.request(subject, client, event.node());
+            }
+            (Fact::Answered { client, .. }, _) => self.commands.retain(|(of, _)| *of != client),
+            (
+                _,
+                EventKind::Program {
+                    id,
+                    event: ProgramEvent::Started(words) | ProgramEvent::Typed(words),
+                    ..
+                },
+            ) => push(&mut self.commands, (*id, Rc::clone(words)), MAX_OPEN),
+            (
+                Fact::Appended {
+                    entries,
+                    leads: true,
+                    ..
+                },
+                _,
+            ) => {
                 for entry in entries {
-                    self.append(entry, *node);
+                    self.append(entry, event.node());
                 }
             }
             _ => {}
@@ -309,7 +337,8 @@ impl Stories {
     }
 
     fn request(&mut self, subject: Subject, client: RequestId, node: NodeId) {
-        if let Some(mut write) = Write::new(self.system, subject, node, &self.frame) {
+        let is_change = subject == Subject::Members;
+        if let Some(mut write) = Write::new(self.system, subject, is_change, node, &self.frame) {
             write.client = Some(client);
             write
                 .recorded_story
@@ -350,7 +379,13 @@ impl Stories {
             }
             client = first.client.take();
         }
-        if let Some(mut write) = Write::new(self.system, subject, leader, &self.frame) {
+        if let Some(mut write) = Write::new(
+            self.system,
+            subject,
+            is_configuration(entry),
+            leader,
+            &self.frame,
+        ) {
             write.client = client;
             write.append(entry, leader, &self.frame);
             self.follow(write);

@@ -7,6 +7,7 @@ use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use glassraft_world::raft_log::Subject;
 
+use crate::fact::Reply;
 use crate::stop::{ReadResult, ReadStep};
 
 /// What a story is about.
@@ -131,6 +132,15 @@ pub enum StoryEvent {
     Configured(Option<usize>),
     /// It shuts down, because it is no longer a member.
     Removed,
+}
+
+impl From<&Reply> for StoryEvent {
+    fn from(reply: &Reply) -> Self {
+        match reply {
+            Reply::Done => Self::Responded,
+            Reply::Refused(error) | Reply::Missing(error) => Self::Failed(error.clone()),
+        }
+    }
 }
 
 impl StoryEvent {

@@ -5,13 +5,12 @@ use glassraft_base::{HaltReason, NodeId, RequestId, Role, kubernetes};
 use glassraft_collections::SortedSet;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{
-    Action, Event, EventKind, MessageKind, NodeEvent, Outcome, ProgramEvent, SystemKind,
-};
+use glassraft_world::{Action, Event, EventKind, MessageKind, SystemKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
-use crate::stop::{Acknowledgement, redirection};
+use crate::fact::{Fact, rules_out};
+use crate::stop::Acknowledgement;
 
 #[derive(Debug)]
 pub(super) struct Write {
@@ -35,15 +34,16 @@ pub(super) struct Write {
 
 impl Write {
     /// A write that reaches a node in the last event of a frame. `None` if it writes nothing, or if Kubernetes writes it
-    /// for itself or in response to a user's write, whose place it would take at once.
+    /// for itself or in response to a user's write, whose place it would take at once. `is_change` says whether it changes the members.
     pub(super) fn new(
         system: SystemKind,
         subject: Subject,
+        is_change: bool,
         node: NodeId,
         frame: &Frame,
     ) -> Option<Self> {
         Some(Self {
-            recorded_story: RecordedStory::new(topic(subject, node, frame)?, frame),
+            recorded_story: RecordedStory::new(topic(subject, is_change, node, frame)?, frame),
             system,
             client: None,
             appended: None,
@@ -142,72 +142,55 @@ impl Write {
         }
     }
 
-    /// Looks at the last event of a frame. `was` is the role of its node before it.
-    pub(super) fn observe(&mut self, event: &Event, was: Option<Role>, frame: &Frame) {
-        let story_event = match &event.kind {
-            EventKind::Program { id, .. }
-                if self.client == Some(*id) && redirection(event).is_some() =>
-            {
-                redirection(event).map(StoryEvent::Redirected)
+    /// Looks at the last event of a frame.
+    pub(super) fn observe(&mut self, event: &Event, fact: &Fact<'_>, frame: &Frame) {
+        let story_event = match (fact, &event.kind) {
+            (Fact::Redirected { client, to }, _) if self.client == Some(*client) => {
+                Some(StoryEvent::Redirected(*to))
             }
-            EventKind::Node { event: inner, .. } if self.lacks_leader() => match inner {
-                NodeEvent::Crashed(_) => Some(StoryEvent::Crashed),
-                NodeEvent::Became {
-                    role: Role::Candidate,
-                    ..
-                } => Some(StoryEvent::Stood(None)),
-                NodeEvent::Became {
-                    role: Role::Leader, ..
-                } => Some(StoryEvent::Succeeded { has_entry: false }),
-                _ => None,
-            },
-            EventKind::Node { node, event: inner } => frame
-                .node(*node)
-                .and_then(|is| self.at_node(inner, was, is, frame)),
-            EventKind::Sent { packet, .. } => {
-                let is_own = packet.kind == MessageKind::Proposal
-                    && event.cause() == Some(self.recorded_story.start);
-                is_own.then_some(StoryEvent::Forwarded)
-            }
-            EventKind::Responded { id, result, .. } if self.client == Some(*id) => {
+            (Fact::Answered { client, reply }, kind) if self.client == Some(*client) => {
                 self.client = None;
-                let is_object = matches!(
-                    self.recorded_story.topic,
-                    Topic::Write(Subject::Object(_), _)
-                );
-                match &**result {
-                    Ok(Response::Txn(txn)) if is_object && !txn.succeeded => None,
-                    Ok(_) => Some(StoryEvent::Responded),
-                    Err(error) => Some(StoryEvent::Failed(error.to_string())),
-                }
+                let is_conflict = matches!(kind, EventKind::Responded { result, .. } if matches!(&**result, Ok(Response::Txn(txn)) if !txn.succeeded));
+                (!(is_conflict && self.is_object())).then(|| reply.into())
             }
-            EventKind::Program {
-                id,
-                event: ProgramEvent::Printed(output),
-                ..
-            } if self.client == Some(*id) => output.outcome.map(|outcome| {
-                self.client = None;
-                match outcome {
-                    Outcome::Done => StoryEvent::Responded,
-                    Outcome::Refused | Outcome::Unknown => StoryEvent::Failed(output.text.clone()),
-                }
-            }),
-            EventKind::Program {
-                id,
-                event: ProgramEvent::Ended(exit),
-                ..
-            } if self.client == Some(*id) && *exit != 0 => {
+            (
+                Fact::Left {
+                    client,
+                    has_failed: true,
+                },
+                _,
+            ) if self.client == Some(*client) => {
                 self.client = None;
                 Some(StoryEvent::Failed(String::new()))
             }
-            EventKind::Acted { action, .. } if !self.recorded_story.is_decided() => {
+            (Fact::Crashed { .. }, _) if self.lacks_leader() => Some(StoryEvent::Crashed),
+            (Fact::Stood { .. }, _) if self.lacks_leader() => Some(StoryEvent::Stood(None)),
+            (Fact::Won { .. }, _) if self.lacks_leader() => {
+                Some(StoryEvent::Succeeded { has_entry: false })
+            }
+            (Fact::Acted(action), _) if !self.recorded_story.is_decided() => {
                 self.on_network(action, frame)
+            }
+            (_, EventKind::Node { node, .. }) => frame
+                .node(*node)
+                .and_then(|is| self.at_node(fact, is, frame)),
+            (_, EventKind::Sent { packet, .. }) => {
+                let is_own = packet.kind == MessageKind::Proposal
+                    && event.cause() == Some(self.recorded_story.start);
+                is_own.then_some(StoryEvent::Forwarded)
             }
             _ => None,
         };
         if let Some(story_event) = story_event {
             self.recorded_story.add(frame, event.node(), story_event);
         }
+    }
+
+    fn is_object(&self) -> bool {
+        matches!(
+            self.recorded_story.topic,
+            Topic::Write(Subject::Object(_), _)
+        )
     }
 
     fn on_network(&mut self, action: &Action, frame: &Frame) -> Option<StoryEvent> {
@@ -226,13 +209,7 @@ impl Write {
         (*action == Action::Heal).then_some(StoryEvent::Healed)
     }
 
-    fn at_node(
-        &mut self,
-        event: &NodeEvent,
-        was: Option<Role>,
-        is: &NodeFrame,
-        frame: &Frame,
-    ) -> Option<StoryEvent> {
+    fn at_node(&mut self, fact: &Fact<'_>, is: &NodeFrame, frame: &Frame) -> Option<StoryEvent> {
         let (entry, _) = self.appended.as_ref()?;
         let (node, index) = (is.node, entry.index());
         let had = self.holders.contains(&node);
@@ -241,74 +218,58 @@ impl Write {
             is.entry(index)
                 .map_or(had && index < is.first_index, |own| own == entry)
         };
-        match event {
-            NodeEvent::Appended { .. } if has() => {
+        match *fact {
+            Fact::Appended { .. } if has() => {
                 self.holders.insert(node);
                 None
             }
-            NodeEvent::Appended { .. } => self.forget(node).then_some(StoryEvent::Overwritten),
-            NodeEvent::Crashed(_) if had && !has() => self.forget(node).then_some(StoryEvent::Lost),
-            NodeEvent::Crashed(_) => (self.is_open()
-                || self.is_unannounced() && was == Some(Role::Leader) && frame.nodes.len() > 1)
+            Fact::Appended { .. } => self.forget(node).then_some(StoryEvent::Overwritten),
+            Fact::Crashed { .. } if had && !has() => self.forget(node).then_some(StoryEvent::Lost),
+            Fact::Crashed { led } => (self.is_open()
+                || self.is_unannounced() && led && frame.nodes.len() > 1)
                 .then_some(StoryEvent::Crashed),
-            NodeEvent::Halted {
-                reason: HaltReason::Removed,
-            } if is_change && is.applied <= index && is.commit >= index => {
+            Fact::Halted(HaltReason::Removed)
+                if is_change && is.applied <= index && is.commit >= index =>
+            {
                 Some(StoryEvent::Removed)
             }
-            NodeEvent::Configured { configuration }
-                if is_change && had && self.takes_effect(is, index) =>
-            {
-                Some(StoryEvent::Configured(
-                    configuration
-                        .outgoing
-                        .is_empty()
-                        .then_some(configuration.voters.len()),
-                ))
-            }
-            NodeEvent::Restored(_) | NodeEvent::LogReset { .. }
+            Fact::Configured(new) if is_change && had && self.takes_effect(is, index) => Some(
+                StoryEvent::Configured(new.outgoing.is_empty().then_some(new.voters.len())),
+            ),
+            Fact::Installed(_)
                 if !self.recorded_story.is_decided() && is.entry(index).is_none() =>
             {
                 self.forget(node).then_some(StoryEvent::Replaced)
             }
-            NodeEvent::Synced { through } if had && *through >= index => {
+            Fact::Stored(through) if had && through >= index => {
                 let is_new = self.stored.insert(node);
                 match self.system {
                     SystemKind::Redis => self.apply(is),
                     _ => is_new.then_some(StoryEvent::Stored),
                 }
             }
-            NodeEvent::Committed { .. } => self.on_commit(is, frame),
-            NodeEvent::Applied {
+            Fact::Committed { .. } => self.on_commit(is, frame),
+            Fact::Applied {
                 index: last,
-                changes,
-            } if had && *last >= index => {
-                let is_object = matches!(
-                    self.recorded_story.topic,
-                    Topic::Write(Subject::Object(_), _)
-                );
+                changes_nothing,
+            } if had && last >= index => {
                 let story_event = self.apply(is)?;
-                Some(if is_object && changes.is_empty() {
+                Some(if self.is_object() && changes_nothing {
                     StoryEvent::Refused
                 } else {
                     story_event
                 })
             }
-            NodeEvent::Became { role, .. }
-                if (self.is_open() || self.is_unannounced()) && was != Some(*role) =>
-            {
-                match role {
-                    Role::Leader => {
-                        self.has_successor = true;
-                        // The log does not tell what a snapshot contains.
-                        (had || index >= is.first_index)
-                            .then_some(StoryEvent::Succeeded { has_entry: had })
-                    }
-                    _ if was == Some(Role::Leader) => Some(StoryEvent::SteppedDown),
-                    Role::Candidate if !self.has_successor => Some(StoryEvent::Stood(None)),
-                    _ => None,
-                }
+            _ if !self.is_open() && !self.is_unannounced() => None,
+            Fact::Won { .. } => {
+                self.has_successor = true;
+                // The log does not tell what a snapshot contains.
+                (had || index >= is.first_index).then_some(StoryEvent::Succeeded { has_entry: had })
             }
+            Fact::Stood { led: true, .. } | Fact::Followed { led: true, .. } => {
+                Some(StoryEvent::SteppedDown)
+            }
+            Fact::Stood { .. } if !self.has_successor => Some(StoryEvent::Stood(None)),
             _ => None,
         }
     }
@@ -341,10 +302,8 @@ impl Write {
         let (entry, _) = self.appended.as_ref()?;
         let decides = self.is_open() && self.system != SystemKind::Redis;
         if is.commit < entry.index() || !self.holders.contains(&is.node) {
-            // Terms never decrease along a log, so a later term at a lower index rules the entry out as well.
-            let rival = is.entry(is.commit.min(entry.index())).filter(|_| decides)?;
-            self.is_superseded =
-                rival != entry && (rival.index() == entry.index() || rival.term() > entry.term());
+            decides.then_some(())?;
+            self.is_superseded = rules_out(is, entry);
             return self.is_superseded.then_some(StoryEvent::Superseded);
         }
         if decides {
@@ -372,10 +331,8 @@ impl Write {
     }
 }
 
-fn topic(subject: Subject, node: NodeId, frame: &Frame) -> Option<Topic> {
-    if subject == Subject::Members
-        || matches!(&subject, Subject::Command(command) if command.starts_with("members "))
-    {
+fn topic(subject: Subject, is_change: bool, node: NodeId, frame: &Frame) -> Option<Topic> {
+    if is_change {
         return Some(Topic::Members(subject));
     }
     let key = subject.written_key()?;

@@ -3,7 +3,9 @@
 use std::rc::Rc;
 
 use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::stop::{Highlight, Meter, ReadStep, Stop};
+use glassraft_run::Frame;
 use glassraft_world::MessageKind;
 use glassraft_world::raft_log::LogEntry;
 
@@ -19,6 +21,33 @@ pub struct CaptionFocus {
 }
 
 impl CaptionFocus {
+    /// The focus of an outcome: the first write or read that it names.
+    #[must_use]
+    pub fn of_outcome(outcome: &Outcome, frame: &Frame) -> Self {
+        let named = outcome.findings.iter().find_map(|finding| match finding {
+            Finding::Writes { subjects, .. } => {
+                let subject = subjects.last()?;
+                let entries = frame.nodes.iter().filter_map(|node| {
+                    node.newest_entries()
+                        .find(|entry| Subject::of_entry(entry) == *subject)
+                });
+                Some(Self {
+                    index: entries
+                        .map(LogEntry::index)
+                        .max()
+                        .filter(|_| subjects.len() == 1),
+                    key: subject.written_key().map(Rc::from),
+                })
+            }
+            Finding::Read { result, .. } => Some(Self {
+                index: None,
+                key: Some(Rc::from(&result.key[..])),
+            }),
+            _ => None,
+        });
+        named.unwrap_or_default()
+    }
+
     /// The focus of a stop's own caption, or of the narrator's `sentence` about one of its events.
     #[must_use]
     pub fn of(stop: &Stop, sentence: Option<&Sentence>) -> Self {

@@ -98,9 +98,9 @@ fn play_steps(steps: &[Step], stage: &mut Stage<'_>, cast: &mut Cast) -> Result<
             Step::SplitVotes => split_votes(stage)?,
             Step::AddNewcomer => {
                 let node = newcomer(stage.run.frame()).ok_or(Obstacle::Unfit)?;
-                MembershipChange::Add(node, false).play(stage)?;
+                MembershipChange::Add(node, false).ask(stage)?;
             }
-            Step::RemoveLeader => MembershipChange::Remove(cast.leader).play(stage)?,
+            Step::RemoveLeader => MembershipChange::Remove(cast.leader).ask(stage)?,
         }
     }
     Ok(())

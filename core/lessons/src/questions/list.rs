@@ -6,7 +6,7 @@ use glassraft_world::SystemKind;
 
 use super::outcome::Preparation;
 use super::voters::Need::{
-    self, Connections, Crashed, Cut, Leader, Not, OtherDelay, OtherLoss, OtherTimeouts,
+    self, Answering, Connections, Crashed, Cut, Leader, Not, OtherDelay, OtherLoss, OtherTimeouts,
     OtherTiming, Outnumbered, Outsider, OwnEntry, Paused, PlainElections, Removable, Room, Running,
     Spare, Steady, SyncsFirst, System, Value, Working,
 };
@@ -28,7 +28,7 @@ pub(super) enum Step {
     Tell(Preparation),
     /// Delays as many of two candidates' requests as it takes for neither to win.
     SplitVotes,
-    /// These two change the members of etcd as soon as it accepts that.
+    /// These two change the members of etcd as soon as it accepts that, or show its refusal.
     AddNewcomer,
     RemoveLeader,
 }
@@ -225,7 +225,7 @@ questions! {
     /// The timeouts become shorter than the time between two heartbeats.
     ShortTimeouts, "short-timeouts", [Steady, Working(2)], [Line("election-timeout all 50ms..100ms")];
     /// A node joins the cluster.
-    AddNode, "add-node", [Steady, Room, WHOLE], [
+    AddNode, "add-node", [Answering, Room], [
         If(ETCD, &[AddNewcomer]),
         If(RAFT, &[
             OWN_ENTRY,
@@ -244,12 +244,15 @@ impl WhatIf {
     /// Whether its script is only lines, which work in every system and can be sent to a live cluster.
     #[must_use]
     pub fn is_portable(self) -> bool {
-        !self.needs().iter().any(|need| matches!(need, Steady))
+        !self
+            .needs()
+            .iter()
+            .any(|need| matches!(need, Steady | Answering))
     }
 
     pub(super) fn needs_leader(self) -> bool {
         self.needs()
             .iter()
-            .any(|need| matches!(need, Steady | Leader))
+            .any(|need| matches!(need, Steady | Answering | Leader))
     }
 }

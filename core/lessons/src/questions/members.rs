@@ -62,6 +62,20 @@ impl MembershipChange {
         Ok(last + HEALTH_INTERVAL_US + 1)
     }
 
+    /// Makes the change, or lets etcd refuse it.
+    pub(super) fn ask(self, stage: &mut Stage<'_>) -> Result<(), Obstacle> {
+        if self.accepted_at(stage.run).is_ok() {
+            return self.play(stage);
+        }
+        let first = stage.run.action_count();
+        let refusal = stage.type_line(&self.line());
+        if stage.run.action_count() == first {
+            refusal
+        } else {
+            Ok(())
+        }
+    }
+
     /// Makes the change. A new node starts only after it has become a member.
     pub(super) fn play(self, stage: &mut Stage<'_>) -> Result<(), Obstacle> {
         stage.settle()?;

@@ -6,6 +6,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, MAX_NODES, Micros, NodeId, NodeOptions};
+use glassraft_explanation::quorum::with_quorum;
 use glassraft_run::{Frame, LinkOverride, NodeFrame, NodeState};
 use glassraft_world::{DurationRange, Setup, SystemKind};
 
@@ -22,6 +23,8 @@ pub(super) enum Need {
     System(SystemKind),
     /// It is etcd or the paper's Raft, and a majority will elect a leader and keep it.
     Steady,
+    /// It is steady, or it is etcd without any quorum, which answers a change of its members with a refusal.
+    Answering,
     /// It is steady, or a leader of another system or with changed rules is running.
     Leader,
     /// This many voters work together.
@@ -34,9 +37,9 @@ pub(super) enum Need {
     SyncsFirst,
     /// The timeouts are the default ones, and there are no pre-votes.
     PlainElections,
-    /// A node can be added.
+    /// A node can be added, unless etcd refuses.
     Room,
-    /// A working voter can be removed.
+    /// A working voter can be removed, unless etcd refuses.
     Removable,
     /// In the paper's Raft, a running node is no member.
     Outsider,
@@ -105,6 +108,12 @@ impl<'a> ConnectedVoters<'a> {
                     && !self.working.is_empty()
                     && frame.raft_settings().broken().is_empty()
             }
+            Need::Answering => {
+                self.has(Need::Steady)
+                    || system == SystemKind::Etcd
+                        && nodes.any(|own| is_up(own))
+                        && with_quorum(frame).is_empty()
+            }
             Need::Leader => {
                 let has_majority = if self.is_raft() {
                     !self.working.is_empty()
@@ -131,11 +140,13 @@ impl<'a> ConnectedVoters<'a> {
                     && frame.given_timeouts(own.node).is_none()
             }),
             Need::Room if system == SystemKind::Raft => {
-                self.has(Need::Outsider) || self.can_shrink()
+                if self.has(Need::Outsider) {
+                    !self.has(Need::Cut)
+                } else {
+                    self.can_shrink()
+                }
             }
-            Need::Room => {
-                newcomer(frame).is_some() && (self.members.voters.len() == 1 || self.can_shrink())
-            }
+            Need::Room => newcomer(frame).is_some(),
             Need::Outsider => self.outsider().is_some(),
             Need::Value => frame
                 .leader()
@@ -158,7 +169,9 @@ impl<'a> ConnectedVoters<'a> {
             Need::OtherTiming => [Need::OtherTimeouts, Need::OtherDelay, Need::OtherLoss]
                 .into_iter()
                 .any(|part| self.has(part)),
-            Need::Removable => self.can_shrink(),
+            Need::Removable => {
+                self.can_shrink() || system == SystemKind::Etcd && self.members.voters.len() > 1
+            }
         }
     }
 

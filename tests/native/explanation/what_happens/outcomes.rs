@@ -3,6 +3,7 @@
 use glassraft_base::etcd_api::Response;
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::Subject;
+use glassraft_explanation::quorum::reaches;
 use glassraft_lessons::fresh_values::fresh_values;
 use glassraft_lessons::questions::{Arrangement, WhatIf, first_key};
 use glassraft_run::check::RunObserver;
@@ -54,7 +55,28 @@ pub(super) fn check(question: WhatIf, run: &mut Run) -> Result<(), String> {
         observer.catch_up(run.trace()).is_ok(),
         observer.violations() == 0
     );
+    if matches!(question, WhatIf::AddNode | WhatIf::RemoveLeader)
+        && is_rightly_refused(run, &aftermath.before)
+    {
+        return Ok(());
+    }
     Ok(aftermath.check_faults(question)?)
+}
+
+/// Whether etcd has refused a membership change at a node that reaches too few voters to spare one.
+fn is_rightly_refused(run: &Run, before: &Frame) -> bool {
+    run.trace().since(EventId(before.events)).any(|(_, event)| {
+        let EventKind::Responded { node, result, .. } = &event.kind else {
+            return false;
+        };
+        let voters = &before.nodes[node.index()].configuration.voters;
+        result.is_err()
+            && voters
+                .iter()
+                .filter(|voter| reaches(before, *node, **voter))
+                .count()
+                <= voters.len().div_ceil(2)
+    })
 }
 
 fn count(frame: &Frame, fits: impl Fn(&NodeFrame) -> bool) -> usize {

@@ -25,6 +25,7 @@ mod log;
 pub mod menu;
 mod narrated;
 mod notice;
+pub mod outcome;
 pub mod panel;
 pub mod paper;
 pub mod plan;

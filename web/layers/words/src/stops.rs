@@ -11,7 +11,7 @@ use glassraft_world::Setup;
 
 use crate::narrated::sentence;
 use crate::texts::{Phrase, Voice, clients, list, phrase, stops, whole_paper};
-use crate::{actions, keyed, raft, shared};
+use crate::{actions, keyed, outcome, raft, shared};
 
 /// All that has happened at a stop.
 pub fn caption(voice: Voice, setup: &Setup, stop: &Stop) -> Phrase {
@@ -66,6 +66,10 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Pending(write, Tally { count, of }) => {
             phrase!(stops::Pending, voice, entry = named(write), count, of)
         }
+        Highlight::Tampered(message) => outcome::tampered(message),
+        Highlight::SenderDown(sender) => stops::sender_down(voice, *sender),
+        Highlight::HandedOver(leader) => stops::handed_over(voice, *leader),
+        Highlight::Reunited(nodes) => stops::reunited(voice, list(nodes.iter().copied())),
         Highlight::NoLeader => stops::no_leader(voice, node),
         Highlight::Unreachable(leader) => phrase!(stops::Unreachable, voice, node, leader),
         &Highlight::Outnumbered(Tally { count, of }) => {
@@ -237,13 +241,13 @@ fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
     }
 }
 
-fn found_with_key(voice: Voice, reading: &ReadResult) -> Phrase {
+pub(super) fn found_with_key(voice: Voice, reading: &ReadResult) -> Phrase {
     let newer = reading.newer.as_ref().and_then(|(_, held)| held.as_deref());
     let values = Vec::from_iter(reading.value.as_deref().into_iter().chain(newer));
     keyed::held(found(voice, reading), &reading.key, &values)
 }
 
-fn found(voice: Voice, reading: &ReadResult) -> Phrase {
+pub(super) fn found(voice: Voice, reading: &ReadResult) -> Phrase {
     let result = match &reading.value {
         Some(read) => phrase!(
             clients::Finds,

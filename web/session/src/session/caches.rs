@@ -1,13 +1,14 @@
 //! What views and queries remember between two calls, because finding it reads much of the trace.
 
-use std::cell::RefCell;
+use std::cell::{RefCell, RefMut};
 use std::ops::Range;
 use std::rc::Rc;
 
+use glassraft_explanation::outcome::Outcomes;
 use glassraft_explanation::sequence::{Chart, Recorder};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_run::check::{Explanation, RunObserver, explain, to_explain};
-use glassraft_run::{BranchId, Branches, EventFilter};
+use glassraft_run::{BranchId, Branches, EventFilter, Run};
 use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
@@ -23,8 +24,8 @@ type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
 /// Each cache notices by itself that another branch is active. Ids of branches are unique only within a run, so another
 /// run needs new caches.
 ///
-/// Queries have only a shared reference to the session, so the caches are cells. No method returns a borrow of a cell or
-/// calls back while it holds one, so none can be borrowed twice.
+/// Queries have only a shared reference to the session, so the caches are cells. No borrow of a cell leaves this file, and
+/// no method calls back while it holds one, so none can be borrowed twice.
 #[derive(Default)]
 pub(super) struct Caches {
     event_list: RefCell<Option<EventList>>,
@@ -98,6 +99,30 @@ impl Caches {
         self.stories.borrow().as_ref()?.1.continued(story, events)
     }
 
+    /// The stories of the active branch, which have seen at least its first `events` events.
+    fn stories(&self, branch: BranchId, run: &Run, events: u64) -> RefMut<'_, Stories> {
+        let mut cached = self.stories.borrow_mut();
+        if cached.take_if(|(of, _)| *of != branch).is_some() {
+            self.insight.take();
+        }
+        let mut stories = RefMut::map(cached, |slot| {
+            &mut slot.get_or_insert_with(|| (branch, Stories::new(run))).1
+        });
+        stories.read(run, events);
+        stories
+    }
+
+    /// Their outcomes.
+    pub(super) fn outcomes(&mut self, branch: BranchId, run: &Run, events: u64) -> &Outcomes {
+        drop(self.stories(branch, run, events));
+        let (_, stories) = self
+            .stories
+            .get_mut()
+            .as_ref()
+            .expect("they were just read");
+        stories.outcomes()
+    }
+
     /// What explains the shown moment. During the animation of a step, it is still about the moment before.
     pub(super) fn insight(
         &self,
@@ -107,18 +132,15 @@ impl Caches {
         is_lesson: bool,
     ) -> Rc<Insight> {
         let (branch, run) = (branches.active(), branches.run());
-        let (mut cached, mut last) = (self.stories.borrow_mut(), self.insight.borrow_mut());
-        if cached.take_if(|(of, _)| *of != branch).is_some() {
-            *last = None;
-        }
-        let (_, stories) = cached.get_or_insert_with(|| (branch, Stories::new(run)));
+        let stories = self.stories(branch, run, playback.frame().events);
+        let mut last = self.insight.borrow_mut();
         let previous = last.take_if(|_| !stepping.is_gliding());
         Rc::clone(last.get_or_insert_with(|| {
             Rc::new(Insight::new(
                 run,
                 playback,
                 stepping.has_stepped(),
-                stories,
+                &stories,
                 previous.as_deref(),
                 is_lesson,
             ))

@@ -34,6 +34,8 @@ pub enum SessionCommand {
     Step,
     /// Pause, and show the previous event of the chosen kind.
     StepBack,
+    /// Pause, and show what has come of the last action.
+    SkipToOutcome,
     SetStepKind(StepKind),
     /// Shows the same moment in another view.
     ShowPicture(Picture),
@@ -64,6 +66,8 @@ pub enum SessionCommand {
     StartRunWith(Rc<Setup>),
     /// Start a run with the default settings and a new seed. The present one is kept.
     StartFresh,
+    /// The same with this many nodes.
+    StartFreshWith(u8),
     /// The same with this system.
     StartFreshOn(SystemKind),
     /// Open the run of the page's address.

@@ -53,6 +53,7 @@ impl Properties {
                 ..ON_RUN
             },
             C::NextPause
+            | C::SkipToOutcome
             | C::Learn(LearnCommand::RestartTask)
             | C::ToggleNode(_)
             | C::Act(_)
@@ -97,6 +98,7 @@ impl Properties {
             | C::StartRun(_)
             | C::StartRunWith(_)
             | C::StartFresh
+            | C::StartFreshWith(_)
             | C::StartFreshOn(_)
             | C::OpenFound(_)
             | C::OpenFile(_)

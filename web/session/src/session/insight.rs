@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::stop::{Acknowledgement, Stop};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_explanation::survival::NoReturn;
@@ -21,6 +22,10 @@ pub struct Insight {
     pub subject: Option<Rc<Stop>>,
     /// The subject, if the shown moment is exactly its end.
     pub stop: Option<Rc<Stop>>,
+    /// The outcome, if it is the caption. There is no subject then.
+    pub outcome: Option<Rc<Outcome>>,
+    /// Whether there is one to skip to.
+    pub awaits_outcome: bool,
     /// Whether the nodes were started from a table, and none has taken a step since.
     pub shows_table: bool,
     /// Whether the user has taken a step in this run.
@@ -36,12 +41,11 @@ impl Insight {
         run: &Run,
         playback: &Playback,
         has_stepped: bool,
-        stories: &mut Stories,
+        stories: &Stories,
         previous: Option<&Self>,
         is_lesson: bool,
     ) -> Self {
         let events = playback.frame().events;
-        stories.read(run, events);
         let around = |id: EventId| {
             let known = previous.and_then(|last| last.subject.clone());
             known
@@ -62,11 +66,19 @@ impl Insight {
                 .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
             around(EventId(caption.events.checked_sub(1)?))
         };
-        let (story, others) = stories.around(events);
+        let outcome = playback
+            .picture()
+            .captions
+            .outcome()
+            .filter(|_| stop.is_none())
+            .cloned();
+        let (story, others) = stories.around(outcome.as_ref().map_or(events, |told| told.events));
         Self {
             story,
             others,
-            subject: stop.clone().or_else(narrated),
+            subject: stop.clone().or_else(narrated).filter(|_| outcome.is_none()),
+            awaits_outcome: playback.picture().brevity.is_some() && outcome.is_none(),
+            outcome,
             stop,
             shows_table: playback.picture().shows_table(),
             has_stepped,

@@ -36,7 +36,9 @@ mod actions;
 mod arranging;
 mod background;
 mod branches;
+mod brevity;
 mod caches;
+mod caption_text;
 mod captions;
 mod class;
 mod command;
@@ -68,6 +70,7 @@ mod moments_chart;
 mod narration;
 mod open_trace;
 mod origin;
+mod outcomes;
 mod pace;
 mod picture;
 mod playback;
@@ -99,7 +102,7 @@ mod wait;
 mod work;
 mod workloads;
 
-pub use captions::READING_MS;
+pub use captions::{READING_MS, reading_ms};
 pub use class::ClassCommand;
 pub use command::{
     AssignmentCommand, ExperimentCommand, LearnCommand, SessionCommand, TraceCommand,

@@ -7,14 +7,18 @@
 use std::rc::Rc;
 
 use glassraft_base::{Micros, Role, TimerKind};
+use glassraft_explanation::quorum::{has_quorum, reaches};
 use glassraft_run::{Frame, InFlightMessage, NodeFrame, Trace};
-use glassraft_world::{EventId, EventKind, NodeEvent, Setup, SystemKind};
+use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet, Setup, SystemKind};
 
 /// The longest wait for a timer, in ms of real time.
 const LONGEST_WAIT_MS: f64 = 2_000.0;
 
 /// Heartbeats fly this much faster than other messages.
 const HEARTBEATS: f64 = 3.0;
+
+/// All messages fly this much slower while an important caption waits for its turn.
+const READING: f64 = 5.0;
 
 /// Virtual time per real time while a client, a lease or a command waits, at most.
 const WAITING: f64 = 2.5;
@@ -38,6 +42,25 @@ fn flight_us(setup: &Setup) -> f64 {
 /// The virtual time per real time if a message flies for `flight_ms`.
 fn while_flying(setup: &Setup, flight_ms: f64) -> f64 {
     flight_us(setup) / (flight_ms * 1_000.0)
+}
+
+/// The same while the run waits for its captions. It creeps on, so that it does not seem to have paused.
+pub(super) fn while_reading(setup: &Setup, flight_ms: f64) -> f64 {
+    while_flying(setup, flight_ms * READING)
+}
+
+/// Whether a message is not worth slowing down for, because it will not arrive or belongs to an election that cannot be won.
+fn is_futile(frame: &Frame, packet: &Packet) -> bool {
+    !reaches(frame, packet.from, packet.to)
+        || match packet.kind {
+            MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
+                !has_quorum(frame, packet.from)
+            }
+            MessageKind::VoteResponse | MessageKind::PreVoteResponse => {
+                !has_quorum(frame, packet.to)
+            }
+            _ => false,
+        }
 }
 
 /// Waits are shorter if messages are fast, too.
@@ -67,6 +90,9 @@ pub(super) fn of_frame(
         .in_flight
         .iter()
         .filter(is_moving)
+        .filter(|message| {
+            !(setup.system_kind().has_raft_log() && is_futile(frame, &message.packet))
+        })
         .filter(|message| frame.news(&message.packet).is_some());
     let flight_us = |message: &InFlightMessage| message.arrives_at.unwrap_or(0) - message.sent_at;
     if let Some(longest_us) = moving.map(flight_us).max() {

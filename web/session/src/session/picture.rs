@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::Narrator;
+use glassraft_explanation::narration::{Narrator, describe};
+use glassraft_explanation::stop::Tampered;
 use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
-use crate::browser;
-
+use super::brevity::{Brevity, Weight};
 use super::captions::{Caption, CaptionScheduler};
 use super::narration::quiet_caption;
 use super::replies::{ClientReply, MAX_REPLIES, REPLY_SHOWN_US};
@@ -25,6 +25,10 @@ pub(super) struct Picture {
     pub(super) replies: Rc<VecDeque<ClientReply>>,
     pub(super) steps: RaftStepTracker,
     narrator: Narrator,
+    /// The real time for which the run has played, in ms.
+    pub(super) clock_ms: f64,
+    /// `None` unless the captions lead to an outcome.
+    pub(super) brevity: Option<Brevity>,
 }
 
 impl Picture {
@@ -37,6 +41,8 @@ impl Picture {
             replies: Rc::default(),
             steps: RaftStepTracker::default(),
             narrator: Narrator::default(),
+            clock_ms: 0.0,
+            brevity: None,
         }
     }
 
@@ -59,14 +65,28 @@ impl Picture {
             }
             replies.push_back(reply);
         }
-        if let Some(sentence) = self.narrator.narrate(event, &before, &self.frame) {
+        let tampered = || {
+            self.brevity
+                .as_ref()
+                .and_then(|_| Tampered::of(trace, event, &before))
+                .map(|_| describe(event))
+        };
+        let narrated = self.narrator.narrate(event, &before, &self.frame);
+        if let Some(sentence) = tampered().or(narrated) {
+            let weight = self.brevity.as_mut().map_or(Weight::Usual, |brevity| {
+                brevity.weigh(&sentence, &before, &self.frame)
+            });
             let caption = Caption {
                 sentence,
                 at: event.at,
                 events: self.frame.events,
+                is_essential: weight == Weight::Essential,
             };
-            self.captions
-                .push(caption, browser::now_ms(), force_caption);
+            if weight == Weight::Minor && !force_caption {
+                self.captions.push_minor(caption);
+            } else {
+                self.captions.push(caption, self.clock_ms, force_caption);
+            }
         }
     }
 
@@ -118,15 +138,18 @@ impl Picture {
     /// sentence about the whole cluster.
     pub(super) fn update_caption(&mut self, system: SystemKind) {
         let newest = self.captions.newest().cloned();
-        if let Some(quiet) = quiet_caption(&self.frame, self.now, system, newest.as_deref()) {
-            self.captions.push(quiet, browser::now_ms(), false);
+        if self.brevity.is_none()
+            && let Some(quiet) = quiet_caption(&self.frame, self.now, system, newest.as_deref())
+        {
+            self.captions.push(quiet, self.clock_ms, false);
         }
-        self.captions.update(browser::now_ms());
+        self.captions.update(self.clock_ms);
     }
 
     /// Shows another moment.
     pub(super) fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
         self.narrator = Narrator::at(&frame);
+        self.brevity = None;
         self.frame = frame;
         debug_assert!(self.frame.at <= now);
         self.now = now;

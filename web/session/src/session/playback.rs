@@ -5,13 +5,13 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_console::ConditionWait;
 use glassraft_explanation::narration::{Sentence, describe, describe_message_step};
+use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::stop::arrival;
 use glassraft_run::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_share::Position;
 use glassraft_world::promises::Promise;
 use glassraft_world::{Event, EventId, SystemKind};
 
-use crate::browser;
 use crate::model::CommandError;
 
 use super::captions::Caption;
@@ -31,6 +31,8 @@ pub(super) struct Playback {
     copy: Option<Box<Replay>>,
     /// Whether the moments are the pictures of a video.
     is_filmed: bool,
+    /// Whether the run plays towards an outcome, so that its captions may lag behind it.
+    is_narrated: bool,
 }
 
 impl Playback {
@@ -42,6 +44,7 @@ impl Playback {
             wait: Wait::default(),
             copy: None,
             is_filmed: false,
+            is_narrated: false,
         }
     }
 
@@ -85,7 +88,7 @@ impl Playback {
     /// The last event, if no time has passed since. A video only passes through such moments.
     pub(super) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
-        last.filter(|_| self.now() == self.frame().at && !self.is_filmed)
+        last.filter(|_| self.now() == self.frame().at && !self.is_filmed && !self.is_narrated)
     }
 
     pub(super) fn wait(&self) -> &Wait {
@@ -104,6 +107,41 @@ impl Playback {
     /// Shows the next caption, if the present one was shown long enough.
     pub(super) fn update_caption(&mut self, system: SystemKind) {
         self.picture.update_caption(system);
+    }
+
+    /// Lets real time pass for the captions.
+    pub(super) fn pass(&mut self, passed_ms: f64) {
+        self.picture.clock_ms += passed_ms;
+    }
+
+    pub(super) fn set_reading_ms(&mut self, reading_ms: f64) {
+        self.picture.captions.reading_ms = reading_ms;
+    }
+
+    /// Tells the captions which outcome holds, or that they lead to one.
+    pub(super) fn conclude(
+        &mut self,
+        holding: Option<Rc<Outcome>>,
+        is_awaited: bool,
+        is_playing: bool,
+    ) {
+        let picture = &mut self.picture;
+        let is_brief = is_awaited || holding.is_some();
+        picture.brevity = is_brief.then(|| picture.brevity.take().unwrap_or_default());
+        self.is_narrated = is_brief && is_playing;
+        if self.is_narrated {
+            picture.captions.play_on(picture.clock_ms, !self.live);
+        }
+        picture.captions.conclude(
+            holding.filter(|_| !self.is_filmed),
+            picture.clock_ms,
+            is_playing,
+        );
+    }
+
+    /// Whether the run has to wait until the captions on the way to an outcome have been read.
+    pub(super) fn awaits_reader(&self) -> bool {
+        self.picture.brevity.is_some() && self.picture.captions.is_behind(self.picture.clock_ms)
     }
 
     /// Jumps to a frame, at its own time if `at` is `None`. This ends any wait.
@@ -149,6 +187,7 @@ impl Playback {
             sentence: Sentence::Elected { node, term },
             at: 0,
             events: 0,
+            is_essential: false,
         });
         if leader(&reported) == leader(&self.picture.frame) {
             self.picture.frame = reported;
@@ -263,8 +302,11 @@ impl Playback {
                 sentence,
                 at,
                 events: end,
+                is_essential: false,
             };
-            self.picture.captions.push(caption, browser::now_ms(), true);
+            self.picture
+                .captions
+                .push(caption, self.picture.clock_ms, true);
         }
     }
 

@@ -8,6 +8,7 @@ use glassraft_world::promises::Verdict;
 use crate::browser;
 use crate::model::{CommandError, Notice, Speed};
 
+use super::captions::is_for_class;
 use super::pace::{self, whole_us};
 use super::playback::repeat;
 use super::playback::replay_target;
@@ -33,6 +34,7 @@ impl Session {
         deadline_ms: f64,
     ) -> Result<(), CommandError> {
         let over_budget = || browser::now_ms() >= deadline_ms;
+        self.playback.pass(passed_ms);
         if self.is_busy() {
             return self.continue_work(over_budget);
         }
@@ -55,12 +57,21 @@ impl Session {
             speed
         };
         let start = self.playback.now();
+        let events = self.playback.frame().events;
+        let awaits_time = self
+            .outcomes()
+            .is_some_and(|all| all.is_waiting(events, start));
+        let awaits_reader = is_for_class(speed) && self.playback.awaits_reader();
         let passed_us = speed.flight_ms().map(|flight_ms| {
-            let is_waited_for = self.console.advances_time()
+            let is_waited_for = awaits_time
+                || self.console.advances_time()
                 || self.playback.wait().is_waiting()
                 || self.coursework.task_waits(self.playback.now());
             let pace = self.lesson_pace(flight_ms).unwrap_or_else(|| {
                 let frame = self.playback.frame();
+                if awaits_reader {
+                    return pace::while_reading(self.setup(), flight_ms);
+                }
                 pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
             });
             whole_us(passed_ms * 1_000.0 * pace).max(1)

@@ -74,6 +74,9 @@ impl Session {
     }
 
     pub(super) fn step(&mut self, by: StepBy) -> Result<(), CommandError> {
+        if self.step_towards_outcome(by)? {
+            return Ok(());
+        }
         let driver = if self.follows() {
             Driver::Process
         } else if self.scripted().is_some() {
@@ -85,6 +88,9 @@ impl Session {
     }
 
     pub(super) fn step_back(&mut self, by: StepBy) -> Result<(), CommandError> {
+        if self.step_back_at_outcome(by)? {
+            return Ok(());
+        }
         self.take_step(|stepping, parts| Ok(stepping.back(parts, by)))
     }
 

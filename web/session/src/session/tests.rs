@@ -121,6 +121,7 @@ fn each_caption_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
             sentence,
             at,
             events,
+            is_essential: false,
         });
     });
     let mut scheduler = CaptionScheduler::default();

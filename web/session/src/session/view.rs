@@ -16,7 +16,7 @@ use glassraft_run::{
 };
 use glassraft_share::RunStart;
 use glassraft_world::promises::Promise;
-use glassraft_world::{EventId, Setup};
+use glassraft_world::{EventId, Setup, SystemKind};
 
 use crate::browser;
 use crate::model::{
@@ -281,6 +281,20 @@ impl View {
     pub fn typed_question(&self) -> Option<&str> {
         let entry = self.entries.last()?;
         reads_like_question(entry).then_some(&entry.line)
+    }
+
+    /// Whether stories end with an outcome in this system.
+    pub fn has_outcomes(&self) -> bool {
+        matches!(
+            self.setup.system_kind(),
+            SystemKind::Etcd | SystemKind::Raft
+        )
+    }
+
+    /// Whether there is an outcome to skip to.
+    pub fn can_skip(&self) -> bool {
+        self.throttled.insight.awaits_outcome
+            || self.outcome().is_some() && self.throttled.running_question.is_some()
     }
 
     /// Whether nothing was done since a clean start.

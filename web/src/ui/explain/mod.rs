@@ -43,6 +43,7 @@ pub(crate) fn Explain() -> Html {
             view.language,
         )
     });
+    let (has_outcomes, can_skip) = use_view(|view| (view.has_outcomes(), view.can_skip()));
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {
         <div class="explain" data-testid="explain">
@@ -60,9 +61,15 @@ pub(crate) fn Explain() -> Html {
                     <div class="rules"><InForce /></div>
                     <AllQuestions />
                 }
-                <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
-                    { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
-                </button>
+                <div class="onwards">
+                    <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
+                        { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
+                    </button>
+                    if has_outcomes {
+                        <button type="button" data-testid="skip-to-outcome" aria-disabled={(!can_skip).to_string()}
+                            onclick={store.on_click(SessionCommand::SkipToOutcome)}>{ texts::outcomes::skip() }</button>
+                    }
+                </div>
             }
         </div>
     }
@@ -138,7 +145,7 @@ fn Parts() -> Html {
                         }
                     </div>
                 }
-                if has_rules {
+                if has_rules && (*is_open || calm.outcome.is_none()) {
                     <div class="rules" data-testid="rules">
                         if *is_open {
                             { deciding_rule(&view, &calm, false) }

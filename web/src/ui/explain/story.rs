@@ -7,8 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, use_store, use_view};
-use crate::texts::write_story;
+use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::texts::{outcomes, write_story};
 use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{phrase_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
@@ -29,6 +29,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             has_several_keys(&view.throttled.frame),
         )
     });
+    let outcome = use_view(View::outcome_caption);
     // The user's choice holds until the run turns to another story.
     let (choice, told) = (
         use_state_eq(|| None),
@@ -52,13 +53,25 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     let others = html! {
         <div class="others" role="group" aria-label={write_story::others()} data-testid="other-stories">{ for links }</div>
     };
+    let ending = outcome
+        .filter(|_| shown == props.story.as_ref())
+        .map(|told| told.text());
+    let last_line = ending.as_ref().map(|told| {
+        html! {
+            <li class="outcome latest" aria-current="step" data-testid="outcome">{ told }</li>
+        }
+    });
     let latest = shown
         .iter()
         .flat_map(|story| &story.lines)
-        .max_by_key(|line| line.event);
-    use_effect_with((list.clone(), latest.cloned()), |(list, _)| {
-        show_present(list);
-    });
+        .max_by_key(|line| line.event)
+        .filter(|_| ending.is_none());
+    use_effect_with(
+        (list.clone(), latest.cloned(), ending.clone()),
+        |(list, ..)| {
+            show_present(list);
+        },
+    );
     let Some(Story {
         topic,
         lines,
@@ -66,7 +79,16 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         ..
     }) = shown
     else {
-        return html! { <div class="story"><p class="part">{ write_story::no_story() }</p>{ others }</div> };
+        return html! {
+            <div class="story">
+                if let Some(line) = last_line {
+                    <h2>{ outcomes::title() }</h2><ol>{ line }</ol>
+                } else {
+                    <p class="part">{ write_story::no_story() }</p>
+                }
+                { others }
+            </div>
+        };
     };
     let past = |line: &Line| {
         let (store, event) = (store.clone(), line.event);
@@ -85,7 +107,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             </li>
         }
     };
-    let future = ahead.iter().map(|step| html! {
+    let future = ahead.iter().filter(|_| ending.is_none()).map(|step| html! {
         <li class="ahead" data-step={format!("{step:?}")}>
             <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }
         </li>
@@ -96,7 +118,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             if let Topic::Write(_, Some(command)) = topic {
                 <code class="kubectl">{ words_html(command) }</code>
             }
-            <ol ref={list}><>{ for lines.iter().map(past) }</><>{ for future }</></ol>
+            <ol ref={list}><>{ for lines.iter().map(past) }</><>{ for future }</>{ last_line }</ol>
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
             { others }
         </div>

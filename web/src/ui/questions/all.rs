@@ -1,9 +1,11 @@
 //! All questions that fit the moment, by subject and with their keys.
 
 use glassraft_lessons::questions::{Arrangement, WhatIf};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::model::{FormSubject, ManualPage};
+use crate::browser;
+use crate::model::{FormSubject, ManualPage, PageView};
 use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
 use crate::texts::{questions, timing};
 use crate::ui::form::Form;
@@ -118,6 +120,28 @@ pub(crate) fn KeyedQuestions() -> Html {
     }
 }
 
+/// The largest cluster in which each node has a key that crashes it.
+const MAX_OFFERED_NODES: u8 = 9;
+
+/// Present has no header in which to choose the size of the cluster.
+#[component]
+fn Sizes() -> Html {
+    let store = use_store();
+    let is_offered = use_view(|view| {
+        view.page == PageView::Presenting && view.setup.system_kind() != SystemKind::Maelstrom
+    });
+    let sizes = (1..=MAX_OFFERED_NODES).map(|nodes| html! {
+        <button type="button" data-testid={format!("size-{nodes}")} onclick={store.on_click(SessionCommand::StartFreshWith(nodes))}>
+            { nodes }
+        </button>
+    });
+    html! {
+        if is_offered && !browser::is_served_live() {
+            <div class="sizes" role="group" aria-label={questions::new_size()}>{ questions::new_size() }{ for sizes }</div>
+        }
+    }
+}
+
 #[component]
 pub(crate) fn QuestionsDialog() -> Html {
     let open = use_view(View::lists_questions);
@@ -126,6 +150,7 @@ pub(crate) fn QuestionsDialog() -> Html {
     html! {
         <Dialog {open} on_close={on_close.clone()} title={questions::title()} test_id="what-if" manual={ManualPage::Questions}>
             <KeyedQuestions />
+            <Sizes />
             <h3>{ timing::title() }</h3>
             <Form subject={FormSubject::Timing} on_done={on_close} />
         </Dialog>

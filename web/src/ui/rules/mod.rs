@@ -8,4 +8,4 @@ mod shown;
 pub(crate) use catalogue::{Catalogue, InForce};
 pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
 pub(crate) use panel::{RulesPanel, deciding_rule, plain_rule};
-pub(crate) use shown::{Explained, rule_caption, stop_caption};
+pub(crate) use shown::{Explained, rule_caption};

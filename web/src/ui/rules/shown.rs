@@ -10,7 +10,7 @@ use glassraft_run::RaftStep;
 use crate::session::{Insight, LessonView, View};
 use crate::texts::raft_rules;
 use crate::words::raft::{Reasoning, explain, explain_stop};
-use crate::words::{Phrase, keyed, stops};
+use crate::words::{Phrase, keyed};
 
 /// The rule that has decided the latest step is often the answer, or leads straight to it.
 pub(super) fn is_question_open(view: &View) -> bool {
@@ -29,7 +29,7 @@ impl<'a> Explained<'a> {
     pub(crate) fn of(view: &'a View, insight: &'a Insight) -> Option<Self> {
         let latest = || view.throttled.step.as_deref().map(Self::Step);
         let shows_steps = view.picture == Picture::Logs || view.throttled.lesson.is_some();
-        if insight.stop.is_none() && shows_steps {
+        if insight.stop.is_none() && insight.outcome.is_none() && shows_steps {
             return latest();
         }
         insight
@@ -57,30 +57,6 @@ pub(super) fn reasoning(view: &View, insight: &Insight) -> Option<Reasoning> {
     )
 }
 
-/// The caption of the present stop. Some stops keep theirs while the run plays on, because no single event tells the point.
-pub(crate) fn stop_caption(view: &View) -> Option<Phrase> {
-    let lasts = |stop: &&Stop| {
-        view.throttled.lesson.is_none()
-            && stop.events.end <= view.frame.events
-            && stop.highlights.iter().any(|highlight| {
-                matches!(
-                    highlight,
-                    Highlight::Actions(_)
-                        | Highlight::Restarted
-                        | Highlight::Unreachable(_)
-                        | Highlight::Outnumbered(_)
-                        | Highlight::Abandoned(_)
-                        | Highlight::SplitVote(_)
-                        | Highlight::Found(_)
-                )
-            })
-    };
-    let stop = view
-        .stop()
-        .or(view.throttled.insight.subject.as_deref().filter(lasts))?;
-    Some(stops::caption(view.voice, &view.setup, stop))
-}
-
 /// Whether the sentence about a stop's step of Raft says what matters, in the terms of the Logs view.
 fn is_told_by_step(stop: &Stop) -> bool {
     let has_run = stop.was.role().is_some() && stop.is.role().is_some();
@@ -102,7 +78,10 @@ fn is_told_by_step(stop: &Stop) -> bool {
 /// The latest step, unless the narrator has something later to tell.
 pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
     let throttled = &view.throttled;
-    let step = throttled.step.as_ref()?;
+    let step = throttled
+        .step
+        .as_ref()
+        .filter(|_| view.outcome().is_none())?;
     let caption = throttled.caption.as_deref();
     let has_just_ended = step.events.end == throttled.frame.events && step.at == throttled.now;
     let is_overtaken = caption.is_some_and(|caption| {
@@ -115,7 +94,7 @@ pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
 pub(crate) fn rule_caption(view: &View) -> Option<Phrase> {
     let is_worded = view.picture == Picture::Logs && view.stop().is_none_or(is_told_by_step);
     let Some(step) = present_step(view).filter(|_| is_worded) else {
-        return stop_caption(view);
+        return view.stop_caption();
     };
     let caption = view.throttled.caption.as_deref();
     // The narrator knows why a node went down or started, and what follows from that for the cluster. It does not know

@@ -108,6 +108,10 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "view-logs" => picture(Picture::Logs),
         "view-sequence" => picture(Picture::Sequence),
         "play" => Ok(SessionCommand::TogglePlay),
+        "outcome" => view
+            .can_skip()
+            .then_some(SessionCommand::SkipToOutcome)
+            .ok_or(Needless),
         "faster" => speed(1),
         "slower" => speed(-1),
         "undo" => run

@@ -8,7 +8,6 @@ use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::caption::{current_caption, step_heading, step_text};
 use crate::ui::hooks::use_effect_with;
-use crate::ui::rules::stop_caption;
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 
@@ -38,7 +37,11 @@ pub(super) struct CaptionBarProps {
 pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let events = use_view(|view| view.throttled.frame.events);
     let announcement = use_view(|view| {
-        stop_caption(view).or_else(|| {
+        // On the way to an outcome, there are few enough captions to read out all of them.
+        if view.can_skip() || view.outcome().is_some() {
+            return view.narration(view.stop_caption());
+        }
+        view.stop_caption().or_else(|| {
             let caption = view.throttled.announcement.as_ref()?;
             Some(words::sentence(
                 view.voice,

@@ -177,6 +177,8 @@ fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
     let outcome = program.printed.as_ref().and_then(|output| output.outcome);
     Some(match outcome {
         _ if program.is_paused => ClientStatus::Paused,
+        // Above a node that has since crashed, an old OK would seem to be about the present.
+        Some(Outcome::Done) if view.frame.node(node)?.role().is_none() => return None,
         Some(Outcome::Done) => ClientStatus::Answered,
         Some(Outcome::Refused) => ClientStatus::Failed,
         Some(Outcome::Unknown) => ClientStatus::GaveUp,

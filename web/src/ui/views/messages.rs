@@ -235,12 +235,20 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
             open.emit(());
         }
     });
-    // Keyboard users can only reach messages that do not move.
-    let tabindex = if props.paused { "0" } else { "-1" };
+    // Keyboard users can only reach messages that do not move, and heartbeats only if they have asked to see all messages.
+    let is_routine = !is_notable(*news, *flag)
+        && !store.view().shows_all
+        && store.view().frame.is_heartbeat(packet);
+    let tabindex = if props.paused && !is_routine {
+        "0"
+    } else {
+        "-1"
+    };
     html! {
         <g class={classes!("message", lost.map(|_| "lost"))} {tabindex} role="button" {onclick} {onkeydown}
             data-testid={format!("message-{}", sent.0)}
             data-flag={flag.map(MessageFlag::name)} aria-label={name.text()}
+            aria-hidden={is_routine.then_some("true")}
             onpointermove={show.reform(|_: PointerEvent| ())}
             onpointerleave={hide.reform(|_: PointerEvent| ())}
             onfocus={show.reform(|_: FocusEvent| ())} onblur={hide.reform(|_: FocusEvent| ())}>

@@ -4,19 +4,21 @@ use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{READING_MS, use_view};
+use crate::session::{reading_ms, use_view};
 use crate::words::Phrase;
 
 /// Keeps each sentence for its reading time while the Logs view plays. The session does so for the narrator's sentences.
 #[hook]
 pub(super) fn use_readable(newest: Option<Phrase>) -> Option<Phrase> {
     let is_paced = use_view(|view| view.playing && view.picture == Picture::Logs);
+    let speed = use_view(|view| view.speed);
     let held = use_mut_ref(|| (None::<Phrase>, 0.0));
     let (mut shown, mut until_ms) = held.take();
     if !is_paced {
         (shown, until_ms) = (newest, 0.0);
     } else if shown != newest && browser::now_ms() >= until_ms {
-        (shown, until_ms) = (newest, browser::now_ms() + READING_MS);
+        until_ms = browser::now_ms() + newest.as_ref().map_or(0.0, |text| reading_ms(text, speed));
+        shown = newest;
     }
     held.replace((shown.clone(), until_ms));
     // A playing run publishes a view in every frame, so this renders the component again when the time is up.

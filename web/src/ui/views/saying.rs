@@ -2,7 +2,7 @@
 
 use glassraft_base::Role;
 use glassraft_run::{InFlightMessage, News};
-use glassraft_world::{MessageKind, Packet};
+use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use crate::session::View;
 use crate::texts::{flights, phrase};
@@ -75,10 +75,19 @@ pub(super) fn news(view: &View, flight: &InFlightMessage) -> (Option<News>, Opti
         others.any(|other| says(&other.packet) == says(packet) && arrival(other) < arrival(flight))
     };
     match (frame.news(packet), Saying::of_reply(view, packet)) {
+        // A member that has restarted reads for itself, which is no news to a class.
+        _ if matches!(
+            packet.kind,
+            MessageKind::ReadIndex | MessageKind::ReadIndexResponse
+        ) && view.setup.system_kind() == SystemKind::Etcd
+            && frame.requests.is_empty() =>
+        {
+            (None, None)
+        }
         // An acknowledgement fills a box of the meter even after the commit.
         (_, saying @ Some(Saying::Has(_))) => {
             let known = view.acknowledged(packet.to, packet.index.into());
-            let is_news = !known.contains(&packet.from) && !is_repeated();
+            let is_news = flight.is_copy || !known.contains(&packet.from) && !is_repeated();
             is_news.then_some(News::Other).zip(saying).unzip()
         }
         // Beside a newer entry, the news of a commit would seem to be about that one.

@@ -107,6 +107,7 @@ impl Store {
             SessionCommand::SetSpeed(speed) => view.speed = speed,
             SessionCommand::Step => session().step(view.step_by())?,
             SessionCommand::StepBack => session().step_back(view.step_by())?,
+            SessionCommand::SkipToOutcome => skip(&mut session(), view),
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
             SessionCommand::Seek(at) => session().seek(at)?,
@@ -126,6 +127,7 @@ impl Store {
             SessionCommand::StartRun(start) => self.start_default_run(start, view)?,
             SessionCommand::StartRunWith(setup) => self.start_run(&setup, view)?,
             SessionCommand::StartFresh => self.start_fresh(view)?,
+            SessionCommand::StartFreshWith(nodes) => self.start_fresh_with(nodes, view)?,
             SessionCommand::StartFreshOn(system) => self.start_fresh_on(system, view)?,
             SessionCommand::OpenAddress => self.open_address(view),
             SessionCommand::OpenFound(fragment) => self.open_found(&fragment, view)?,
@@ -211,6 +213,15 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
 fn begin_stepping(view: &mut View) {
     uncover_panel(view);
     (view.playing, view.step_kind, view.steps_through) = (false, StepKind::Change, true);
+}
+
+fn skip(session: &mut Session, view: &mut View) {
+    if view.can_skip() {
+        session.skip_to_outcome();
+        // A live cluster cannot be hurried.
+        (view.playing, view.steps_through) =
+            (session.follows() && session.playback.is_live(), true);
+    }
 }
 
 fn write(

@@ -64,6 +64,11 @@ impl Store {
             Some(_) => RunStart::default().nodes,
             None => view.nodes(),
         };
+        self.start_fresh_with(nodes, view)
+    }
+
+    pub(super) fn start_fresh_with(&self, nodes: u8, view: &mut View) -> Result<(), CommandError> {
+        view.lecture.close_prompt();
         let start = RunStart {
             seed: browser::random_seed(),
             nodes,

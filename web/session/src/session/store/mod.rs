@@ -47,6 +47,7 @@ use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
+use super::captions::reading_ms;
 use super::class::ClassState;
 use super::command::SessionCommand;
 use super::exam::ExamState;
@@ -373,6 +374,7 @@ fn first_view(session: &Session) -> View {
 /// Updates what the view shows of the session.
 fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     session.finish_undo_step();
+    session.follow_outcome(view.playing);
     session.coursework.follow_language();
     if let Some(notice) = session.notice.take() {
         view.notice = Some(Rc::new(notice));
@@ -401,6 +403,13 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         view.files = Rc::new(files.collect());
         let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
         view.throttled = Rc::new(throttled);
+        if view.playing
+            && let Some(caption) = view.narration(view.stop_caption())
+        {
+            session
+                .playback
+                .set_reading_ms(reading_ms(&caption, view.speed));
+        }
     }
 }
 

@@ -11,7 +11,7 @@ use glassraft_run::{Branches, Run};
 use glassraft_share::RunStart;
 use glassraft_world::{EventId, SystemKind};
 
-use crate::model::CommandError;
+use crate::model::{CommandError, Speed};
 use crate::session::narration::narrate;
 use crate::session::state::{FIRST_BRANCH, Session};
 use crate::session::work::LessonOpening;
@@ -70,6 +70,27 @@ impl Store {
             finish(session)?;
             session.finish_glide()
         });
+    }
+
+    /// Skips to the outcome.
+    pub fn skip_still(&self) {
+        self.show(|session| {
+            session.skip_to_outcome();
+            Ok(())
+        });
+    }
+
+    /// Plays one animation frame of this length at the default speed.
+    pub fn play_still(&self, passed_ms: f64) {
+        Rc::make_mut(&mut self.0.view.borrow_mut()).playing = true;
+        self.show(|_| Ok(()));
+        self.show(|session| session.advance(passed_ms, Some(Speed::default()), f64::INFINITY));
+    }
+
+    /// Pauses after that.
+    pub fn pause_still(&self) {
+        Rc::make_mut(&mut self.0.view.borrow_mut()).playing = false;
+        self.show(|_| Ok(()));
     }
 
     /// A store of a lesson that was played to its end, at its first pause.
@@ -141,6 +162,9 @@ impl Store {
         let mut view = (*self.view()).clone();
         let mut session = self.0.session.borrow_mut();
         go(&mut session).expect("the moment is still recorded");
+        if !view.playing {
+            session.playback.pause();
+        }
         update(&mut view, &mut session, true);
         *self.0.view.borrow_mut() = Rc::new(view);
     }

@@ -17,6 +17,9 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     if is_at_pause || view.playing && frame.workload.clients > 0 {
         return CaptionFocus::default();
     }
+    if let Some(outcome) = view.outcome() {
+        return CaptionFocus::of_outcome(outcome, frame);
+    }
     let narrated = throttled.caption.as_ref().filter(|_| view.stop().is_none());
     let stop = throttled.insight.subject.as_ref();
     let mut focus = stop

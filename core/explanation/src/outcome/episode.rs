@@ -1,0 +1,316 @@
+//! What has happened since an action, and the findings that sum it up.
+
+use std::rc::Rc;
+
+use glassraft_base::{Configuration, Micros, NodeId, Role};
+use glassraft_collections::SortedSet;
+use glassraft_raft::Order;
+use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
+use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, TimeoutRange};
+
+use super::finding::{Fate, Finding};
+use super::leadership::Leadership;
+use super::requests::Requests;
+use super::rest::{
+    can_be_disturbed, has_rivals_apart, is_at_rest, is_cut, is_level, obstacle, sides,
+};
+use crate::fact::Fact;
+use crate::narration::{Sentence, Tally};
+use crate::quorum::{has_quorum, is_up, reaches, working_leader};
+use crate::stop::{Tampered, arrival};
+
+/// How long a leader has to last after a change whose effect takes time, such as that of a timeout, in µs.
+const PROBATION_US: Micros = 3_000_000;
+
+/// An episode that has not come to rest gets an outcome this long after the last action, in µs.
+const MAX_SPAN_US: Micros = 20_000_000;
+
+/// The same after this many terms.
+const MAX_TERMS: u64 = 6;
+
+/// The time from an action, or from some news after an outcome, until the cluster is at rest.
+#[derive(Debug, Default)]
+pub(super) struct Episode {
+    /// The number of events before it.
+    pub(super) start: u64,
+    /// The time of the last action, or else of its beginning.
+    acted_at: Micros,
+    /// The leader and the members at its beginning.
+    leader: Option<(NodeId, u64)>,
+    members: Option<Rc<Configuration>>,
+    /// Whether the user has acted on the cluster, and in particular on its links.
+    has_fault: bool,
+    has_links: bool,
+    /// Whether an action takes time to have its effect.
+    is_on_probation: bool,
+    /// Whether a node has deleted entries.
+    has_truncated: bool,
+    /// The terms for which a node with a quorum has stood since the last action, and the latest of them.
+    terms: u64,
+    term: u64,
+    /// The number of such terms since the last victory, and how many that victory took.
+    elections: u64,
+    winning_round: u64,
+    /// The nodes that have installed a leader's snapshot.
+    restored: SortedSet<NodeId>,
+    /// The nodes that have been down, paused or cut off.
+    absent: SortedSet<NodeId>,
+    /// The last message that the user has duplicated, while the copy is under way.
+    duplicated: Option<Packet>,
+    /// The last thing that has become of a message because of the user.
+    message: Option<Finding>,
+    /// The nodes to which entries were dropped.
+    deprived: SortedSet<NodeId>,
+}
+
+impl Episode {
+    /// An episode that begins with the next event, at this time.
+    pub(super) fn new(at: Micros, leadership: &Leadership, before: &Frame) -> Self {
+        Self {
+            start: before.events,
+            acted_at: at,
+            leader: leadership.present,
+            members: leadership.members.clone(),
+            ..Self::default()
+        }
+    }
+
+    /// Notes an action of the user, which is the next event.
+    pub(super) fn act(&mut self, at: Micros, fact: &Fact<'_>, before: &Frame) {
+        (self.acted_at, self.terms) = (at, 0);
+        let Fact::Acted(action) = *fact else {
+            return;
+        };
+        let leader = working_leader(before);
+        let is_absent = |node: &NodeId| {
+            !is_up(before, *node) || leader.is_some_and(|own| !reaches(before, own.node, *node))
+        };
+        self.absent
+            .extend(before.nodes.iter().map(|own| own.node).filter(is_absent));
+        match action {
+            Action::Partition { .. }
+            | Action::Heal
+            | Action::Link {
+                change: LinkChange::Cut(_),
+                ..
+            } => self.has_links = true,
+            Action::Link { .. } | Action::Clock { .. } | Action::ElectionTimeout { .. } => {
+                self.is_on_probation = true
+            }
+            _ if TimeoutRange::of(action).is_some()
+                || matches!(Order::of(action), Some(Order::Timeouts(_))) =>
+            {
+                self.is_on_probation = true
+            }
+            Action::Join { node } => self.absent.extend([*node]),
+            Action::Message { sent, fault } if let Some(flight) = before.in_flight.get(*sent) => {
+                match fault {
+                    MessageFault::Duplicate => self.duplicated = Some(flight.packet),
+                    MessageFault::Hold => {
+                        (self.message, self.duplicated) = (Some(Finding::Held(flight.packet)), None)
+                    }
+                    MessageFault::Drop => {
+                        self.message = Some(Finding::Dropped);
+                        self.deprived.extend(
+                            Some(flight.packet.to)
+                                .filter(|_| before.news(&flight.packet) == Some(News::Entries)),
+                        );
+                    }
+                    _ => {}
+                }
+            }
+            // What a client does ends with its answer, and a stream has captions of its own.
+            Action::Request { .. }
+            | Action::WithToken { .. }
+            | Action::External { .. }
+            | Action::CancelRequest { .. }
+            | Action::OpenStream { .. }
+            | Action::SendOnStream { .. }
+            | Action::CloseStream { .. }
+            | Action::StartProgram { .. }
+            | Action::Program { .. }
+                if !action.is_order() =>
+            {
+                return;
+            }
+            _ => {}
+        }
+        self.has_fault = true;
+    }
+
+    /// The end of a message, for a cluster that has not carried on.
+    pub(super) fn message(&self) -> Option<Finding> {
+        self.message.clone().filter(|it| *it != Finding::Dropped)
+    }
+
+    pub(super) fn end_message(&mut self, tampered: Tampered) {
+        self.message = Some(Finding::Tampered(tampered));
+        self.duplicated
+            .take_if(|packet| tampered.is_copy && *packet == tampered.packet);
+    }
+
+    /// Looks at the last event of a frame.
+    pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
+        match *fact {
+            Fact::Stood { term, .. } if term > self.term && has_quorum(frame, node) => {
+                (self.terms, self.elections, self.term) =
+                    (self.terms + 1, self.elections + 1, term);
+            }
+            // Clients outside the app keep an episode going, too.
+            Fact::Asked { .. } if self.terms == 0 => self.acted_at = frame.at,
+            Fact::Won { .. } => self.winning_round = std::mem::take(&mut self.elections),
+            Fact::Appended { replaces: true, .. } => self.has_truncated = true,
+            Fact::Installed(_) => {
+                self.has_truncated = true;
+                self.restored
+                    .extend(arrival(trace, EventId(frame.events - 1)).map(|_| node));
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether the leader has yet to show that it lasts.
+    pub(super) fn is_probing(&self, leadership: &Leadership, frame: &Frame) -> bool {
+        leadership.present.is_some()
+            && frame.at < self.acted_at.max(leadership.gained_at) + PROBATION_US
+            && (self.is_on_probation
+                || self.terms >= MAX_TERMS
+                || (self.has_fault || self.terms > 0)
+                    && working_leader(frame).is_some_and(|leader| can_be_disturbed(frame, leader)))
+    }
+
+    pub(super) fn has_ended(&self, frame: &Frame) -> bool {
+        self.duplicated
+            .is_none_or(|packet| !is_up(frame, packet.to))
+            && is_at_rest(frame)
+    }
+
+    /// What to say if it has gone on for too long.
+    pub(super) fn overdue(&self, leadership: &Leadership, frame: &Frame) -> Option<Finding> {
+        let span_us = frame.at - self.acted_at;
+        let is_lasting =
+            leadership.present.is_some() && frame.at >= leadership.gained_at + PROBATION_US;
+        if !is_lasting && self.terms >= MAX_TERMS {
+            return Some(Finding::Unstable {
+                terms: self.terms,
+                span_us,
+                is_cut: has_rivals_apart(frame),
+            });
+        }
+        (span_us >= MAX_SPAN_US).then_some(Finding::Unsettled(span_us))
+    }
+
+    /// Sums up an episode that has ended.
+    pub(super) fn findings(
+        &self,
+        leadership: &Leadership,
+        requests: &Requests,
+        frame: &Frame,
+    ) -> Vec<Finding> {
+        let (mut fates, mut answers) = (requests.fates(frame), requests.answers(frame));
+        let Some(leader) = working_leader(frame) else {
+            let has_news =
+                self.has_fault || self.leader.is_some() || !fates.is_empty() || !answers.is_empty();
+            return obstacle(frame)
+                .filter(|_| has_news)
+                .into_iter()
+                .chain(fates)
+                .chain(self.message())
+                .chain(answers)
+                .collect();
+        };
+        let is_new = self.leader != leadership.present;
+        let members = leadership
+            .members
+            .as_ref()
+            .filter(|now| self.members.as_ref().is_some_and(|before| before != *now));
+        let names_sides = members.is_none()
+            && (self.has_links
+                || answers
+                    .iter()
+                    .any(|it| matches!(it, Finding::Unanswered(_, false))));
+        let sides = if names_sides {
+            sides(frame, leader)
+        } else {
+            Vec::new()
+        };
+        let is_discarding = fates.iter().any(|finding| {
+            matches!(
+                finding,
+                Finding::Writes {
+                    fate: Fate::Discarded(_),
+                    ..
+                }
+            )
+        });
+        let is_healed = self.has_links && !is_cut(frame);
+        // Beside the end of a request, there is no room for details.
+        let has_room = fates.is_empty() && answers.is_empty() && self.message.is_none();
+        let mut findings = Vec::new();
+        if is_new {
+            findings.push(leadership.takeover(leader.node));
+        }
+        if is_new && sides.is_empty() && members.is_none() && !is_healed {
+            findings.extend(self.detail_of_failover(frame).filter(|_| has_room));
+            findings.extend(
+                leadership
+                    .survivors(leader)
+                    .filter(|_| !requests.is_unsound),
+            );
+        }
+        if let Some(new) = members {
+            findings.push(Finding::Members(new.voters.clone(), new.learners.clone()));
+            answers.retain(|finding| {
+                !matches!(finding, Finding::Response(Sentence::Responded { .. }, _))
+            });
+        }
+        if !is_discarding
+            && (!is_new || is_healed)
+            && let Some(nodes) = level(&self.absent, leader, frame)
+        {
+            let has_snapshot = has_room && nodes.iter().any(|node| self.restored.contains(node));
+            findings.push(Finding::CaughtUp(nodes, leader.node));
+            findings.extend(has_snapshot.then_some(Finding::Snapshot));
+        }
+        findings.extend(sides.into_iter().take(if has_room { 2 } else { 1 }));
+        findings.append(&mut fates);
+        findings.extend(match &self.message {
+            Some(Finding::Dropped) if is_new => None,
+            Some(Finding::Dropped) if let Some(nodes) = level(&self.deprived, leader, frame) => {
+                Some(Finding::Resent(leader.node, nodes))
+            }
+            other => other.clone(),
+        });
+        if self.has_fault && findings.is_empty() {
+            let reached = Tally::of(&leader.configuration.voters, |voter| {
+                reaches(frame, leader.node, voter)
+            });
+            findings.push(Finding::StillLeads(leader.node, reached));
+        }
+        findings.extend(
+            (is_healed && has_room && !self.has_truncated && !requests.has_writes())
+                .then_some(Finding::NothingDiscarded),
+        );
+        findings.extend(answers);
+        findings
+    }
+
+    fn detail_of_failover(&self, frame: &Frame) -> Option<Finding> {
+        let paused = frame
+            .nodes
+            .iter()
+            .find(|own| own.state == NodeState::Paused(Role::Leader));
+        paused
+            .map(|old| Finding::Unaware(old.node))
+            .or((self.winning_round > 1).then_some(Finding::Elections(self.winning_round)))
+    }
+}
+
+/// Those of some nodes that a leader reaches and has brought up to date, if there are any.
+fn level(nodes: &SortedSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
+    let found = nodes
+        .iter()
+        .copied()
+        .filter(|node| reaches(frame, leader.node, *node) && is_level(frame, leader, *node));
+    Some(Vec::from_iter(found)).filter(|all| !all.is_empty())
+}

@@ -1,0 +1,129 @@
+//! What an outcome says, as data.
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_world::{EventId, Packet};
+
+use crate::narration::{Sentence, Subject, Tally};
+use crate::stop::{ReadResult, Tampered};
+
+/// How an episode has ended.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Outcome {
+    /// The number of events before the episode, and at its end.
+    pub start: u64,
+    pub events: u64,
+    /// The time from which it is shown. That is 1 µs after its last event, which has a stop and a caption of its own.
+    pub at: Micros,
+    /// Never empty.
+    pub findings: Vec<Finding>,
+}
+
+/// One or two sentences of an outcome.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Finding {
+    /// A leader works, after this long without one. `crashed` is its predecessor, if that time began with its crash.
+    TookOver {
+        leader: NodeId,
+        gap_us: Micros,
+        crashed: Option<NodeId>,
+    },
+    /// That has taken this many elections.
+    Elections(u64),
+    /// This former leader is paused or cut off, and does not know that it has been replaced.
+    Unaware(NodeId),
+    /// It has all writes that were committed before. They are listed unless there are too many, or they cannot be told apart.
+    Survived(Vec<Subject>),
+    /// The leader is the same, and reaches these voters.
+    StillLeads(NodeId, Tally),
+    /// Only these nodes can commit.
+    Majority(Vec<NodeId>),
+    /// These can win no election.
+    Minority(Vec<NodeId>),
+    /// The leader does without these running nodes, although they reach a majority.
+    Unreached(NodeId, Vec<NodeId>),
+    /// Too few voters are running.
+    TooFew(Tally),
+    /// Enough are running, but none reaches a majority.
+    Divided,
+    /// So many terms have begun in this time, without a lasting leader. `is_cut` says whether cut links are to blame.
+    Unstable {
+        terms: u64,
+        span_us: Micros,
+        is_cut: bool,
+    },
+    /// The cluster has not come to rest in this time, for another reason.
+    Unsettled(Micros),
+    /// These nodes are back, and level with the leader.
+    CaughtUp(Vec<NodeId>, NodeId),
+    /// That has taken a snapshot.
+    Snapshot,
+    /// The membership has changed, and there are now these voters and learners.
+    Members(Vec<NodeId>, Vec<NodeId>),
+    /// Writes with the same fate, and whether none of their clients has had an answer.
+    Writes {
+        subjects: Vec<Subject>,
+        fate: Fate,
+        is_untold: bool,
+    },
+    /// The network has healed, and no node has deleted an entry.
+    NothingDiscarded,
+    /// What a client has read in an event, and whether that is still the leader's value.
+    Read {
+        result: ReadResult,
+        event: EventId,
+        is_current: bool,
+    },
+    /// A read at this node has failed, and whether that is because the node was down or paused.
+    Unanswered(NodeId, bool),
+    /// etcd has refused a membership change, because it would endanger the quorum.
+    Unhealthy,
+    /// The response to any other request.
+    Response(Sentence, EventId),
+    /// The end of a message that the user has duplicated or delayed.
+    Tampered(Tampered),
+    /// The user still holds this message.
+    Held(Packet),
+    /// The leader has sent these nodes again the entries that the user had dropped.
+    Resent(NodeId, Vec<NodeId>),
+    /// The cluster has done without what else the user has dropped.
+    Dropped,
+}
+
+/// What has become of a write, and why.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Fate {
+    /// The leader that appended it has committed it.
+    Committed,
+    /// This later leader had it in its log, and has committed it.
+    Inherited(NodeId),
+    /// A second entry for it is committed.
+    Repeated,
+    /// It is lost, because a conflicting entry is committed.
+    Overruled,
+    /// The same, and these nodes have deleted it.
+    Discarded(Vec<NodeId>),
+    /// It is lost, because no log, message or client has it.
+    Vanished,
+    /// It is undecided: this leader has it from an earlier term, and needs an entry of its own.
+    AwaitsEntry(NodeId),
+    /// It is undecided, but this leader lacks it.
+    Doomed(NodeId),
+    /// It is undecided, and these nodes have it.
+    AwaitsQuorum(Vec<NodeId>),
+    /// It is undecided, because it may still reach a leader.
+    UnderWay,
+}
+
+impl Fate {
+    /// Whether the write can never be committed.
+    #[must_use]
+    pub fn is_lost(&self) -> bool {
+        matches!(self, Self::Overruled | Self::Discarded(_) | Self::Vanished)
+    }
+
+    /// Whether the write is committed, for whatever reason.
+    #[must_use]
+    pub fn is_committed(&self) -> bool {
+        matches!(self, Self::Committed | Self::Inherited(_) | Self::Repeated)
+    }
+}

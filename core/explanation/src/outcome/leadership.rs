@@ -1,0 +1,89 @@
+//! Who leads, and for how long nobody did.
+
+use std::rc::Rc;
+
+use glassraft_base::{Configuration, Micros, NodeId};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+
+use super::finding::Finding;
+use crate::fact::is_configuration;
+use crate::narration::Subject;
+use crate::quorum::working_leader;
+
+/// The longest log whose writes are listed.
+const MAX_LISTED: u64 = 64;
+
+/// The working leader of a cluster, and how it came to be one.
+#[derive(Debug, Default)]
+pub(super) struct Leadership {
+    /// With its term.
+    pub(super) present: Option<(NodeId, u64)>,
+    /// When the last one ceased to work, and when the present one began.
+    lost_at: Micros,
+    pub(super) gained_at: Micros,
+    /// The last one, if it ceased to work because it crashed.
+    crashed: Option<NodeId>,
+    /// The highest commit index so far, and when the last one ceased to work.
+    commit: u64,
+    inherited: u64,
+    /// The members as the last working leader knew them.
+    pub(super) members: Option<Rc<Configuration>>,
+}
+
+impl Leadership {
+    pub(super) fn has_changed(&self, frame: &Frame) -> bool {
+        self.present != working_leader(frame).map(|own| (own.node, own.term))
+    }
+
+    /// Looks at the end of a step.
+    pub(super) fn update(&mut self, frame: &Frame) {
+        let leader = working_leader(frame);
+        self.commit = self.commit.max(frame.max_commit());
+        let is_changing = |own: &NodeFrame| {
+            own.newest_entries()
+                .take_while(|entry| entry.index() > self.commit)
+                .any(is_configuration)
+        };
+        if let Some(own) = leader.filter(|own| !is_changing(own)) {
+            self.members = Some(Rc::clone(&own.configuration));
+        }
+        let former = std::mem::replace(&mut self.present, leader.map(|own| (own.node, own.term)));
+        if former == self.present {
+            return;
+        }
+        if let Some((node, _)) = former {
+            (self.lost_at, self.inherited) = (frame.at, self.commit);
+            self.crashed =
+                Some(node).filter(|_| frame.nodes[node.index()].state == NodeState::Down);
+        }
+        self.gained_at = frame.at;
+    }
+
+    pub(super) fn takeover(&self, leader: NodeId) -> Finding {
+        Finding::TookOver {
+            leader,
+            gap_us: self.gained_at - self.lost_at,
+            crashed: self.crashed.filter(|node| *node != leader),
+        }
+    }
+
+    /// `None` if no write was committed before the leader took over.
+    pub(super) fn survivors(&self, leader: &NodeFrame) -> Option<Finding> {
+        if leader.first_index > 1 || self.inherited > MAX_LISTED {
+            return Some(Finding::Survived(Vec::new()));
+        }
+        let entries = (1..=self.inherited).filter_map(|index| leader.entry(index));
+        let commands = entries
+            .filter(|entry| entry.read_key().is_none() && !is_configuration(entry))
+            .map(Subject::of_entry);
+        let mut writes = Vec::from_iter(commands.filter(|subject| {
+            subject.written_key().is_some() || matches!(subject, Subject::Command(_))
+        }));
+        writes.first()?;
+        // A client may have sent the same write twice.
+        if (1..writes.len()).any(|place| writes[..place].contains(&writes[place])) {
+            writes.clear();
+        }
+        Some(Finding::Survived(writes))
+    }
+}

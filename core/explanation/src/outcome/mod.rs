@@ -1,0 +1,20 @@
+//! What has come of the user's actions, in etcd and the paper's Raft.
+//!
+//! An *episode* begins with an action, takes in any further ones, and ends when the cluster is at rest. Its [`Outcome`] has no
+//! event of its own: it compares the nodes with how they were, and holds until something new happens.
+//!
+//! - `episode.rs`: what has happened since the action, and the findings that sum it up;
+//! - `leadership.rs`: who leads, and for how long nobody did;
+//! - `rest.rs`: whether the cluster is at rest, or stuck;
+//! - `requests.rs`: the fate of each write, and the answers to other requests;
+//! - `outcomes.rs`: the episodes of a run.
+
+mod episode;
+mod finding;
+mod leadership;
+mod outcomes;
+mod requests;
+mod rest;
+
+pub use finding::{Fate, Finding, Outcome};
+pub use outcomes::Outcomes;

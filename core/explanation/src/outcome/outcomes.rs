@@ -1,0 +1,332 @@
+//! The episodes of a run, and which outcome holds at a moment.
+
+use std::collections::VecDeque;
+use std::mem::take;
+use std::ops::Range;
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeOptions};
+use glassraft_raft::Order;
+use glassraft_run::{Frame, Run, Trace};
+use glassraft_world::{Action, DiskChange, Event, EventId, NewCluster, SystemKind};
+
+use super::episode::Episode;
+use super::finding::{Finding, Outcome};
+use super::leadership::Leadership;
+use super::requests::Requests;
+use crate::fact::Fact;
+use crate::stop::Tampered;
+
+/// How many outcomes are kept, and how many stretches that a step passes over. The oldest are dropped.
+const MAX_KEPT: usize = 1_024;
+
+/// In the past, an episode counts as waiting until its outcome is this near, in µs.
+const NEAR_US: Micros = 300_000;
+
+/// How far the latest episode has come.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stage {
+    /// The user has not acted yet, or outcomes cannot be told.
+    Idle,
+    Open,
+    /// It has an outcome, but may still come to rest.
+    Overdue,
+    Ended,
+}
+
+/// The outcomes of one run. Later events never change one, except for an action at the very instant at which its episode
+/// ends, which continues that episode.
+#[derive(Debug)]
+pub struct Outcomes {
+    /// Those of the run; `None` in systems without outcomes.
+    options: Option<NodeOptions>,
+    stage: Stage,
+    episode: Episode,
+    leadership: Leadership,
+    requests: Requests,
+    /// Each with the number of events after which it no longer holds.
+    told: VecDeque<(Rc<Outcome>, u64)>,
+    /// The first event of the present step, and whether more than messages and timers has moved in it.
+    step: u64,
+    has_news: bool,
+    is_waiting: bool,
+    repair: Repair,
+}
+
+/// After a partition has healed, dozens of stops can lie before the one that matters, at which a lost write is deleted.
+#[derive(Debug, Default)]
+struct Repair {
+    is_under_way: bool,
+    /// Whether the present step is worth showing on the way.
+    is_milestone: bool,
+    /// The events of the other steps.
+    detours: VecDeque<Range<u64>>,
+}
+
+impl Outcomes {
+    pub(crate) fn new(run: &Run, oldest: &Frame) -> Self {
+        let mut leadership = Leadership::default();
+        leadership.update(oldest);
+        let (setup, mut requests) = (run.setup(), Requests::default());
+        requests.is_unsound = run.trace().dropped() > 0
+            && run
+                .recording()
+                .actions
+                .iter()
+                .any(|it| undermines(&it.action));
+        Self {
+            options: matches!(setup.system_kind(), SystemKind::Etcd | SystemKind::Raft)
+                .then(|| setup.options.clone()),
+            stage: Stage::Idle,
+            episode: Episode::default(),
+            leadership,
+            requests,
+            told: VecDeque::new(),
+            step: 0,
+            has_news: false,
+            is_waiting: false,
+            repair: Repair::default(),
+        }
+    }
+
+    /// The outcome that holds at a time, after this many events.
+    #[must_use]
+    pub fn at(&self, events: u64, now: Micros) -> Option<&Rc<Outcome>> {
+        let (outcome, until) = self.told.iter().rfind(|(outcome, _)| outcome.at <= now)?;
+        (outcome.events..=*until)
+            .contains(&events)
+            .then_some(outcome)
+    }
+
+    /// All outcomes, the oldest first.
+    #[must_use]
+    pub fn all(&self) -> impl DoubleEndedIterator<Item = &Rc<Outcome>> {
+        self.told.iter().map(|(outcome, _)| outcome)
+    }
+
+    /// Whether the last event that was read belongs to an episode without an outcome so far.
+    #[must_use]
+    pub fn is_open(&self) -> bool {
+        self.stage == Stage::Open
+    }
+
+    /// The same for any moment.
+    #[must_use]
+    pub fn is_awaited(&self, events: u64, now: Micros) -> bool {
+        let next = self
+            .all()
+            .rev()
+            .take_while(|outcome| outcome.at > now)
+            .last();
+        next.map_or(self.is_open() && self.episode.start < events, |outcome| {
+            outcome.start < events
+        })
+    }
+
+    /// Whether that episode waits for time to pass: for a client, or to see whether its leader lasts.
+    #[must_use]
+    pub fn is_waiting(&self, events: u64, now: Micros) -> bool {
+        let next = self.all().find(|outcome| outcome.at > now);
+        self.is_awaited(events, now)
+            && next.map_or(self.is_waiting, |outcome| outcome.at > now + NEAR_US)
+    }
+
+    /// Whether a step forwards passes over an event on its way from a healed partition to the deletion of a lost write.
+    #[must_use]
+    pub fn is_detour(&self, id: EventId) -> bool {
+        self.repair
+            .detours
+            .iter()
+            .any(|events| events.contains(&id.0))
+    }
+
+    /// A cluster with a workload is never at rest, and one in manual mode always is. With changed rules, no reason holds.
+    fn can_tell(&self, frame: &Frame) -> bool {
+        let settings = frame.raft_settings();
+        frame.workload.clients == 0
+            && settings.timers()
+            && settings.sending()
+            && !frame.has_kubernetes()
+            && self
+                .options
+                .as_ref()
+                .is_some_and(|options| frame.broken_rule_names(options).is_empty())
+    }
+
+    /// Looks at the next event after a frame.
+    pub(crate) fn prepare(
+        &mut self,
+        trace: &Trace,
+        event: &Event,
+        fact: &Fact<'_>,
+        is_by_user: bool,
+        before: &Frame,
+    ) {
+        if self.options.is_none() {
+            return;
+        }
+        if event.is_first_of_step() {
+            self.step = before.events;
+        }
+        let is_action = is_by_user && event.is_first_of_step()
+            || matches!(fact, Fact::Acted(Action::Join { .. }));
+        let tampered = (self.stage != Stage::Idle)
+            .then(|| Tampered::of(trace, event, before))
+            .flatten();
+        let is_news = match fact {
+            Fact::Asked { .. } | Fact::Answered { .. } | Fact::Halted(_) | Fact::Crashed { .. } => {
+                true
+            }
+            Fact::Appended { .. } | Fact::Committed { .. } => {
+                self.stage == Stage::Ended || self.requests.has_writes()
+            }
+            _ => tampered.is_some(),
+        };
+        if is_action || is_news && self.stage != Stage::Idle {
+            self.open(event.at, before);
+        }
+        if is_action {
+            self.episode.act(event.at, fact, before);
+            self.repair.is_under_way = matches!(
+                fact,
+                Fact::Acted(Action::Heal | Action::Partition { .. } | Action::Link { .. })
+            );
+        }
+        if let Some(message) = tampered {
+            self.episode.end_message(message);
+        }
+        self.repair.is_milestone |= is_action || tampered.is_some();
+        self.requests.is_unsound |= matches!(fact, Fact::Acted(action) if undermines(action));
+    }
+
+    /// Ends the last outcome, and begins an episode unless one is under way.
+    fn open(&mut self, at: Micros, before: &Frame) {
+        let is_unseen = self
+            .told
+            .pop_back_if(|(outcome, _)| outcome.at > at)
+            .is_some();
+        if let Some((outcome, until @ u64::MAX)) = self.told.back_mut() {
+            *until = self.step;
+            self.requests.forget(&outcome.findings);
+        }
+        if self.stage == Stage::Idle {
+            self.requests.forget(&self.requests.fates(before));
+        }
+        if matches!(self.stage, Stage::Idle | Stage::Ended) && !is_unseen {
+            self.episode = Episode::new(at, &self.leadership, before);
+        }
+        self.stage = Stage::Open;
+    }
+
+    /// Looks at the last event of a frame.
+    pub(crate) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
+        if self.options.is_none() {
+            return;
+        }
+        if !matches!(fact, Fact::Routine) {
+            self.has_news = true;
+            if self.repair.is_under_way {
+                self.follow_repair(event, fact, frame);
+            }
+            self.requests.observe(trace, event, fact, frame);
+            self.episode.observe(trace, event.node(), fact, frame);
+        }
+        if trace
+            .get(EventId(frame.events))
+            .is_none_or(Event::is_first_of_step)
+        {
+            self.end_step(frame);
+        }
+    }
+
+    fn follow_repair(&mut self, event: &Event, fact: &Fact<'_>, frame: &Frame) {
+        let doomed = self.requests.doomed_nodes(frame);
+        let deletes = matches!(
+            fact,
+            Fact::Appended { replaces: true, .. } | Fact::Installed(_)
+        );
+        self.repair.is_under_way = !doomed.is_empty() && !deletes;
+        self.repair.is_milestone |= match fact {
+            Fact::Followed { led, .. } => *led,
+            Fact::Stood { .. } => !doomed.contains(&event.node()),
+            Fact::Won { .. } | Fact::Answered { .. } | Fact::Halted(_) => true,
+            _ => false,
+        };
+    }
+
+    fn end_step(&mut self, frame: &Frame) {
+        if !take(&mut self.repair.is_milestone) && self.repair.is_under_way && self.is_open() {
+            let detours = &mut self.repair.detours;
+            let start = detours
+                .pop_back_if(|last| last.end == self.step)
+                .map_or(self.step, |last| last.start);
+            keep(detours, start..frame.events);
+        }
+        if take(&mut self.has_news) {
+            if self.stage == Stage::Ended && self.leadership.has_changed(frame) {
+                self.open(frame.at, frame);
+            }
+            self.leadership.update(frame);
+            if self.stage != Stage::Idle && !self.can_tell(frame) {
+                self.stage = Stage::Idle;
+            }
+        }
+        if matches!(self.stage, Stage::Idle | Stage::Ended) {
+            return;
+        }
+        self.is_waiting =
+            self.requests.is_waiting() || self.episode.is_probing(&self.leadership, frame);
+        if !self.is_waiting && self.episode.has_ended(frame) {
+            self.open(frame.at, frame);
+            self.conclude(
+                Stage::Ended,
+                self.episode
+                    .findings(&self.leadership, &self.requests, frame),
+                frame,
+            );
+        } else if self.is_open()
+            && let Some(finding) = self.episode.overdue(&self.leadership, frame)
+        {
+            let findings = [finding]
+                .into_iter()
+                .chain(self.requests.fates(frame))
+                .chain(self.episode.message())
+                .chain(self.requests.answers(frame));
+            self.conclude(Stage::Overdue, findings.collect(), frame);
+        }
+    }
+
+    fn conclude(&mut self, stage: Stage, findings: Vec<Finding>, frame: &Frame) {
+        (self.stage, self.repair.is_under_way) = (stage, false);
+        if !findings.is_empty() {
+            let outcome = Outcome {
+                start: self.episode.start,
+                events: frame.events,
+                at: frame.at + 1,
+                findings,
+            };
+            keep(&mut self.told, (Rc::new(outcome), u64::MAX));
+        }
+    }
+}
+
+fn keep<T>(queue: &mut VecDeque<T>, item: T) {
+    if queue.len() == MAX_KEPT {
+        queue.pop_front();
+    }
+    queue.push_back(item);
+}
+
+/// Whether an action breaks an assumption on which Raft's guarantees rest. A table of logs need not be a possible one.
+fn undermines(action: &Action) -> bool {
+    matches!(
+        action,
+        Action::Wipe { .. }
+            | Action::Restore { .. }
+            | Action::Disk {
+                change: DiskChange::Lies(true),
+                ..
+            }
+    ) || matches!(Order::of(action), Some(Order::Hand { .. } | Order::Load(_)))
+        || NewCluster::of(action).is_some()
+}

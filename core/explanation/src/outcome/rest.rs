@@ -1,0 +1,155 @@
+//! Whether a cluster is at rest: it has either done all that it can, or it is stuck.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, InFlightMessage, NodeFrame};
+use glassraft_world::{MessageKind, PeerProgress};
+
+use super::finding::Finding;
+use crate::narration::Tally;
+use crate::quorum::{has_quorum, is_up, reaches, with_quorum, working_leader};
+
+/// Whether only heartbeats and hopeless elections are left.
+pub(super) fn is_at_rest(frame: &Frame) -> bool {
+    let leader = working_leader(frame);
+    leader.map_or_else(|| obstacle(frame).is_some(), |own| has_finished(frame, own))
+        && frame
+            .nodes
+            .iter()
+            .all(|own| !is_up(frame, own.node) || own.synced >= own.last_index())
+        && !frame
+            .in_flight
+            .iter()
+            .any(|flight| matters(frame, flight, leader))
+}
+
+fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) -> bool {
+    let packet = &flight.packet;
+    let arrives = flight.arrives_at.is_some()
+        && is_up(frame, packet.to)
+        && !frame.links.get(packet.from, packet.to).cut;
+    arrives
+        && (flight.is_delayed
+            || match packet.kind {
+                MessageKind::Proposal | MessageKind::TimeoutNow | MessageKind::TransferLeader => {
+                    true
+                }
+                // Without a path for its acknowledgements, a leader sends the same entries for ever.
+                MessageKind::Append => {
+                    frame.news(packet).is_some() && !frame.links.get(packet.to, packet.from).cut
+                }
+                MessageKind::AppendResponse => {
+                    !packet.reject
+                        && frame
+                            .progress(packet.to, packet.from)
+                            .is_some_and(|known| known.match_index() < packet.index.into())
+                }
+                MessageKind::VoteRequest => leader.is_some_and(|own| {
+                    u64::from(packet.term) > own.term && reaches(frame, own.node, packet.to)
+                }),
+                _ => false,
+            })
+}
+
+/// The other members of a leader's configuration.
+fn peers<'a>(frame: &'a Frame, leader: &'a NodeFrame) -> impl Iterator<Item = NodeId> + 'a {
+    frame
+        .progress_of(leader.node)
+        .iter()
+        .map(PeerProgress::peer)
+        .filter(|peer| *peer != leader.node)
+}
+
+/// Whether a leader has committed all that it can, and has told every member that it reaches.
+fn has_finished(frame: &Frame, leader: &NodeFrame) -> bool {
+    let (last, configuration) = (leader.last_index(), &leader.configuration);
+    // Entries of earlier terms wait for the next write.
+    let has_committed = leader.commit == last || leader.term_at(last) != Some(leader.term);
+    has_committed
+        && leader.applied == leader.commit
+        && !leader.is_starting
+        && peers(frame, leader)
+            .all(|peer| !reaches(frame, leader.node, peer) || is_level(frame, leader, peer))
+        && (leader.commit < last
+            || configuration.outgoing.is_empty() && configuration.is_voter(leader.node))
+}
+
+/// Whether a node follows a leader, and is known to have all that the leader has.
+pub(super) fn is_level(frame: &Frame, leader: &NodeFrame, node: NodeId) -> bool {
+    let is_known = frame
+        .progress(leader.node, node)
+        .is_some_and(|known| known.match_index() >= leader.last_index());
+    is_known
+        && frame.node(node).is_some_and(|own| {
+            (own.role(), own.term, own.leader)
+                == (Some(Role::Follower), leader.term, Some(leader.node))
+                && own.applied >= leader.commit
+                && !own.is_starting
+        })
+}
+
+/// Whether a voter that a node cannot reach can still reach that node's side, and may therefore depose it.
+pub(super) fn can_be_disturbed(frame: &Frame, leader: &NodeFrame) -> bool {
+    let is_heard = |node| {
+        frame.nodes.iter().any(|own| {
+            reaches(frame, leader.node, own.node) && !frame.links.get(node, own.node).cut
+        })
+    };
+    leader.configuration.voters.iter().any(|voter| {
+        is_up(frame, *voter) && !reaches(frame, leader.node, *voter) && is_heard(*voter)
+    })
+}
+
+/// Whether that holds for any node that can lead.
+pub(super) fn has_rivals_apart(frame: &Frame) -> bool {
+    with_quorum(frame)
+        .into_iter()
+        .any(|node| can_be_disturbed(frame, &frame.nodes[node.index()]))
+}
+
+/// Why no leader can work, however long the cluster runs.
+pub(super) fn obstacle(frame: &Frame) -> Option<Finding> {
+    if !with_quorum(frame).is_empty() {
+        return None;
+    }
+    let newest = frame
+        .nodes
+        .iter()
+        .max_by_key(|own| (is_up(frame, own.node), own.applied, own.last_index()))?;
+    let groups = [&newest.configuration.voters, &newest.configuration.outgoing];
+    let mut running = groups
+        .into_iter()
+        .map(|voters| Tally::of(voters, |voter| is_up(frame, voter)));
+    let too_few = running.find(|up| up.of > 0 && up.count < up.majority());
+    too_few
+        .map(Finding::TooFew)
+        .or(is_cut(frame).then_some(Finding::Divided))
+}
+
+pub(super) fn is_cut(frame: &Frame) -> bool {
+    frame.links.iter().any(|(.., link)| link.cut)
+}
+
+/// Which running members a leader cannot reach.
+pub(super) fn sides(frame: &Frame, leader: &NodeFrame) -> Vec<Finding> {
+    let members = frame
+        .progress_of(leader.node)
+        .iter()
+        .map(PeerProgress::peer);
+    let (near, far): (Vec<_>, Vec<_>) = members
+        .filter(|peer| is_up(frame, *peer))
+        .partition(|peer| reaches(frame, leader.node, *peer));
+    if far.is_empty() {
+        Vec::new()
+    } else if far.iter().any(|node| has_quorum(frame, *node)) {
+        vec![Finding::Unreached(leader.node, far)]
+    } else {
+        // Without CheckQuorum, a leader in the minority never finds out.
+        let unaware = far.iter().copied().find(|node| {
+            frame.nodes[node.index()].role() == Some(Role::Leader) && leader.has_paper_raft()
+        });
+        vec![
+            Finding::Majority(near),
+            unaware.map_or(Finding::Minority(far), Finding::Unaware),
+        ]
+    }
+}

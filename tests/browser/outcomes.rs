@@ -1,0 +1,58 @@
+//! The outcome of an action: in play, by one click, for a screen reader, and in Present.
+
+use anyhow::Result;
+
+use crate::keyboard::press;
+use crate::page::with_page;
+
+#[test]
+fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Result<()> {
+    with_page("outcome-played", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        page.click("step-write")?;
+        page.click("skip-to-outcome")?;
+        page.wait_for_text("outcome", "is committed")?;
+        page.set_pace(2)?;
+        let status = "document.querySelector('.headline [role=status]')";
+        page.wait_for(
+            "the listener",
+            &format!(
+                "(window.heard = '', new MutationObserver(() => heard += {status}.textContent)
+            .observe({status}, {{ childList: true, characterData: true, subtree: true }}), true)"
+            ),
+        )?;
+        page.click("node-1")?;
+        page.click("play")?;
+        for words in ["election timeout", "becomes the leader", "survived"] {
+            page.wait_for(words, &format!("heard.includes('{words}')"))?;
+        }
+        page.wait_for_text("outcome", "took over")?;
+        page.wait_for(
+            "hidden heartbeats",
+            "!!document.querySelector('.message[aria-hidden] .heartbeat')
+            && !document.querySelector('.message:not([aria-hidden]) .heartbeat')",
+        )
+        .map(drop)
+    })
+}
+
+#[test]
+fn in_present_the_mouse_chooses_a_size_adds_a_node_and_skips_to_the_outcome() -> Result<()> {
+    with_page(
+        "outcome-presented",
+        "#nodes=5&seed=7&view=present",
+        |page| {
+            for button in ["key-i", "size-4", "key-i", "what-if-add-node", "key->"] {
+                page.click(button)?;
+            }
+            page.wait_for_text("sentence", "a quorum is now three of five")?;
+            page.click("key-ArrowLeft")?;
+            page.wait_for(
+                "the last step",
+                "!document.querySelector('.sentence').textContent.includes('a quorum is now')",
+            )?;
+            press(page, ">")?;
+            page.wait_for_text("sentence", "a quorum is now").map(drop)
+        },
+    )
+}

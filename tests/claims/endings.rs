@@ -1,0 +1,241 @@
+//! Every story ends with an outcome, which the nodes confirm and no later repair overturns.
+
+use std::collections::BTreeMap;
+
+use glassraft_base::NodeId;
+use glassraft_console::Console;
+use glassraft_lessons::questions::WhatIf;
+use glassraft_run::Run;
+use glassraft_world::SystemKind;
+use glassraft_world::raft_log::Subject;
+use rand::{Rng, SeedableRng};
+use rand_pcg::Pcg64;
+use regex::Regex;
+
+use crate::session::{Store, View};
+use crate::ui::current_caption;
+
+use super::answers::{settled, step};
+use super::improvised::improvise;
+use super::played::{Findings, check_shown};
+use super::{conclude, sampled_seeds};
+
+pub(super) const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft];
+
+const STORIES_PER_RUN: usize = 6;
+
+pub(super) fn caption(store: &Store) -> String {
+    current_caption(&store.view()).unwrap_or_default().text()
+}
+
+/// A line of a lecturer who also pauses nodes and tampers with messages.
+fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
+    let (node, line) = improvise(view, random);
+    let flights = view.frame.in_flight.by_age();
+    let message = flights.last().map_or(0, |flight| flight.sent.0);
+    (
+        node,
+        match random.gen_range(0..24) {
+            0 => format!("pause {node}"),
+            1 => "resume all".to_owned(),
+            2 => format!("message {message} duplicate"),
+            3 => format!("message {message} delay 2s"),
+            4 => format!("message {message} hold"),
+            _ => line,
+        },
+    )
+}
+
+/// The values that are committed after all faults of a run have ended; `None` if that leaves no leader.
+fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
+    let (mut copy, mut console) = (
+        Run::replay(run.recording()).expect("it was recorded"),
+        Console::new(),
+    );
+    copy.advance(run.now());
+    let held = run
+        .frame()
+        .in_flight
+        .iter()
+        .filter(|flight| flight.arrives_at.is_none());
+    let releases = Vec::from_iter(held.map(|flight| format!("message {} release", flight.sent.0)));
+    let write = if run.setup().system_kind() == SystemKind::Etcd {
+        "etcdctl put last 1"
+    } else {
+        "kv put last 1"
+    };
+    let repairs = [
+        "heal",
+        "link all latency 20ms..40ms",
+        "resume all",
+        "restart all",
+        "sleep 3",
+        "until leader",
+    ];
+    for line in repairs
+        .into_iter()
+        .chain(releases.iter().map(String::as_str))
+        .chain([write, "sleep 1"])
+    {
+        let (node, limit) = (
+            copy.frame().leader().unwrap_or(&run.frame().nodes[0]).node,
+            copy.now() + 30_000_000,
+        );
+        console.submit(&mut copy, node, line);
+        console.advance_until_idle(&mut copy, limit, || false);
+    }
+    let leader = copy
+        .frame()
+        .followed_leader()
+        .filter(|own| own.commit == own.last_index())?;
+    Some(
+        leader
+            .newest_entries()
+            .filter_map(|entry| Subject::of_entry(entry).value().map(<[u8]>::to_vec))
+            .collect(),
+    )
+}
+
+#[test]
+fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
+    let (mut findings, mut counts) = (Findings::default(), BTreeMap::<&str, usize>::new());
+    let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost)", r"v\d+"]
+        .map(|it| Regex::new(it).expect("it is valid"));
+    for seed in (0..12).chain(sampled_seeds(12, 12..1_000)) {
+        let (mut random, mut said) = (Pcg64::seed_from_u64(seed), Vec::new());
+        let store = Store::stepping_through(
+            SYSTEMS[(seed % 2) as usize],
+            [3, 4, 5, 5, 7][(seed / 2 % 5) as usize],
+            seed,
+        );
+        let mut at = format!("seed {seed}");
+        for story in 1..=STORIES_PER_RUN {
+            for _ in 0..random.gen_range(1..4) {
+                let (node, line) = action(&store.view(), &mut random);
+                store.type_still(node, &line);
+                at = format!("{at}; {node}$ {line}");
+                (0..random.gen_range(0..4)).for_each(|_| store.step_still(true));
+            }
+            store.skip_still();
+            let (text, known) = (caption(&store), said.len());
+            *counts.entry("outcomes").or_default() += 1;
+            if store.view().outcome().is_none() {
+                findings.add(&text, format!("{at}: “{text}” is no outcome"));
+            } else if text.contains("had not come to rest") {
+                println!("{at}: {text}");
+                *counts.entry("unsettled").or_default() += 1;
+            }
+            check_shown(&store, &[], &at, &mut findings);
+            for found in verdict.captures_iter(&text) {
+                said.extend(
+                    value
+                        .find_iter(&found[1])
+                        .map(|it| (it.as_str().to_owned(), &found[2] == "committed")),
+                );
+            }
+            if story < STORIES_PER_RUN
+                && said[known..].iter().all(|(_, is_committed)| *is_committed)
+            {
+                continue;
+            }
+            let Some(kept) = store.query(|session| after_repair(session.run())) else {
+                *counts.entry("repairs without a leader").or_default() += 1;
+                continue;
+            };
+            for (written, is_committed) in &said {
+                *counts
+                    .entry(if *is_committed { "committed" } else { "lost" })
+                    .or_default() += 1;
+                if kept.iter().any(|own| own == written.as_bytes()) != *is_committed {
+                    findings.add(
+                        &at,
+                        format!("{at}: the repair overturns the verdict on {written}"),
+                    );
+                }
+            }
+        }
+    }
+    println!("{counts:?}");
+    conclude("Outcomes", findings);
+    assert!(counts["lost"] > 0 && counts["committed"] > 0);
+}
+
+/// What the outcome of a question has to say.
+fn point(question: WhatIf, system: SystemKind) -> &'static str {
+    use WhatIf as Q;
+    match question {
+        Q::CrashMidWrite | Q::CrashAtMajority => "had it when it was elected",
+        Q::BothSides | Q::CrashUnsent => "discarded it",
+        Q::SplitVote | Q::EqualTimeouts => "elections",
+        Q::Snapshot => "sent a snapshot",
+        Q::CrashAfterOk | Q::AllRestart | Q::SlowLeader => "survived",
+        Q::MissedWrites => "up to date",
+        Q::MajorityCrashes => "is undecided",
+        Q::Read => "latest committed value",
+        Q::StaleRead => "is stale",
+        Q::CutLeaderLink if system == SystemKind::Etcd => "cannot reach",
+        Q::CutLeaderLink => "leader",
+        Q::ShortTimeouts => "no lasting leader",
+        Q::AddNode | Q::RemoveLeader => "a quorum is now",
+        _ => "is committed",
+    }
+}
+
+#[test]
+fn one_skip_answers_each_question_and_a_step_back_leads_to_its_last_stop() {
+    let mut findings = Findings::default();
+    for system in SYSTEMS {
+        for question in settled(system).view().throttled.questions.clone() {
+            let store = settled(system);
+            store.ask_still(question);
+            store.skip_still();
+            let (text, at) = (caption(&store), format!("{question:?} in {system:?}"));
+            println!("{at}: {text}");
+            store.step_still(false);
+            let has_stop = store.view().stop().is_some();
+            store.step_still(true);
+            if !text.contains(point(question, system)) || !has_stop || caption(&store) != text {
+                findings.add(
+                    &at,
+                    format!("{at}: “{text}”, and then “{}”", caption(&store)),
+                );
+            }
+            check_shown(&store, &[], &at, &mut findings);
+        }
+    }
+    conclude("Outcomes of questions", findings);
+}
+
+#[test]
+fn a_doomed_entry_is_usually_deleted_within_eight_steps_of_the_healing() {
+    for system in SYSTEMS {
+        let counts = Vec::from_iter((0..20).map(|seed| {
+            let store = Store::stepping_through(system, 5, seed);
+            store.skip_still();
+            let client = if system == SystemKind::Etcd {
+                "etcdctl"
+            } else {
+                "kv"
+            };
+            for lines in [
+                &["partition minority", &format!("{client} put y 8 &")][..],
+                &[&format!("{client} put y 9 &")],
+            ] {
+                let leader = store.view().frame.leader().expect("there is one").node;
+                for line in lines {
+                    store.type_still(leader, line);
+                }
+                store.skip_still();
+            }
+            store.type_still(store.view().frame.nodes[0].node, "heal");
+            (1..100)
+                .find(|_| step(&store) && caption(&store).contains("deletes y←8"))
+                .unwrap_or(100)
+        }));
+        println!("{system:?}: {counts:?}");
+        assert!(
+            counts.iter().filter(|count| **count <= 8).count() >= 16,
+            "{system:?}: {counts:?}"
+        );
+    }
+}

@@ -1,0 +1,175 @@
+//! What a class asks for, played at the default speed. `--nocapture` prints the captions with their times, to be read aloud.
+
+use glassraft_base::NodeId;
+use glassraft_lessons::questions::WhatIf;
+use glassraft_world::{MessageKind, SystemKind};
+
+use crate::session::Store;
+
+use super::answers::step;
+use super::endings::{SYSTEMS, caption};
+
+const FRAME_MS: u32 = 25;
+
+/// The number of nodes, what the lecturer does, and what the captions have to say, in that order and with the last part in the
+/// outcome. Besides lines of the console, there are `play` up to the outcome, `skip`, `to WORDS` for steps up to a caption, `add`
+/// for the question about a new node, and `entry`, `ack` or `vote` with what happens to that message.
+#[rustfmt::skip]
+const REQUESTS: &[(u8, &str, &str)] = &[
+    (5, "kill n1; to two of five; kill candidate", "election timeout | took over | Both committed writes survived"),
+    (5, "kill all; restart n3 n4 n5", "survived"),
+    (5, "partition n1 n2 | n3 | n4 n5; put b; play; partition n1 n2 n3 | n4 n5", "No side | undecided | now have a quorum | b is committed"),
+    (5, "n2$ put a; n3$ put b", "a and b are committed"),
+    (5, "get; kill n1", "took over | The read failed because n1"),
+    (5, "kill n5; put a; put b; skip; restart n5; to n5 now follows; kill n1", "All four committed writes survived"),
+    (5, "partition n5 | rest; skip; add", "four of six"),
+    (5, "partition n4 n5 | rest; skip; add", "etcd refuses"),
+    (5, "kill n3 n4 n5; skip; add", "etcd refuses"),
+    (5, "put a; to has received; ack duplicate", "counts each node only once | a is committed"),
+    (5, "kill n1; to vote arrives; vote delay 900ms", "survived | delayed vote"),
+    (5, "pause n1; play; resume n1; get", "without a working leader | up to date"),
+    (5, "partition n5 | rest; put b; play; n5$ etcdctl get /shelf/4 --consistency=s &", "Only the side | is stale"),
+    (4, "partition n1 n2 | rest", "No side has a quorum"),
+    (5, "partition n1 n2 | rest; put a; play; n3$ put b; play; heal", "a is lost | b is committed | deletes a | n1 and n2 discarded it"),
+    (5, "kill n3 n4 n5; put a; play; restart n3", "at least one more | undecided | a is committed | never told"),
+    (5, "put a; entry drop", "again what had been dropped"),
+    (5, "transfer n3", "hand over | n3 leads"),
+    (5, "kill n5; play; etcdctl del /shelf/4 &; play; restart n5", "four of five | deletion | brought n5 up to date"),
+    (5, "kill n1; n3$ put b", "b is lost, because no log has it"),
+    (5, "put a; to own disk; message from n1 drop; kill n1", "a is lost, because a conflicting"),
+    (5, "put a; to own disk; kill n1", "n1 sent the message before | had it when it was elected"),
+    (5, "partition n5 | rest; n5$ get; n2$ get", "reads emma | The read at n5 failed"),
+    (7, "kill n5 n6 n7; put a", "a is committed"),
+];
+
+/// Plays up to the outcome, and returns each caption with the time for which it was shown.
+fn play(store: &Store) -> Vec<(String, u32)> {
+    let mut seen = vec![(caption(store), 0)];
+    while store.view().outcome().is_none() {
+        store.play_still(FRAME_MS.into());
+        let (text, last) = (caption(store), seen.len() - 1);
+        seen[last].1 += FRAME_MS;
+        if text != seen[last].0 {
+            seen.push((text, 0));
+        }
+        assert!(total_ms(&seen) < 120_000, "{seen:#?}");
+    }
+    seen
+}
+
+fn total_ms(seen: &[(String, u32)]) -> u32 {
+    seen.iter().map(|(_, ms)| ms).sum()
+}
+
+/// The captions that were too brief. The first was read while the run was paused, and the last stays.
+fn hurried(seen: &[(String, u32)]) -> impl Iterator<Item = &(String, u32)> {
+    seen[..seen.len() - 1]
+        .iter()
+        .skip(1)
+        .filter(|(text, ms)| (*ms as usize) < 200 * text.split(' ').count())
+}
+
+fn act(store: &Store, line: &str) {
+    let (prompt, command) = line.split_once("$ ").unwrap_or(("n1", line));
+    let message = |kind| {
+        store
+            .view()
+            .frame
+            .in_flight
+            .by_age()
+            .iter()
+            .rfind(|it| it.packet.kind == kind && !it.packet.reject)
+            .expect(line)
+            .sent
+            .0
+    };
+    let typed = match command.split_once(' ').unwrap_or((command, "")) {
+        ("skip", _) => return store.skip_still(),
+        ("add", _) => return store.ask_still(WhatIf::AddNode),
+        ("to", words) => {
+            return assert!(
+                (0..50).any(|_| step(store) && caption(store).contains(words)),
+                "{line}"
+            );
+        }
+        ("put", value) => format!("etcdctl put /shelf/4 {value} &"),
+        ("get", _) => "etcdctl get /shelf/4 &".to_owned(),
+        ("ack", fault) => format!("message {} {fault}", message(MessageKind::AppendResponse)),
+        ("entry", fault) => format!("message {} {fault}", message(MessageKind::Append)),
+        ("vote", fault) => format!("message {} {fault}", message(MessageKind::VoteResponse)),
+        ("kill", "candidate") => format!("kill {}", store.view().stop().expect(line).node()),
+        _ => command.to_owned(),
+    };
+    store.type_still(NodeId::parse(prompt).expect(line), &typed);
+}
+
+#[test]
+fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
+    let mut faults = Vec::new();
+    for (nodes, lines, points) in REQUESTS {
+        let (store, mut told) = (
+            Store::stepping_through(SystemKind::Etcd, *nodes, 7),
+            String::new(),
+        );
+        store.skip_still();
+        println!("# {lines}");
+        for line in lines.split("; ").chain(["play"]) {
+            if line != "play" {
+                act(&store, line);
+                continue;
+            }
+            let seen = play(&store);
+            faults
+                .extend(hurried(&seen).map(|(text, ms)| format!("{lines}: {ms} ms for “{text}”")));
+            for (text, ms) in seen {
+                println!("{ms:5} {text}");
+                told += &text;
+            }
+            store.pause_still();
+        }
+        let rest = points
+            .split(" | ")
+            .try_fold(told.as_str(), |left, point| Some(left.split_once(point)?.1));
+        if rest.is_none()
+            || !points
+                .rsplit(" | ")
+                .take(1)
+                .all(|last| caption(&store).contains(last))
+        {
+            faults.push(format!("{lines}: the captions miss “{points}”"));
+        }
+    }
+    assert!(faults.is_empty(), "{faults:#?}");
+}
+
+#[test]
+fn a_plain_failover_reaches_its_outcome_within_20_s_and_the_pace_does_not_change_the_run() {
+    for system in SYSTEMS {
+        for seed in 0..12 {
+            let [played, skipped] = [(); 2].map(|()| Store::stepping_through(system, 5, seed));
+            let term = played.view().frame.leader().expect("there is one").term;
+            for store in [&played, &skipped] {
+                store.skip_still();
+                store.play_still(0.0);
+                act(store, "kill leader");
+            }
+            skipped.pause_still();
+            skipped.skip_still();
+            let seen = play(&played);
+            let is_plain = played
+                .view()
+                .frame
+                .leader()
+                .is_some_and(|new| new.term == term + 1);
+            let case = format!("{system:?}, seed {seed}, {} ms: {seen:?}", total_ms(&seen));
+            println!("{case}");
+            assert!(total_ms(&seen) <= 20_000 || !is_plain, "{case}");
+            assert!(
+                hurried(&seen).count() == 0 && !case.contains("no-op"),
+                "{case}"
+            );
+            (0..40).for_each(|_| played.play_still(100.0));
+            assert_eq!(played.view().outcome(), skipped.view().outcome(), "{case}");
+        }
+    }
+}

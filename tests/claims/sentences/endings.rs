@@ -1,0 +1,629 @@
+//! The outcomes with which stories end. They are judged by the nodes and the trace alone.
+
+use glassraft_base::etcd_api::Error;
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::{
+    Action, Event, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
+};
+
+use super::step::{arrival, sent};
+use crate::claims::claim::{Args, Claim};
+use crate::claims::moment::{Moment, is_majority};
+use crate::claims::named::is_entry;
+use crate::texts::duration;
+
+pub(super) const CLAIMS: &[Claim] = &[
+    Claim {
+        says: &["{node} took over {text} after {node} crashed."],
+        holds: |moment, args| {
+            let crashes = |event: &Event| {
+                matches!(
+                    report(event),
+                    Some(NodeEvent::Crashed(_) | NodeEvent::Halted { .. })
+                ) && event.node() == args.node(2)
+            };
+            gap(moment, args)
+                .is_some_and(|since| past(moment).any(|event| event.at == since && crashes(event)))
+        },
+    },
+    Claim {
+        says: &["{node} leads after {text} without a working leader."],
+        holds: |moment, args| gap(moment, args).is_some(),
+    },
+    Claim {
+        says: &["{node} still leads, and reaches every voter."],
+        holds: |moment, args| leads(moment, args.node(0)) && reached(moment).0 == reached(moment).1,
+    },
+    Claim {
+        says: &[
+            "{node} still leads and can commit, because {number} of {number} voters are a quorum.",
+        ],
+        holds: |moment, args| {
+            leads(moment, args.node(0)) && reached(moment) == (args.number(1), args.number(2))
+        },
+    },
+    Claim {
+        says: &["The committed write, {entry}, survived."],
+        holds: |moment, args| {
+            is_complete(moment)
+                && entries(moment, args.text(0)).any(|entry| is_committed(moment, entry))
+        },
+    },
+    Claim {
+        says: &[
+            "Both committed writes survived.",
+            "Every committed write survived.",
+        ],
+        holds: |moment, _| is_complete(moment),
+    },
+    Claim {
+        says: &["All {number} committed writes survived."],
+        holds: |moment, args| {
+            let writes = committed(moment)
+                .into_iter()
+                .filter(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)));
+            is_complete(moment) && writes.count() as u64 >= args.number(0)
+        },
+    },
+    Claim {
+        says: &["Only the side with {nodes} can commit."],
+        holds: |moment, args| {
+            let frame = &moment.shown;
+            leader(frame).is_some_and(|own| {
+                args.nodes(0)
+                    .iter()
+                    .all(|node| talks(frame, own.node, *node))
+                    && is_majority(&own.configuration, |voter| args.nodes(0).contains(&voter))
+            })
+        },
+    },
+    Claim {
+        says: &["Without a quorum, {nodes} can win no election."],
+        holds: |moment, args| {
+            !args
+                .nodes(0)
+                .iter()
+                .any(|node| can_win(&moment.shown, moment.node(*node)))
+        },
+    },
+    Claim {
+        says: &["That took {number} elections."],
+        holds: |moment, args| {
+            let mut won = past(moment).filter_map(|event| match report(event)? {
+                NodeEvent::Became {
+                    role: Role::Leader,
+                    term,
+                    ..
+                } => Some(*term),
+                _ => None,
+            });
+            won.next() >= Some(won.next().unwrap_or(0) + args.number(0))
+        },
+    },
+    Claim {
+        says: &["{node} still believes that it leads."],
+        holds: |moment, args| {
+            moment.has_role(args.node(0), Role::Leader) && !leads(moment, args.node(0))
+        },
+    },
+    Claim {
+        says: &["It sent a snapshot in place of the entries that it had discarded."],
+        holds: |moment, _| {
+            moment
+                .arrived()
+                .any(|(.., packet)| packet.kind == MessageKind::Snapshot)
+        },
+    },
+    Claim {
+        says: &["{node} cannot reach {nodes}, but it still has a quorum and can commit."],
+        holds: |moment, args| {
+            leads(moment, args.node(0))
+                && !args
+                    .nodes(1)
+                    .iter()
+                    .any(|node| talks(&moment.shown, args.node(0), *node))
+        },
+    },
+    Claim {
+        says: &["{node} has brought {nodes} up to date."],
+        holds: are_level,
+    },
+    Claim {
+        says: &["{node} sent {nodes} again what had been dropped."],
+        holds: |moment, args| are_level(moment, args) && has_dropped(moment),
+    },
+    Claim {
+        says: &["The cluster has carried on without what was dropped."],
+        holds: |moment, _| leader(&moment.shown).is_some() && has_dropped(moment),
+    },
+    Claim {
+        says: &["No entry had to be discarded."],
+        holds: |moment, _| {
+            let heals = |action: &Action| {
+                matches!(
+                    action,
+                    Action::Heal | Action::Link { .. } | Action::Partition { .. }
+                )
+            };
+            let since = past(moment).take_while(
+                |event| !matches!(&event.kind, EventKind::Acted { action, .. } if heals(action)),
+            );
+            let then = moment
+                .run
+                .frame_after(moment.after.events - since.count() as u64)
+                .expect("it is recorded");
+            then.nodes.iter().all(|was| {
+                was.newest_entries().all(|entry| {
+                    entry.index() > was.synced
+                        || moment
+                            .node(was.node)
+                            .entry(entry.index())
+                            .is_none_or(|own| own == entry)
+                })
+            })
+        },
+    },
+    Claim {
+        says: &[
+            "With {number} of {number} voters running, there is no quorum. Commits need at least {number} more.",
+        ],
+        holds: |moment, args| {
+            let mut groups = moment
+                .shown
+                .nodes
+                .iter()
+                .flat_map(|own| [&own.configuration.voters, &own.configuration.outgoing]);
+            let running = |voters: &[NodeId]| {
+                voters
+                    .iter()
+                    .filter(|node| talks(&moment.shown, **node, **node))
+                    .count() as u64
+            };
+            is_stuck(moment)
+                && args.number(0) + args.number(2) == args.number(1) / 2 + 1
+                && groups.any(|voters| {
+                    (running(voters), voters.len() as u64) == (args.number(0), args.number(1))
+                })
+        },
+    },
+    Claim {
+        says: &[
+            "No side has a quorum, so no write can be committed until a majority is connected again.",
+        ],
+        holds: |moment, _| is_stuck(moment),
+    },
+    Claim {
+        says: &["In {text}, {number} elections brought no lasting leader."],
+        holds: |moment, args| {
+            let start = past(moment)
+                .map(|event| event.at)
+                .filter(|at| duration(moment.event.at - at) == args.text(0))
+                .min();
+            let bids = past(moment).filter(|event| {
+                Some(event.at) >= start
+                    && matches!(
+                        report(event),
+                        Some(NodeEvent::Became {
+                            role: Role::Candidate,
+                            ..
+                        })
+                    )
+            });
+            start.is_some() && bids.count() as u64 >= args.number(1)
+        },
+    },
+    Claim {
+        says: &[
+            "Nodes that cannot reach each other keep competing, so healing the network would help.",
+        ],
+        holds: |moment, _| moment.shown.links.iter().any(|(.., link)| link.cut),
+    },
+    Claim {
+        says: &[
+            "Raft needs random timeouts that are long enough for heartbeats and votes to get through.",
+        ],
+        holds: |moment, _| !is_stuck(moment),
+    },
+    Claim {
+        says: &[
+            "After {text}, the cluster had not come to rest. Restoring its nodes, links and timing may help.",
+        ],
+        holds: |moment, _| moment.event.at >= 20_000_000,
+    },
+    Claim {
+        says: &["The membership change is committed, so a quorum is now {number} of {number}."],
+        holds: |moment, args| {
+            leader(&moment.shown).is_some_and(|own| own.configuration.outgoing.is_empty())
+                && reached(moment).1 == args.number(1)
+                && args.number(0) == args.number(1) / 2 + 1
+        },
+    },
+    Claim {
+        says: &["It does not count {nodes}, because learners have no vote."],
+        holds: |moment, args| {
+            leader(&moment.shown).is_some_and(|own| own.configuration.learners == args.nodes(0))
+        },
+    },
+    Claim {
+        says: &[
+            "etcd refuses the membership change, because too few voters have been connected to keep a quorum.",
+        ],
+        holds: |moment, _| {
+            past(moment).any(|event| match &event.kind {
+                EventKind::Responded { result, .. } => {
+                    matches!(**result, Err(Error::Unhealthy | Error::NotEnoughStarted))
+                }
+                _ => false,
+            })
+        },
+    },
+    Claim {
+        says: &[
+            "{entry} is committed, because a majority has stored it.",
+            "{entry} are committed, because a majority has stored them.",
+        ],
+        holds: |moment, args| each(moment, args, |entry| is_committed(moment, entry)),
+    },
+    Claim {
+        says: &["{entry} is committed, because it was requested again."],
+        holds: |moment, args| {
+            each(moment, args, |entry| {
+                is_committed(moment, entry)
+                    && appended(moment).any(|other| {
+                        other != entry && Subject::of_entry(other) == Subject::of_entry(entry)
+                    })
+            })
+        },
+    },
+    Claim {
+        says: &["{entry} is committed, because {node} had it when it was elected."],
+        holds: |moment, args| {
+            each(moment, args, |entry| {
+                is_committed(moment, entry) && entry.term() < moment.node(args.node(1)).term
+            })
+        },
+    },
+    Claim {
+        says: &[
+            "{entry} is lost, because a conflicting entry was committed instead.",
+            "{entry} is lost: it was never committed, and {nodes} discarded it.",
+        ],
+        holds: |moment, args| {
+            each(moment, args, |entry| {
+                !is_committed(moment, entry)
+                    && !is_open(moment, entry)
+                    && !args
+                        .nodes(1)
+                        .iter()
+                        .any(|node| has(moment.node(*node), entry))
+            })
+        },
+    },
+    Claim {
+        says: &["{entry} is lost, because no log has it."],
+        holds: |moment, args| {
+            // An earlier write may have had the same name.
+            names(args).all(|name| {
+                entries(moment, name).all(|entry| {
+                    is_committed(moment, entry)
+                        || !moment.shown.nodes.iter().any(|node| has(node, entry))
+                })
+            })
+        },
+    },
+    Claim {
+        says: &["{entry} is undecided until {node} commits an entry of its own term."],
+        holds: |moment, args| {
+            leads(moment, args.node(1))
+                && each(moment, args, |entry| {
+                    is_open(moment, entry) && has(moment.node(args.node(1)), entry)
+                })
+        },
+    },
+    Claim {
+        says: &["{entry} is undecided, but {node} lacks it, so its next commit would rule it out."],
+        holds: |moment, args| {
+            leads(moment, args.node(1))
+                && each(moment, args, |entry| {
+                    is_open(moment, entry) && !has(moment.node(args.node(1)), entry)
+                })
+        },
+    },
+    Claim {
+        says: &[
+            "{entry} is undecided: it is on {nodes}, and survives if the next leader to commit has it.",
+        ],
+        holds: |moment, args| {
+            args.nodes(1).iter().all(|node| {
+                each(moment, args, |entry| {
+                    is_open(moment, entry) && has(moment.node(*node), entry)
+                })
+            })
+        },
+    },
+    Claim {
+        says: &["{entry} is undecided, because it may still reach a leader."],
+        holds: |moment, _| {
+            let frame = &moment.after;
+            !frame.requests.is_empty()
+                || !frame.programs.is_empty()
+                || frame.in_flight.iter().next().is_some()
+                || frame
+                    .nodes
+                    .iter()
+                    .any(|node| matches!(node.state, NodeState::Paused(_)))
+        },
+    },
+    Claim {
+        says: &["Its client was never told."],
+        holds: |moment, _| past(moment).any(is_failure),
+    },
+    Claim {
+        says: &[
+            "The read at {node} failed rather than risk a stale value.",
+            "The read failed because {node} was unavailable, so its client has to ask another node.",
+        ],
+        holds: |moment, args| {
+            past(moment).any(|event| is_failure(event) && event.node() == args.node(0))
+        },
+    },
+    Claim {
+        says: &["That is the latest committed value."],
+        holds: |moment, _| {
+            leader(&moment.shown).is_some_and(|own| own.applied >= moment.shown.max_commit())
+        },
+    },
+    Claim {
+        says: &[
+            "The duplicate of {node}'s {text} never reached {node}.",
+            "{node}'s delayed {text} never reached {node}.",
+        ],
+        holds: |moment, args| has_ended(moment, [args.node(0), args.node(2)], false),
+    },
+    Claim {
+        says: &[
+            "The duplicate of {node}'s {text} has reached {node}, and changed nothing.",
+            "The duplicate of {node}'s {text} has reached {node}, which counts each node only once.",
+            "{node}'s delayed {text} has reached {node}, and changed nothing.",
+            "{node}'s delayed {text} has reached {node}, which counts each node only once.",
+        ],
+        holds: |moment, args| has_ended(moment, [args.node(0), args.node(2)], true),
+    },
+    Claim {
+        says: &[
+            "{node} handled the duplicate of {node}'s {text} like any other.",
+            "{node} handled {node}'s delayed {text} like any other.",
+        ],
+        holds: |moment, args| has_ended(moment, [args.node(1), args.node(0)], true),
+    },
+    Claim {
+        says: &["{node}'s {text} to {node} is still being held."],
+        holds: |moment, args| {
+            moment.shown.in_flight.iter().any(|it| {
+                (it.packet.from, it.packet.to, it.arrives_at) == (args.node(0), args.node(2), None)
+            })
+        },
+    },
+    Claim {
+        says: &["{node} sent the message before it went down."],
+        holds: |moment, args| {
+            moment.node(args.node(0)).role().is_none()
+                && (arrival(moment).is_some_and(|packet| packet.from == args.node(0))
+                    || sent(moment).iter().any(|reply| reply.to == args.node(0)))
+        },
+    },
+    Claim {
+        says: &["{node} has told it to, in order to hand over the leadership."],
+        holds: |moment, args| {
+            arrival(moment).is_some_and(|order| {
+                (order.kind, order.from) == (MessageKind::TimeoutNow, args.node(0))
+            })
+        },
+    },
+    Claim {
+        says: &["{nodes} now have a quorum."],
+        holds: |moment, args| {
+            args.nodes(0)
+                .iter()
+                .all(|node| can_win(&moment.after, moment.node(*node)))
+        },
+    },
+];
+
+/// All events so far, the last first.
+fn past<'m>(moment: &'m Moment<'_>) -> impl Iterator<Item = &'m Event> {
+    [moment.event]
+        .into_iter()
+        .chain(moment.earlier().map(|(_, event)| event))
+}
+
+fn report(event: &Event) -> Option<&NodeEvent> {
+    match &event.kind {
+        EventKind::Node { event: inner, .. } => Some(inner),
+        _ => None,
+    }
+}
+
+fn talks(frame: &Frame, one: NodeId, other: NodeId) -> bool {
+    [(one, other), (other, one)].iter().all(|(from, to)| {
+        frame
+            .node(*from)
+            .is_some_and(|node| matches!(node.state, NodeState::Up(_)))
+            && !frame.links.get(*from, *to).cut
+    })
+}
+
+fn can_win(frame: &Frame, node: &NodeFrame) -> bool {
+    is_majority(&node.configuration, |voter| talks(frame, node.node, voter))
+}
+
+fn is_stuck(moment: &Moment<'_>) -> bool {
+    !moment
+        .shown
+        .nodes
+        .iter()
+        .any(|node| can_win(&moment.shown, node))
+}
+
+fn leader(frame: &Frame) -> Option<&NodeFrame> {
+    frame.nodes.iter().map(|node| &**node).find(|own| {
+        own.role() == Some(Role::Leader)
+            && is_majority(&own.configuration, |voter| {
+                talks(frame, own.node, voter) && frame.nodes[voter.index()].term <= own.term
+            })
+    })
+}
+
+fn leads(moment: &Moment<'_>, node: NodeId) -> bool {
+    leader(&moment.shown).is_some_and(|own| own.node == node)
+}
+
+/// How many voters the leader reaches, and how many it has.
+fn reached(moment: &Moment<'_>) -> (u64, u64) {
+    let own = leader(&moment.shown).expect("there is a leader");
+    let voters = &own.configuration.voters;
+    (
+        voters
+            .iter()
+            .filter(|voter| talks(&moment.shown, own.node, **voter))
+            .count() as u64,
+        voters.len() as u64,
+    )
+}
+
+/// When the last time without a leader began, if the first two arguments are the next leader and the length of that time.
+fn gap(moment: &Moment<'_>, args: &Args<'_>) -> Option<u64> {
+    let (mut frame, mut last, mut ends) = (Frame::new(moment.run.setup().nodes), None, [0, 0]);
+    for event in Vec::from_iter(past(moment)).into_iter().rev() {
+        frame.apply(event);
+        let now = leader(&frame).map(|own| (own.node, own.term));
+        if now != last {
+            ends = [last.map_or(ends[0], |_| event.at), event.at];
+            last = now;
+        }
+    }
+    (leads(moment, args.node(0)) && duration(ends[1] - ends[0]) == args.text(1)).then_some(ends[0])
+}
+
+fn are_level(moment: &Moment<'_>, args: &Args<'_>) -> bool {
+    let own = moment.node(args.node(0));
+    leads(moment, own.node)
+        && args.nodes(1).iter().all(|node| {
+            moment.node(*node).applied >= own.commit
+                && moment.node(*node).synced >= own.last_index()
+        })
+}
+
+fn has(node: &NodeFrame, entry: &LogEntry) -> bool {
+    node.entry(entry.index()) == Some(entry)
+}
+
+fn appended<'m>(moment: &'m Moment<'_>) -> impl Iterator<Item = &'m LogEntry> {
+    past(moment).flat_map(|event| match report(event) {
+        Some(NodeEvent::Appended { entries }) => &entries[..],
+        _ => &[],
+    })
+}
+
+fn entries<'m>(moment: &'m Moment<'_>, name: &'m str) -> impl Iterator<Item = &'m LogEntry> {
+    appended(moment).filter(move |entry| is_entry(name, entry))
+}
+
+/// The writes that the first argument names, unless it only counts them.
+fn names<'t>(args: &Args<'t>) -> impl Iterator<Item = &'t str> {
+    let all = args
+        .text(0)
+        .trim_start_matches("Each of ")
+        .split(", ")
+        .flat_map(|part| part.split(" and "));
+    all.filter(|name| !name.ends_with(" writes"))
+}
+
+fn each(moment: &Moment<'_>, args: &Args<'_>, holds: impl Fn(&LogEntry) -> bool) -> bool {
+    names(args).all(|name| entries(moment, name).any(&holds))
+}
+
+/// The entries that any node has committed, by their indexes.
+fn committed(moment: &Moment<'_>) -> Vec<LogEntry> {
+    let (mut frame, mut all) = (Frame::new(moment.run.setup().nodes), Vec::new());
+    for event in Vec::from_iter(past(moment)).into_iter().rev() {
+        frame.apply(event);
+        if let Some(NodeEvent::Committed { index }) = report(event) {
+            let new = all.last().map_or(0, LogEntry::index) + 1..=*index;
+            all.extend(new.filter_map(|at| frame.nodes[event.node().index()].entry(at).cloned()));
+        }
+    }
+    all
+}
+
+fn is_committed(moment: &Moment<'_>, entry: &LogEntry) -> bool {
+    committed(moment).contains(entry)
+}
+
+fn is_open(moment: &Moment<'_>, entry: &LogEntry) -> bool {
+    committed(moment)
+        .last()
+        .is_none_or(|last| last.index() < entry.index() && last.term() <= entry.term())
+}
+
+fn is_complete(moment: &Moment<'_>) -> bool {
+    leader(&moment.shown).is_some_and(|own| {
+        committed(moment)
+            .iter()
+            .all(|entry| entry.index() < own.first_index || has(own, entry))
+    })
+}
+
+fn is_failure(event: &Event) -> bool {
+    match &event.kind {
+        EventKind::Responded { result, .. } => result.is_err(),
+        EventKind::Program {
+            event: ProgramEvent::Printed(output),
+            ..
+        } => output.outcome.is_some_and(Outcome::is_failure),
+        EventKind::Program {
+            event: ProgramEvent::Ended(exit),
+            ..
+        } => *exit != 0,
+        _ => false,
+    }
+}
+
+fn has_dropped(moment: &Moment<'_>) -> bool {
+    past(moment).any(|event| {
+        matches!(
+            event.kind,
+            EventKind::Lost {
+                reason: LossReason::Dropped,
+                ..
+            }
+        )
+    })
+}
+
+/// Whether a message on this link, which the user has copied or held up, has arrived or has been lost.
+fn has_ended(moment: &Moment<'_>, link: [NodeId; 2], has_arrived: bool) -> bool {
+    let trace = moment.run.trace();
+    let touched = Vec::from_iter(moment.earlier().filter_map(|(id, event)| match event.kind {
+        EventKind::Rerouted { sent: of, .. } => Some(of),
+        EventKind::Sent { .. } => {
+            matches!(trace.get(event.cause()?)?.kind, EventKind::Acted { .. }).then_some(id)
+        }
+        _ => None,
+    }));
+    past(moment).any(|event| match event.kind {
+        EventKind::Delivered {
+            sent: of, packet, ..
+        }
+        | EventKind::Lost {
+            sent: of, packet, ..
+        } => {
+            touched.contains(&of)
+                && [packet.from, packet.to] == link
+                && has_arrived == matches!(event.kind, EventKind::Delivered { .. })
+        }
+        _ => false,
+    })
+}

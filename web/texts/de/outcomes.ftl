@@ -1,0 +1,167 @@
+# title = The outcome
+title = Das Ergebnis
+
+# skip = Skip to the outcome
+skip = Zum Ergebnis springen
+
+# skip-key = outcome
+skip-key = Ergebnis
+
+# took-over = { $leader } took over { $time } after { $former } crashed.
+took-over = { $leader } hat { $time } nach dem Absturz von { $former } übernommen.
+
+# leads-after = { $leader } leads after { $time } without a working leader.
+leads-after = Nach { $time } ohne arbeitsfähigen Leader führt { $leader }.
+
+# leads-all = { $leader } still leads, and reaches every voter.
+leads-all = { $leader } führt weiter und erreicht alle Voter.
+
+# leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+leads-most = { $leader } führt weiter und kann committen, denn { $count } von { $of } Votern sind ein Quorum.
+
+# survived-one = The committed write, { $entry }, survived.
+survived-one = Der committete Schreibzugriff, { $entry }, ist erhalten.
+
+# survived-two = Both committed writes survived.
+survived-two = Beide committeten Schreibzugriffe sind erhalten.
+
+# survived-many = All { SPELL($count) } committed writes survived.
+survived-many = Alle { $count } committeten Schreibzugriffe sind erhalten.
+
+# survived-all = Every committed write survived.
+survived-all = Alle committeten Schreibzugriffe sind erhalten.
+
+# unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+unreached = { $leader } erreicht { $nodes } nicht, hat aber ein Quorum und kann committen.
+
+# caught-up = { $leader } has brought { $nodes } up to date.
+caught-up = { $leader } hat { $nodes } auf den aktuellen Stand gebracht.
+
+# nothing-discarded = No entry had to be discarded.
+nothing-discarded = Kein Eintrag musste verworfen werden.
+
+# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = Mit { $count } von { $of } laufenden Votern gibt es kein Quorum. Zum Committen braucht es { $missing } mehr.
+
+# divided = No side has a quorum, so no write can be committed until a majority is connected again.
+divided = Keine Seite hat ein Quorum, also wird nichts committet, bis wieder eine Mehrheit verbunden ist.
+
+# unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+unstable = In { $time } haben { $terms } Wahlen keinen dauerhaften Leader ergeben.
+
+# needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-links = Knoten, die einander nicht erreichen, konkurrieren weiter. Ein repariertes Netz würde helfen.
+
+# needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+needs-timing = Raft braucht zufällige Timeouts, die lang genug sind, damit Heartbeats und Stimmen ankommen.
+
+# unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+unsettled = Nach { $time } war der Cluster nicht zur Ruhe gekommen. Es kann helfen, Knoten, Verbindungen und Zeiten wiederherzustellen.
+
+# members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+members = Die Mitgliederänderung ist committet, ein Quorum sind jetzt { $needed } von { $of }.
+
+# learners = It does not count { $nodes }, because learners have no vote.
+learners = Es zählt { $nodes } nicht mit, denn Learner haben keine Stimme.
+
+# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = etcd lehnt die Mitgliederänderung ab, weil zu wenige Voter verbunden waren, um ein Quorum zu behalten.
+
+# each-of = each of { $entries }
+each-of = jeder der Einträge { $entries }
+
+# each-of-many = each of { SPELL($count) } writes
+each-of-many = jeder von { $count } Einträgen
+
+# committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+committed = { CAPITAL($entry) } ist committet, weil eine Mehrheit den Eintrag gespeichert hat.
+
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = { CAPITAL($entry) } ist committet, weil { $leader } den Eintrag bei seiner Wahl hatte.
+
+# repeated = { CAPITAL($entry) } is committed, because it was requested again.
+repeated = { CAPITAL($entry) } ist committet, weil die Anfrage wiederholt wurde.
+
+# overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+overruled = { CAPITAL($entry) } ist verloren, weil stattdessen ein widersprechender Eintrag committet wurde.
+
+# discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+discarded = { CAPITAL($entry) } ist verloren: Der Eintrag wurde nie committet und bei { $nodes } verworfen.
+
+# vanished = { CAPITAL($entry) } is lost, because no log has it.
+vanished = { CAPITAL($entry) } ist verloren, weil kein Log den Eintrag hat.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+awaits-entry = { CAPITAL($entry) } bleibt offen, bis { $leader } einen Eintrag seines eigenen Terms committet.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+doomed = { CAPITAL($entry) } ist offen, fehlt aber bei { $leader } und wäre mit dessen nächstem Commit verloren.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+awaits-quorum = { CAPITAL($entry) } ist offen: Der Eintrag liegt bei { $nodes } und bleibt, wenn der nächste committende Leader ihn hat.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+under-way = { CAPITAL($entry) } ist offen, weil die Anfrage noch einen Leader erreichen kann.
+
+# untold = Its client was never told.
+untold = Der Client hat das nie erfahren.
+
+# current = That is the latest committed value.
+current = Das ist der neueste committete Wert.
+
+# unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered = Das Lesen bei { $node } ist gescheitert, statt einen veralteten Wert zu riskieren.
+
+# unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+unanswered-down = Das Lesen ist gescheitert, weil { $node } nicht verfügbar war. Der Client muss einen anderen Knoten fragen.
+
+# duplicate = the duplicate of { $from }'s { $kind }
+duplicate = die duplizierte Nachricht von { $from } ({ $kind })
+
+# delayed = { $from }'s delayed { $kind }
+delayed = die verzögerte Nachricht von { $from } ({ $kind })
+
+# acknowledgement = acknowledgement
+acknowledgement = Bestätigung
+
+# vote = vote
+vote = Stimme
+
+# message-lost = { CAPITAL($message) } never reached { $to }.
+message-lost = { CAPITAL($message) } hat { $to } nie erreicht.
+
+# message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-idle = { CAPITAL($message) } hat { $to } erreicht und nichts geändert.
+
+# message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-counted = { CAPITAL($message) } hat { $to } erreicht, der jeden Knoten nur einmal zählt.
+
+# message-handled = { $to } handled { $message } like any other.
+message-handled = { $to } hat { $message } wie jede andere behandelt.
+
+# held = { $from }'s { $kind } to { $to } is still being held.
+held = Die Nachricht von { $from } an { $to } ({ $kind }) wird noch festgehalten.
+
+# resent = { $leader } sent { $nodes } again what had been dropped.
+resent = { $leader } hat das Verworfene erneut an { $nodes } gesendet.
+
+# dropped = The cluster has carried on without what was dropped.
+dropped = Der Cluster ist ohne das Verworfene ausgekommen.
+
+# majority = Only the side with { $nodes } can commit.
+majority = Nur die Seite mit { $nodes } kann committen.
+
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Ohne Quorum scheitert jede Wahl bei { $nodes }.
+
+# elections = That took { SPELL($count) } elections.
+elections = Dazu waren { $count } Wahlen nötig.
+
+# unaware = { $node } still believes that it leads.
+unaware = { $node } hält sich noch für den Leader.
+
+# snapshot = It sent a snapshot in place of the entries that it had discarded.
+snapshot = Statt der schon verworfenen Einträge hat er einen Snapshot gesendet.
+
+# all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+all-committed = { CAPITAL($entries) } sind committet, weil eine Mehrheit sie gespeichert hat.

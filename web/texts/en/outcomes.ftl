@@ -1,0 +1,76 @@
+# What has come of the user's actions. An outcome consists of a few of these sentences.
+
+title = The outcome
+skip = Skip to the outcome
+skip-key = outcome
+
+# Who leads.
+took-over = { $leader } took over { $time } after { $former } crashed.
+leads-after = { $leader } leads after { $time } without a working leader.
+leads-all = { $leader } still leads, and reaches every voter.
+leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+survived-one = The committed write, { $entry }, survived.
+survived-two = Both committed writes survived.
+survived-many = All { SPELL($count) } committed writes survived.
+survived-all = Every committed write survived.
+
+# Partitions and recoveries. $nodes is one or more nodes.
+unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+caught-up = { $leader } has brought { $nodes } up to date.
+nothing-discarded = No entry had to be discarded.
+
+# A cluster that is stuck.
+too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+divided = No side has a quorum, so no write can be committed until a majority is connected again.
+unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+
+# Membership changes.
+members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+learners = It does not count { $nodes }, because learners have no vote.
+unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+
+# The fate of a write. $entry is its value, a phrase from entries.ftl, or one of the next two messages.
+each-of = each of { $entries }
+each-of-many = each of { SPELL($count) } writes
+committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+repeated = { CAPITAL($entry) } is committed, because it was requested again.
+overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+vanished = { CAPITAL($entry) } is lost, because no log has it.
+awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+untold = Its client was never told.
+
+# Reads.
+current = That is the latest committed value.
+unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+
+# What the user has done to a message. $kind is a name such as “RequestVote”, and $message is one of the first two.
+duplicate = the duplicate of { $from }'s { $kind }
+delayed = { $from }'s delayed { $kind }
+acknowledgement = acknowledgement
+vote = vote
+message-lost = { CAPITAL($message) } never reached { $to }.
+message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-handled = { $to } handled { $message } like any other.
+held = { $from }'s { $kind } to { $to } is still being held.
+resent = { $leader } sent { $nodes } again what had been dropped.
+dropped = The cluster has carried on without what was dropped.
+
+# These add to the sentences above.
+majority = Only the side with { $nodes } can commit.
+minority = Without a quorum, { $nodes } can win no election.
+elections = That took { SPELL($count) } elections.
+unaware = { $node } still believes that it leads.
+snapshot = It sent a snapshot in place of the entries that it had discarded.
+
+# Two or three writes.
+all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.

@@ -1,0 +1,167 @@
+# title = The outcome
+title = El resultado
+
+# skip = Skip to the outcome
+skip = Saltar al resultado
+
+# skip-key = outcome
+skip-key = resultado
+
+# took-over = { $leader } took over { $time } after { $former } crashed.
+took-over = { $leader } tomó el relevo { $time } después de la caída de { $former }.
+
+# leads-after = { $leader } leads after { $time } without a working leader.
+leads-after = { $leader } lidera tras { $time } sin un líder operativo.
+
+# leads-all = { $leader } still leads, and reaches every voter.
+leads-all = { $leader } sigue liderando y llega a todos los votantes.
+
+# leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+leads-most = { $leader } sigue liderando y puede confirmar, porque { $count } de { $of } votantes forman quórum.
+
+# survived-one = The committed write, { $entry }, survived.
+survived-one = La escritura confirmada, { $entry }, sobrevivió.
+
+# survived-two = Both committed writes survived.
+survived-two = Las dos escrituras confirmadas sobrevivieron.
+
+# survived-many = All { SPELL($count) } committed writes survived.
+survived-many = Las { $count } escrituras confirmadas sobrevivieron.
+
+# survived-all = Every committed write survived.
+survived-all = Todas las escrituras confirmadas sobrevivieron.
+
+# unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+unreached = { $leader } no llega a { $nodes }, pero conserva el quórum y puede confirmar.
+
+# caught-up = { $leader } has brought { $nodes } up to date.
+caught-up = { $leader } ha puesto al día a { $nodes }.
+
+# nothing-discarded = No entry had to be discarded.
+nothing-discarded = No hubo que descartar ninguna entrada.
+
+# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = Con { $count } de { $of } votantes activos no hay quórum. Para confirmar hace falta recuperar al menos { $missing }.
+
+# divided = No side has a quorum, so no write can be committed until a majority is connected again.
+divided = Ningún lado tiene quórum, así que no se confirma nada hasta que una mayoría vuelva a conectarse.
+
+# unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+unstable = En { $time }, { $terms } elecciones no dieron un líder duradero.
+
+# needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-links = Los nodos que no se alcanzan siguen compitiendo, así que ayudaría reparar la red.
+
+# needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+needs-timing = Raft necesita timeouts aleatorios y lo bastante largos para que lleguen latidos y votos.
+
+# unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+unsettled = Tras { $time }, el clúster no se había estabilizado. Puede ayudar restablecer sus nodos, enlaces y tiempos.
+
+# members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+members = El cambio de miembros está confirmado, y el quórum es ahora { $needed } de { $of }.
+
+# learners = It does not count { $nodes }, because learners have no vote.
+learners = No cuenta a { $nodes }, porque los aprendices no votan.
+
+# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = etcd rechaza el cambio de miembros, porque había pocos votantes conectados para conservar el quórum.
+
+# each-of = each of { $entries }
+each-of = cada una de las entradas { $entries }
+
+# each-of-many = each of { SPELL($count) } writes
+each-of-many = cada una de { $count } escrituras
+
+# committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+committed = Se ha confirmado { $entry }, porque una mayoría guardó la entrada.
+
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = Se ha confirmado { $entry }, porque { $leader } tenía la entrada al ser elegido.
+
+# repeated = { CAPITAL($entry) } is committed, because it was requested again.
+repeated = Se ha confirmado { $entry }, porque se repitió la petición.
+
+# overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+overruled = Se ha perdido { $entry }, porque en su lugar se confirmó una entrada en conflicto.
+
+# discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+discarded = Se ha perdido { $entry }: nunca se confirmó y se descartó en { $nodes }.
+
+# vanished = { CAPITAL($entry) } is lost, because no log has it.
+vanished = Se ha perdido { $entry }, porque no está en ningún log.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+awaits-entry = { CAPITAL($entry) } sigue sin decidirse hasta que { $leader } confirme una entrada de su mandato.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+doomed = { CAPITAL($entry) } sigue sin decidirse, pero falta en { $leader } y se perdería con su próximo commit.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+awaits-quorum = { CAPITAL($entry) } sigue sin decidirse: está en { $nodes } y sobrevive si el próximo líder que confirme tiene la entrada.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+under-way = { CAPITAL($entry) } sigue sin decidirse, porque aún puede llegar a un líder.
+
+# untold = Its client was never told.
+untold = Su cliente nunca lo supo.
+
+# current = That is the latest committed value.
+current = Es el último valor confirmado.
+
+# unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered = La lectura en { $node } falló antes que arriesgar un valor obsoleto.
+
+# unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+unanswered-down = La lectura falló porque { $node } no estaba disponible, y su cliente debe preguntar a otro nodo.
+
+# duplicate = the duplicate of { $from }'s { $kind }
+duplicate = el mensaje duplicado de { $from } ({ $kind })
+
+# delayed = { $from }'s delayed { $kind }
+delayed = el mensaje retrasado de { $from } ({ $kind })
+
+# acknowledgement = acknowledgement
+acknowledgement = acuse de recibo
+
+# vote = vote
+vote = voto
+
+# message-lost = { CAPITAL($message) } never reached { $to }.
+message-lost = { CAPITAL($message) } nunca llegó a { $to }.
+
+# message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-idle = { CAPITAL($message) } llegó a { $to } y no cambió nada.
+
+# message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-counted = { CAPITAL($message) } llegó a { $to }, que cuenta cada nodo una sola vez.
+
+# message-handled = { $to } handled { $message } like any other.
+message-handled = { $to } trató { $message } como cualquier otro.
+
+# held = { $from }'s { $kind } to { $to } is still being held.
+held = El mensaje de { $from } a { $to } ({ $kind }) sigue retenido.
+
+# resent = { $leader } sent { $nodes } again what had been dropped.
+resent = { $leader } reenvió a { $nodes } lo que se había descartado.
+
+# dropped = The cluster has carried on without what was dropped.
+dropped = El clúster ha seguido adelante sin lo descartado.
+
+# majority = Only the side with { $nodes } can commit.
+majority = Solo el lado de { $nodes } puede confirmar.
+
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Sin quórum, toda elección de { $nodes } fracasa.
+
+# elections = That took { SPELL($count) } elections.
+elections = Hicieron falta { $count } elecciones.
+
+# unaware = { $node } still believes that it leads.
+unaware = { $node } aún cree que lidera.
+
+# snapshot = It sent a snapshot in place of the entries that it had discarded.
+snapshot = Envió un snapshot en lugar de las entradas que ya había descartado.
+
+# all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+all-committed = Se han confirmado { $entries }, porque una mayoría guardó las entradas.

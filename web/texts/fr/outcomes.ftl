@@ -1,0 +1,167 @@
+# title = The outcome
+title = Le résultat
+
+# skip = Skip to the outcome
+skip = Passer au résultat
+
+# skip-key = outcome
+skip-key = résultat
+
+# took-over = { $leader } took over { $time } after { $former } crashed.
+took-over = { $leader } a pris le relais { $time } après la panne de { $former }.
+
+# leads-after = { $leader } leads after { $time } without a working leader.
+leads-after = { $leader } dirige après { $time } sans leader opérationnel.
+
+# leads-all = { $leader } still leads, and reaches every voter.
+leads-all = { $leader } dirige toujours et joint tous les votants.
+
+# leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+leads-most = { $leader } dirige toujours et peut valider, car { $count } votants sur { $of } font un quorum.
+
+# survived-one = The committed write, { $entry }, survived.
+survived-one = L’écriture validée, { $entry }, a survécu.
+
+# survived-two = Both committed writes survived.
+survived-two = Les deux écritures validées ont survécu.
+
+# survived-many = All { SPELL($count) } committed writes survived.
+survived-many = Les { $count } écritures validées ont toutes survécu.
+
+# survived-all = Every committed write survived.
+survived-all = Toutes les écritures validées ont survécu.
+
+# unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+unreached = { $leader } ne joint pas { $nodes }, mais garde un quorum et peut valider.
+
+# caught-up = { $leader } has brought { $nodes } up to date.
+caught-up = { $leader } a mis { $nodes } à jour.
+
+# nothing-discarded = No entry had to be discarded.
+nothing-discarded = Aucune entrée n’a dû être supprimée.
+
+# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = Avec { $count } sur { $of } votants en marche, il n’y a pas de quorum. Il en faut { $missing } de plus pour valider.
+
+# divided = No side has a quorum, so no write can be committed until a majority is connected again.
+divided = Aucun côté n’a de quorum, donc rien n’est validé tant qu’une majorité n’est pas reconnectée.
+
+# unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+unstable = En { $time }, { $terms } élections n’ont donné aucun leader durable.
+
+# needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-links = Des nœuds qui ne se joignent pas continuent de rivaliser, donc réparer le réseau aiderait.
+
+# needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+needs-timing = Raft exige des délais aléatoires et assez longs pour que les heartbeats et les votes arrivent.
+
+# unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+unsettled = Après { $time }, le cluster ne s’était pas stabilisé. Rétablir ses nœuds, ses liens et ses délais peut aider.
+
+# members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+members = Le changement de membres est validé, et le quorum est désormais de { $needed } sur { $of }.
+
+# learners = It does not count { $nodes }, because learners have no vote.
+learners = Il ne compte pas { $nodes }, faute de droit de vote.
+
+# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = etcd refuse le changement de membres, car trop peu de votants étaient connectés pour garder un quorum.
+
+# each-of = each of { $entries }
+each-of = chacune des entrées { $entries }
+
+# each-of-many = each of { SPELL($count) } writes
+each-of-many = chacune des { $count } écritures
+
+# committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+committed = Le cluster a validé { $entry }, car une majorité a stocké l’entrée.
+
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = Le cluster a validé { $entry }, car { $leader } avait l’entrée lors de son élection.
+
+# repeated = { CAPITAL($entry) } is committed, because it was requested again.
+repeated = Le cluster a validé { $entry }, car la requête a été répétée.
+
+# overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+overruled = Le cluster a perdu { $entry }, car une entrée en conflit a été validée à sa place.
+
+# discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+discarded = Le cluster a perdu { $entry }, car l’entrée, jamais validée, a été supprimée sur { $nodes }.
+
+# vanished = { CAPITAL($entry) } is lost, because no log has it.
+vanished = Le cluster a perdu { $entry }, qui ne figure dans aucun journal.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+awaits-entry = { CAPITAL($entry) } reste en suspens jusqu’à ce que { $leader } valide une entrée de son mandat.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+doomed = { CAPITAL($entry) } reste en suspens, mais manque à { $leader }, dont la prochaine validation l’exclurait.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+awaits-quorum = { CAPITAL($entry) } reste en suspens sur { $nodes }, et survit si le prochain leader qui valide détient l’entrée.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+under-way = { CAPITAL($entry) } reste en suspens, car la requête peut encore atteindre un leader.
+
+# untold = Its client was never told.
+untold = Son client ne l’a jamais su.
+
+# current = That is the latest committed value.
+current = C’est la dernière valeur validée.
+
+# unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered = La lecture sur { $node } a échoué plutôt que de risquer une valeur périmée.
+
+# unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+unanswered-down = La lecture a échoué, car { $node } était indisponible, et son client doit interroger un autre nœud.
+
+# duplicate = the duplicate of { $from }'s { $kind }
+duplicate = le message dupliqué de { $from } ({ $kind })
+
+# delayed = { $from }'s delayed { $kind }
+delayed = le message retardé de { $from } ({ $kind })
+
+# acknowledgement = acknowledgement
+acknowledgement = acquittement
+
+# vote = vote
+vote = vote
+
+# message-lost = { CAPITAL($message) } never reached { $to }.
+message-lost = { CAPITAL($message) } n’a jamais atteint { $to }.
+
+# message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-idle = { CAPITAL($message) } a atteint { $to } sans rien changer.
+
+# message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-counted = { CAPITAL($message) } a atteint { $to }, qui ne compte chaque nœud qu’une fois.
+
+# message-handled = { $to } handled { $message } like any other.
+message-handled = { $to } a traité { $message } comme tout autre.
+
+# held = { $from }'s { $kind } to { $to } is still being held.
+held = Le message de { $from } à { $to } ({ $kind }) est toujours retenu.
+
+# resent = { $leader } sent { $nodes } again what had been dropped.
+resent = { $leader } a renvoyé à { $nodes } ce qui avait été perdu.
+
+# dropped = The cluster has carried on without what was dropped.
+dropped = Le cluster a continué sans ce qui a été perdu.
+
+# majority = Only the side with { $nodes } can commit.
+majority = Seul le côté de { $nodes } peut valider.
+
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Sans quorum, toute élection de { $nodes } échoue.
+
+# elections = That took { SPELL($count) } elections.
+elections = Il a fallu { $count } élections.
+
+# unaware = { $node } still believes that it leads.
+unaware = { $node } croit toujours diriger.
+
+# snapshot = It sent a snapshot in place of the entries that it had discarded.
+snapshot = Il a envoyé un snapshot à la place des entrées qu’il avait supprimées.
+
+# all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+all-committed = Le cluster a validé { $entries }, car une majorité a stocké ces entrées.

@@ -1,0 +1,167 @@
+# title = The outcome
+title = 結果
+
+# skip = Skip to the outcome
+skip = 結果まで進む
+
+# skip-key = outcome
+skip-key = 結果
+
+# took-over = { $leader } took over { $time } after { $former } crashed.
+took-over = { $former }のクラッシュから{ $time }後に、{ $leader }が引き継ぎました。
+
+# leads-after = { $leader } leads after { $time } without a working leader.
+leads-after = 機能するリーダーがいない{ $time }を経て、{ $leader }がリーダーです。
+
+# leads-all = { $leader } still leads, and reaches every voter.
+leads-all = { $leader }は引き続きリーダーで、すべての投票ノードと通信できます。
+
+# leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+leads-most = 投票ノード{ $of }台中{ $count }台は過半数なので、{ $leader }は引き続きリーダーとしてコミットできます。
+
+# survived-one = The committed write, { $entry }, survived.
+survived-one = コミット済みの書き込み（{ $entry }）は残りました。
+
+# survived-two = Both committed writes survived.
+survived-two = コミット済みの書き込みは2件とも残りました。
+
+# survived-many = All { SPELL($count) } committed writes survived.
+survived-many = コミット済みの書き込み{ $count }件はすべて残りました。
+
+# survived-all = Every committed write survived.
+survived-all = コミット済みの書き込みはすべて残りました。
+
+# unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+unreached = { $leader }は{ $nodes }と通信できませんが、過半数があるのでコミットできます。
+
+# caught-up = { $leader } has brought { $nodes } up to date.
+caught-up = { $nodes }は{ $leader }に追いつきました。
+
+# nothing-discarded = No entry had to be discarded.
+nothing-discarded = 破棄されたエントリはありません。
+
+# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = 動作中の投票ノードは{ $of }台中{ $count }台で、過半数に届きません。コミットにはあと{ $missing }台必要です。
+
+# divided = No side has a quorum, so no write can be committed until a majority is connected again.
+divided = どの側にも過半数がないため、過半数が再びつながるまでコミットできません。
+
+# unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+unstable = { $time }の間に{ $terms }回選挙がありましたが、リーダーは定着しませんでした。
+
+# needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-links = 互いに通信できないノードが競い続けるので、ネットワークの復旧が有効です。
+
+# needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+needs-timing = Raftには、ハートビートと票が届くのに十分長い、ランダムなタイムアウトが必要です。
+
+# unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+unsettled = { $time }たってもクラスタは落ち着きませんでした。ノード、リンク、タイミングを元に戻すと改善するかもしれません。
+
+# members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+members = メンバー変更がコミットされ、過半数は{ $of }台中{ $needed }台です。
+
+# learners = It does not count { $nodes }, because learners have no vote.
+learners = { $nodes }には投票権がないので、数に入りません。
+
+# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = 過半数を保つには接続済みの投票ノードが足りないため、etcdはメンバー変更を拒否します。
+
+# each-of = each of { $entries }
+each-of = { $entries }
+
+# each-of-many = each of { SPELL($count) } writes
+each-of-many = { $count }件の書き込み
+
+# committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+committed = 過半数が保存したので、{ $entry }はコミットされました。
+
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = { $leader }が当選時に持っていたので、{ $entry }はコミットされました。
+
+# repeated = { CAPITAL($entry) } is committed, because it was requested again.
+repeated = 要求が再送されたので、{ $entry }はコミットされました。
+
+# overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+overruled = 競合するエントリが代わりにコミットされたので、{ $entry }は失われました。
+
+# discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+discarded = { $entry }は失われました。コミットされないまま、{ $nodes }が破棄しました。
+
+# vanished = { CAPITAL($entry) } is lost, because no log has it.
+vanished = どのログにもないので、{ $entry }は失われました。
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+awaits-entry = { $leader }が自分の任期のエントリをコミットするまで、{ $entry }は未確定です。
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+doomed = { $entry }は未確定ですが、{ $leader }にはないので、次のコミットで失われます。
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+awaits-quorum = { $entry }は未確定です。{ $nodes }にあり、次にコミットするリーダーが持っていれば残ります。
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+under-way = まだリーダーに届く可能性があるので、{ $entry }は未確定です。
+
+# untold = Its client was never told.
+untold = クライアントには知らされていません。
+
+# current = That is the latest committed value.
+current = これは最新のコミット済みの値です。
+
+# unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered = { $node }での読み取りは、古い値を返す危険を避けて失敗しました。
+
+# unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+unanswered-down = { $node }が応答できず読み取りは失敗したので、クライアントは別のノードに尋ねる必要があります。
+
+# duplicate = the duplicate of { $from }'s { $kind }
+duplicate = 複製された{ $from }の{ $kind }
+
+# delayed = { $from }'s delayed { $kind }
+delayed = 遅れた{ $from }の{ $kind }
+
+# acknowledgement = acknowledgement
+acknowledgement = 確認応答
+
+# vote = vote
+vote = 票
+
+# message-lost = { CAPITAL($message) } never reached { $to }.
+message-lost = { $message }は{ $to }に届きませんでした。
+
+# message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-idle = { $message }は{ $to }に届きましたが、何も変わりませんでした。
+
+# message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-counted = { $message }は{ $to }に届きましたが、各ノードは一度しか数えられません。
+
+# message-handled = { $to } handled { $message } like any other.
+message-handled = { $to }は{ $message }を通常どおり処理しました。
+
+# held = { $from }'s { $kind } to { $to } is still being held.
+held = { $from }から{ $to }への{ $kind }は保留されたままです。
+
+# resent = { $leader } sent { $nodes } again what had been dropped.
+resent = { $leader }は、破棄された内容を{ $nodes }に再送しました。
+
+# dropped = The cluster has carried on without what was dropped.
+dropped = クラスタは、破棄されたメッセージなしで動き続けました。
+
+# majority = Only the side with { $nodes } can commit.
+majority = コミットできるのは{ $nodes }の側だけです。
+
+# minority = Without a quorum, { $nodes } can win no election.
+minority = 過半数のない{ $nodes }は選挙に勝てません。
+
+# elections = That took { SPELL($count) } elections.
+elections = 選挙は{ $count }回かかりました。
+
+# unaware = { $node } still believes that it leads.
+unaware = { $node }はまだ自分がリーダーだと思っています。
+
+# snapshot = It sent a snapshot in place of the entries that it had discarded.
+snapshot = 破棄済みのエントリの代わりに、スナップショットが送られました。
+
+# all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+all-committed = 過半数が保存したので、{ $entries }はコミットされました。

@@ -1,0 +1,167 @@
+# title = The outcome
+title = 结果
+
+# skip = Skip to the outcome
+skip = 跳到结果
+
+# skip-key = outcome
+skip-key = 结果
+
+# took-over = { $leader } took over { $time } after { $former } crashed.
+took-over = { $former } 崩溃 { $time }后，{ $leader } 接任。
+
+# leads-after = { $leader } leads after { $time } without a working leader.
+leads-after = 在 { $time }没有可用的领导者之后，由 { $leader } 领导。
+
+# leads-all = { $leader } still leads, and reaches every voter.
+leads-all = { $leader } 仍是领导者，能联系到所有投票节点。
+
+# leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
+leads-most = { $of } 个投票节点中的 { $count } 个已构成多数，{ $leader } 仍是领导者，可以提交。
+
+# survived-one = The committed write, { $entry }, survived.
+survived-one = 已提交的写入（{ $entry }）得以保留。
+
+# survived-two = Both committed writes survived.
+survived-two = 两次已提交的写入都得以保留。
+
+# survived-many = All { SPELL($count) } committed writes survived.
+survived-many = { $count } 次已提交的写入全部得以保留。
+
+# survived-all = Every committed write survived.
+survived-all = 已提交的写入全部得以保留。
+
+# unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
+unreached = { $leader } 联系不到 { $nodes }，但仍有多数，可以提交。
+
+# caught-up = { $leader } has brought { $nodes } up to date.
+caught-up = { $nodes } 已追上 { $leader }。
+
+# nothing-discarded = No entry had to be discarded.
+nothing-discarded = 没有条目被丢弃。
+
+# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = { $of } 个投票节点中有 { $count } 个在运行，不足多数。还需恢复 { $missing } 个才能提交。
+
+# divided = No side has a quorum, so no write can be committed until a majority is connected again.
+divided = 任何一侧都没有多数，在多数节点重新连通之前无法提交写入。
+
+# unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
+unstable = { $time }内的 { $terms } 次选举都没有产生稳定的领导者。
+
+# needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
+needs-links = 互相联系不到的节点不断竞争，恢复网络会有帮助。
+
+# needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+needs-timing = Raft 需要随机且足够长的超时，让心跳和选票来得及送达。
+
+# unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
+unsettled = { $time }后集群仍未稳定。恢复节点、链路和时间设置可能会有帮助。
+
+# members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+members = 成员变更已提交，多数现在是 { $of } 个中的 { $needed } 个。
+
+# learners = It does not count { $nodes }, because learners have no vote.
+learners = 学习者没有投票权，因此不计入 { $nodes }。
+
+# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = 已连接的投票节点太少，无法保住多数，etcd 拒绝了成员变更。
+
+# each-of = each of { $entries }
+each-of = { $entries }
+
+# each-of-many = each of { SPELL($count) } writes
+each-of-many = { $count } 次写入
+
+# committed = { CAPITAL($entry) } is committed, because a majority has stored it.
+committed = 多数节点已存储，因此 { $entry } 已提交。
+
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = { $leader } 当选时持有该条目，因此 { $entry } 已提交。
+
+# repeated = { CAPITAL($entry) } is committed, because it was requested again.
+repeated = 请求被重新发送，因此 { $entry } 已提交。
+
+# overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
+overruled = 与之冲突的条目已被提交，因此 { $entry } 已丢失。
+
+# discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
+discarded = { $entry } 已丢失：它从未被提交，已被 { $nodes } 丢弃。
+
+# vanished = { CAPITAL($entry) } is lost, because no log has it.
+vanished = 没有任何日志包含 { $entry }，因此它已丢失。
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
+awaits-entry = 在 { $leader } 提交自己任期的条目之前，{ $entry } 尚无定论。
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
+doomed = { $entry } 尚无定论，但 { $leader } 没有它，下一次提交就会将它排除。
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
+awaits-quorum = { $entry } 尚无定论：它在 { $nodes } 上，若下一个提交的领导者持有它，就能保留。
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
+under-way = { $entry } 尚无定论，因为它仍可能到达领导者。
+
+# untold = Its client was never told.
+untold = 客户端对此并不知情。
+
+# current = That is the latest committed value.
+current = 这是最新提交的值。
+
+# unanswered = The read at { $node } failed rather than risk a stale value.
+unanswered = { $node } 上的读取宁可失败，也不冒返回旧值的风险。
+
+# unanswered-down = The read failed because { $node } was unavailable, so its client has to ask another node.
+unanswered-down = { $node } 不可用，读取失败，客户端须改问其他节点。
+
+# duplicate = the duplicate of { $from }'s { $kind }
+duplicate = { $from } 被复制的消息（{ $kind }）
+
+# delayed = { $from }'s delayed { $kind }
+delayed = { $from } 被延迟的消息（{ $kind }）
+
+# acknowledgement = acknowledgement
+acknowledgement = 确认
+
+# vote = vote
+vote = 选票
+
+# message-lost = { CAPITAL($message) } never reached { $to }.
+message-lost = { $message }未能到达 { $to }。
+
+# message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-idle = { $message }已到达 { $to }，没有带来任何变化。
+
+# message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
+message-counted = { $message }已到达 { $to }，但每个节点只计一次。
+
+# message-handled = { $to } handled { $message } like any other.
+message-handled = { $to } 照常处理了 { $message }。
+
+# held = { $from }'s { $kind } to { $to } is still being held.
+held = { $from } 发给 { $to } 的消息（{ $kind }）仍被扣留。
+
+# resent = { $leader } sent { $nodes } again what had been dropped.
+resent = { $leader } 向 { $nodes } 重发了被丢弃的内容。
+
+# dropped = The cluster has carried on without what was dropped.
+dropped = 没有被丢弃的那些消息，集群照样继续运行。
+
+# majority = Only the side with { $nodes } can commit.
+majority = 只有 { $nodes } 一侧能提交。
+
+# minority = Without a quorum, { $nodes } can win no election.
+minority = { $nodes } 没有多数，无法赢得选举。
+
+# elections = That took { SPELL($count) } elections.
+elections = 为此进行了 { $count } 次选举。
+
+# unaware = { $node } still believes that it leads.
+unaware = { $node } 仍以为自己是领导者。
+
+# snapshot = It sent a snapshot in place of the entries that it had discarded.
+snapshot = 领导者发送了快照，以代替已丢弃的条目。
+
+# all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+all-committed = 多数节点已存储，因此 { $entries } 已提交。

@@ -8,6 +8,7 @@ mod introduction;
 mod lectures;
 mod pauses;
 mod questions;
+mod slides;
 mod table_starts;
 mod translations;
 mod writer;

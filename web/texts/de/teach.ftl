@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = Halte eine Vorlesung, lass abstimmen und stelle Hausaufgaben.
 
+# slides = Links for your slides
+slides = Links für deine Folien
+
 # voting = Class voting
 voting = Abstimmungen
 

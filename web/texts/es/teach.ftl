@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = Da una clase, organiza votaciones y manda trabajos.
 
+# slides = Links for your slides
+slides = Enlaces para tus diapositivas
+
 # voting = Class voting
 voting = Votación en clase
 

@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = Donnez un exposé, faites voter la classe et proposez des devoirs.
 
+# slides = Links for your slides
+slides = Liens pour vos diapositives
+
 # voting = Class voting
 voting = Vote en classe
 

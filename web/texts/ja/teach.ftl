@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = 講義をして、クラスで投票し、宿題を出しましょう。
 
+# slides = Links for your slides
+slides = 手持ちのスライドに貼れるリンク
+
 # voting = Class voting
 voting = クラス投票
 

@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = Dê uma aula, faça a turma votar e passe trabalhos.
 
+# slides = Links for your slides
+slides = Links para os seus slides
+
 # voting = Class voting
 voting = Votação em sala
 

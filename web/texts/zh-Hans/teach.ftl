@@ -1,6 +1,9 @@
 # headline = Give a lecture, let the class vote, and set homework.
 headline = 举办讲座、组织全班投票、布置作业。
 
+# slides = Links for your slides
+slides = 可放入幻灯片的链接
+
 # voting = Class voting
 voting = 课堂投票
 

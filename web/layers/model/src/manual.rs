@@ -39,6 +39,7 @@ pages! {
     Properties => "properties.html",
     Learning => "learning.html",
     Lecture => "lecture.html",
+    Slides => "slides.html",
     Questions => "questions.html",
     Class => "class.html",
     Experiments => "experiments.html",

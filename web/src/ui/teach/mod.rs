@@ -13,7 +13,7 @@ use crate::session::{PlanCommand, use_store};
 use crate::texts::{self, teach};
 use crate::ui::practice::SheetMaker;
 use crate::ui::tasks::Homework;
-use crate::ui::widgets::{DialogButton, Hub, Tile};
+use crate::ui::widgets::{DialogButton, Hub, Tile, labelled_manual_link};
 
 #[component]
 pub(crate) fn TeachPage() -> Html {
@@ -27,7 +27,10 @@ pub(crate) fn TeachPage() -> Html {
     };
     html! {
         <Hub name="teach" headline={teach::headline()}>
-            <Tile title={texts::plan::lectures()} note={texts::plan::lectures_note()}>{ for built_in_lectures().map(row) }</Tile>
+            <Tile title={texts::plan::lectures()} note={texts::plan::lectures_note()}>
+                { for built_in_lectures().map(row) }
+                { labelled_manual_link(ManualPage::Slides, teach::slides()) }
+            </Tile>
             <voting::Voting />
             <Tile title={teach::homework()} note={teach::homework_note()} manual={ManualPage::Homework}>
                 <DialogButton test_ids={["check-homework", "homework-dialog"]} label={texts::homework::title()}

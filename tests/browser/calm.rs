@@ -27,12 +27,12 @@ fn ensure_at_most(page: &Page, limit: usize, script: &str) -> Result<()> {
 }
 
 #[test]
-fn the_first_screen_has_at_most_27_controls_besides_the_nodes() -> Result<()> {
+fn the_first_screen_has_at_most_28_controls_besides_the_nodes() -> Result<()> {
     with_page("first-screen", "", |page| {
         page.leader_after(0)?;
         for view in VIEWS {
             resize(page, view)?;
-            ensure_at_most(page, 27 + page.nodes()?.len(), CONTROLS).context(view.name)?;
+            ensure_at_most(page, 28 + page.nodes()?.len(), CONTROLS).context(view.name)?;
         }
         Ok(())
     })

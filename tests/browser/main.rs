@@ -40,6 +40,7 @@ mod opening;
 mod outcomes;
 mod page;
 mod paper_raft;
+mod perspectives;
 mod practice;
 mod program;
 mod remote;

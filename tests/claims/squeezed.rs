@@ -37,10 +37,19 @@ fn no_view_draws_a_negative_size() {
         ("Redis", 3, "SET shelf"),
     ] {
         let store = busy(system, nodes, write);
-        let pictures = [Picture::Cluster, Picture::Logs, Picture::Sequence];
+        let pictures = [
+            Some(Picture::Cluster),
+            Some(Picture::Logs),
+            Some(Picture::Sequence),
+            Some(Picture::Roles),
+            None,
+        ];
         for (pause, picture) in (0..2).flat_map(|pause| pictures.map(|picture| (pause, picture))) {
             store.show_still_pause(pause);
-            store.show_as(picture);
+            match picture {
+                Some(whole) => store.show_as(whole),
+                None => store.see_still(store.view().frame.nodes[0].node),
+            }
             for (width, height) in [
                 (1.0, 1.0),
                 (1.0, 900.0),

@@ -7,13 +7,17 @@
 //! - [`stop`] decides where the app's steps stop, and what each stop is about;
 //! - [`story`] follows a write, a read, an election, a recovery or a membership change from stop to stop;
 //! - [`outcome`] sums up what has come of the user's actions once the cluster is at rest;
+//! - [`roles`] gives the reason for each change of role;
+//! - [`knowledge`] is what a single node knows;
 //! - [`survival`] finds the step from which an entry can no longer be lost.
 
 mod by_system_id;
 mod fact;
+pub mod knowledge;
 pub mod narration;
 pub mod outcome;
 pub mod quorum;
+pub mod roles;
 pub mod sequence;
 pub mod stop;
 pub mod story;

@@ -27,6 +27,7 @@ use miniz_oxide::deflate::core::{
 use miniz_oxide::inflate::{TINFLStatus, decompress_to_vec_with_limit};
 
 use glassraft_base::Behaviour;
+use glassraft_base::NodeId;
 use glassraft_run::Recording;
 
 use super::address::parameters;
@@ -63,6 +64,9 @@ const LANGUAGE: &str = "lang=";
 
 /// Begins the view in which the run is drawn.
 const PICTURE: &str = "picture=";
+
+/// Begins the node whose knowledge is shown.
+const SEEN_BY: &str = "seen-by=";
 
 /// The CRC-32 of Ethernet and gzip.
 const CHECKSUM: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
@@ -161,7 +165,11 @@ pub fn encode(recording: &Recording) -> Result<String, LinkError> {
 #[must_use]
 pub fn fragment_of(address: &str) -> String {
     let mut kept = parameters(address);
-    kept.retain(|parameter| !parameter.starts_with(LANGUAGE) && !parameter.starts_with(PICTURE));
+    kept.retain(|parameter| {
+        ![LANGUAGE, PICTURE, SEEN_BY]
+            .iter()
+            .any(|name| parameter.starts_with(name))
+    });
     kept.join("&")
 }
 
@@ -189,6 +197,22 @@ pub fn picture_of(address: &str) -> Option<String> {
 #[must_use]
 pub fn with_picture(fragment: &str, name: &str) -> String {
     format!("{fragment}&{PICTURE}{name}")
+}
+
+/// The node whose knowledge an address asks for: n3 in `seed=7&seen-by=n3`.
+#[doc(hidden)]
+#[must_use]
+pub fn witness_of(address: &str) -> Option<NodeId> {
+    parameters(address)
+        .iter()
+        .find_map(|it| NodeId::parse(it.strip_prefix(SEEN_BY)?))
+}
+
+/// Adds such a node to a fragment without one.
+#[doc(hidden)]
+#[must_use]
+pub fn with_witness(fragment: &str, node: NodeId) -> String {
+    format!("{fragment}&{SEEN_BY}{node}")
 }
 
 /// A fragment without the view of the page at its end: `&view=present`.

@@ -264,7 +264,7 @@ fn check_disk(labels: &[String], node: &NodeFrame) -> Result<(), String> {
     for label in labels {
         let has_log = node.last_index() > 0;
         let is_so = match label.as_str() {
-            "disk erased" | "nothing on disk" => !has_log && node.term == 0,
+            "nothing on disk" => !has_log && node.term == 0,
             "log kept on disk" | "log on disk" => has_log && !node.has_database,
             "kept on disk" | "on disk" => has_log && node.has_database,
             _ => false,

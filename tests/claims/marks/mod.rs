@@ -8,6 +8,7 @@ mod catalogs;
 mod clients;
 mod counters;
 pub(super) mod element;
+mod known;
 mod logs;
 mod logs_view;
 mod messages;
@@ -16,6 +17,7 @@ mod nodes;
 mod notes;
 mod rendered;
 pub(super) mod rows;
+mod tokens;
 
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::Run;
@@ -53,7 +55,9 @@ pub(super) fn check(html: &str, view: &View, run: &Run) -> Vec<String> {
     let rendered = Rendered::new(&html, view, run);
     // The caption has claims of its own.
     rendered.read("header");
-    let checks = match view.picture {
+    let checks: &[Check] = match view.picture {
+        _ if view.seen_by().is_some() => &[known::check],
+        Picture::Roles => &[tokens::check],
         Picture::Logs => OF_LOGS_VIEW,
         _ => CHECKS,
     };

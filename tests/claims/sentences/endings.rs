@@ -8,6 +8,7 @@ use glassraft_world::{
     Action, Event, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
 };
 
+use super::reach::{can_win, is_stuck, leader, leads, reached, talks};
 use super::step::{arrival, sent};
 use crate::claims::claim::{Args, Claim};
 use crate::claims::moment::{Moment, is_majority};
@@ -444,53 +445,6 @@ fn report(event: &Event) -> Option<&NodeEvent> {
         EventKind::Node { event: inner, .. } => Some(inner),
         _ => None,
     }
-}
-
-fn talks(frame: &Frame, one: NodeId, other: NodeId) -> bool {
-    [(one, other), (other, one)].iter().all(|(from, to)| {
-        frame
-            .node(*from)
-            .is_some_and(|node| matches!(node.state, NodeState::Up(_)))
-            && !frame.links.get(*from, *to).cut
-    })
-}
-
-fn can_win(frame: &Frame, node: &NodeFrame) -> bool {
-    is_majority(&node.configuration, |voter| talks(frame, node.node, voter))
-}
-
-fn is_stuck(moment: &Moment<'_>) -> bool {
-    !moment
-        .shown
-        .nodes
-        .iter()
-        .any(|node| can_win(&moment.shown, node))
-}
-
-fn leader(frame: &Frame) -> Option<&NodeFrame> {
-    frame.nodes.iter().map(|node| &**node).find(|own| {
-        own.role() == Some(Role::Leader)
-            && is_majority(&own.configuration, |voter| {
-                talks(frame, own.node, voter) && frame.nodes[voter.index()].term <= own.term
-            })
-    })
-}
-
-fn leads(moment: &Moment<'_>, node: NodeId) -> bool {
-    leader(&moment.shown).is_some_and(|own| own.node == node)
-}
-
-/// How many voters the leader reaches, and how many it has.
-fn reached(moment: &Moment<'_>) -> (u64, u64) {
-    let own = leader(&moment.shown).expect("there is a leader");
-    let voters = &own.configuration.voters;
-    (
-        voters
-            .iter()
-            .filter(|voter| talks(&moment.shown, own.node, **voter))
-            .count() as u64,
-        voters.len() as u64,
-    )
 }
 
 /// When the last time without a leader began, if the first two arguments are the next leader and the length of that time.

@@ -11,6 +11,7 @@ mod members;
 mod outcomes;
 mod program;
 mod quiet;
+mod reach;
 mod reads;
 mod restarts;
 mod step;

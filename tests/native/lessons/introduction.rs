@@ -65,8 +65,13 @@ fn the_page_links_to_these_figures() {
         let (events, at) = (console.run().frame().events, console.run().now());
         let whole = link::encode(console.run().recording()).unwrap();
         let moment = link::with_moment(&whole, Position { events, at });
+        let picture = if name == "election" {
+            "&picture=roles"
+        } else {
+            ""
+        };
         // The text names the buttons in English.
-        format!("[raft-{name}]: http://127.0.0.1:8080/#{moment}&lang=en&view=embed\n")
+        format!("[raft-{name}]: http://127.0.0.1:8080/#{moment}{picture}&lang=en&view=embed\n")
     });
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/raft.md");
     let page = fs::read_to_string(file).unwrap();

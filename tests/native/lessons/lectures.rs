@@ -85,7 +85,7 @@ fn each_built_in_lecture_takes_about_as_long_as_its_title_says() {
 }
 
 #[test]
-fn the_longest_lecture_has_a_vote_on_each_section_and_all_three_views() {
+fn the_longest_lecture_has_a_vote_on_each_section_and_all_views() {
     let source = LectureSource::built_in("the-raft-paper-in-90-minutes").unwrap();
     let (mut sections, mut pictures) = (Vec::new(), Vec::new());
     for content in contents(source.text()) {

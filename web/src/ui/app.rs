@@ -256,7 +256,7 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
 }
 
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
-const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .answer, \
+const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .to-peer, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain > .variables, \

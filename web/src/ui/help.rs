@@ -74,7 +74,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 27] = [
+    let all: [(&[&'static str], &'static str); 28] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -92,6 +92,7 @@ fn keys() -> Html {
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["T", "I"], texts::help::type_or_ask()),
         (&["P"], texts::help::pause_leader()),
+        (&["K"], texts::knowledge::key()),
         (&["N", "Z"], texts::help::start_anew()),
         (&["S"], texts::help::speaker()),
         (&["O", "0"], texts::plan::keys()),
@@ -177,6 +178,7 @@ fn marks_of_picture(picture: Picture, voice: Voice, system: SystemKind) -> Html 
     match picture {
         Picture::Logs => marks(texts::logs_view::label(), marks_of_logs()),
         Picture::Sequence => marks(texts::sequence::label(), marks_of_sequence(voice, system)),
+        Picture::Roles => Html::default(),
         _ => marks(texts::help::columns(), marks_of_columns()),
     }
 }

@@ -58,8 +58,12 @@ pub(super) fn KeyLine() -> Html {
         let has_lesson = view.throttled.lesson.is_some();
         (view.playing, has_lesson, view.frame.nodes.len())
     });
-    let (prompt, paused) =
-        use_view(|view| (view.lecture.prompt().cloned(), paused_node(&view.frame)));
+    let (prompt, paused) = use_view(|view| {
+        (
+            view.lecture.prompt().cloned(),
+            paused_node(&view.frame).filter(|_| view.seen_by().is_none()),
+        )
+    });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former);
     let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
     let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());
@@ -70,7 +74,9 @@ pub(super) fn KeyLine() -> Html {
         || (!has_lesson && !hides_run && (is_fresh || paused.is_some()));
     let is_shown = use_is_asked() || is_needed;
     let cut = use_view(|view| {
-        if is_cut(&view.frame) {
+        if view.seen_by().is_some() {
+            quick_actions::cut_or_heal_key()
+        } else if is_cut(&view.frame) {
             quick_actions::heal_key()
         } else {
             quick_actions::cut_key()

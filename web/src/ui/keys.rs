@@ -20,7 +20,8 @@ use crate::session::{
 };
 
 use super::actions::{
-    ask_for_value, cut_or_heal, kill_leader, pause_or_wake, step_through_write, write_value,
+    ask_for_value, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
+    write_value,
 };
 use super::futures::futures_key;
 use super::questions::ask_by_key;
@@ -142,12 +143,15 @@ fn undo_command(key: &str, view: &View) -> Option<SessionCommand> {
 
 /// The notice, unless a class does not need it.
 pub(super) fn shown_notice(view: &View) -> Option<Rc<Notice>> {
-    let notice = view.notice.clone()?;
+    let notice = view
+        .notice
+        .clone()
+        .filter(|it| view.seen_by().is_none() || !matches!(**it, Notice::PromiseBroken { .. }))?;
     let is_minor = matches!(
         *notice,
         Notice::BranchStarted { .. } | Notice::Restored(_) | Notice::RunReplaced
     );
-    (view.page != PageView::Presenting || !is_minor).then_some(notice)
+    (view.page != PageView::Presenting && view.seen_by().is_none() || !is_minor).then_some(notice)
 }
 
 fn is_modifier(key: &str) -> bool {
@@ -177,6 +181,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
         "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
         "c" | "C" => cut_or_heal(view)?,
+        "k" | "K" => see_as_follower(view)?,
         "l" | "L" => kill_leader(view)?,
         "r" | "R" => {
             let mut nodes = view.frame.nodes.iter();

@@ -47,7 +47,12 @@ fn broadcast(view: &View) -> Option<SessionCommand> {
 #[component]
 fn QuickActions() -> Html {
     let store = use_store();
-    let (is_cut, nodes) = use_view(|view| (is_cut(&view.frame), view.frame.nodes.len()));
+    let (is_cut, nodes) = use_view(|view| {
+        (
+            is_cut(&view.frame) && view.seen_by().is_none(),
+            view.frame.nodes.len(),
+        )
+    });
     let has_task = use_view(|view| view.throttled.task.is_some());
     let is_mesh = use_view(is_mesh);
     let picture = use_view(|view| view.picture);
@@ -66,7 +71,8 @@ fn QuickActions() -> Html {
             .as_ref()
             .is_some_and(|cluster| cluster.may_act)
     });
-    let may_drag = picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task;
+    let sees_all = use_view(|view| view.seen_by().is_none());
+    let may_drag = sees_all && picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task;
     let write = |command: fn(&Store) -> Option<SessionCommand>| {
         let writing = store.clone();
         on_click(&store, move |_| command(&writing))

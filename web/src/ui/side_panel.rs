@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::model::Tab;
-use crate::session::use_view;
+use crate::session::{View, use_view};
 use crate::ui::drawer::Tool;
-use crate::ui::explain::Explain;
+use crate::ui::explain::{Explain, Noticed};
 use crate::ui::explanation::Explanation;
 use crate::ui::learn::QuizPanel;
 use crate::ui::lessons::LessonPanel;
@@ -19,11 +19,13 @@ pub(crate) fn Panel() -> Html {
     let quiz = use_view(|view| view.question().and(view.quiz.clone()));
     let tool = use_view(|view| view.drawer.filter(|tab| *tab != Tab::Console));
     let has_futures = use_view(|view| view.throttled.forecast.is_some());
+    let seen_by = use_view(View::seen_by);
     let content = match (tool, quiz, scene, task) {
         (Some(tab), ..) => html! { <><Explanation /><Tool {tab} /></> },
         (_, Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
         (_, _, Some(scene), _) if !has_futures => html! { <LessonPanel {scene} /> },
         (.., Some(task)) => html! { <TaskPanel {task} /> },
+        _ if let Some(node) = seen_by => html! { <Noticed {node} /> },
         _ => html! { <><Explanation /><Explain /></> },
     };
     let panel = use_lost_focus();

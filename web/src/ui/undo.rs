@@ -10,7 +10,14 @@ use crate::texts::{self, Argument};
 #[component]
 pub(crate) fn UndoButtons() -> Html {
     let store = use_store();
-    let (undoable, redoable) = use_view(|view| (view.throttled.undoable, view.throttled.redoable));
+    let (undoable, redoable) = use_view(|view| {
+        // In one node's view, their names would tell what has been done.
+        if view.seen_by().is_some() {
+            (None, None)
+        } else {
+            (view.throttled.undoable, view.throttled.redoable)
+        }
+    });
     let name = |kind: Undoable| texts::undo::what(Argument::Choice(kind.name()));
     let undo = undoable.map_or_else(
         || texts::undo::nothing().to_owned(),

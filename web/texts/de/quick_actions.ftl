@@ -40,6 +40,9 @@ cut-key = trennen
 # heal-key = heal
 heal-key = reparieren
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = trennen/heilen
+
 # more = more
 more = mehr
 

@@ -294,3 +294,15 @@ outcome = Zum Ergebnis springen
 
 # outcome-about = Show what has come of your last action.
 outcome-about = Zeigt, was aus der letzten Aktion geworden ist.
+
+# view-roles = Show the roles
+view-roles = Die Rollen zeigen
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = Zeigt das Zustandsdiagramm aus Abbildung 4 des Papers.
+
+# view-node = See what one node knows
+view-node = Sehen, was ein Knoten weiß
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = Zeigt seine Perspektive und verbirgt alles andere.

@@ -19,9 +19,6 @@ keys = Daten
 # services = Services
 services = Dienste
 
-# disk-erased = disk erased
-disk-erased = Platte gelöscht
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = Platte leer
 
@@ -312,8 +309,8 @@ switch-to = Zur Ansicht „{ $view }“ wechseln
 # view-key = view
 view-key = Ansicht
 
-# next = switch between the Cluster, Logs and Sequence views
-next = zwischen den Ansichten Cluster, Logs und Sequenz wechseln
+# next = switch to the next view
+next = zur nächsten Ansicht wechseln
 
 # rules = Rules
 rules = Regeln

@@ -17,4 +17,5 @@ write-key = write
 crash-keys = crash
 cut-key = partition
 heal-key = heal
+cut-or-heal-key = partition or heal
 more = more

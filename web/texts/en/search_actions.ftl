@@ -100,3 +100,7 @@ system-raft-about = Start over with a new run and keep the previous one.
 what-if-about = Arrange this situation in the cluster, and watch the answer.
 outcome = Skip to the outcome
 outcome-about = Show what has come of your last action.
+view-roles = Show the roles
+view-roles-about = See the state diagram of the paper's Figure 4.
+view-node = See what one node knows
+view-node-about = Take its perspective, and hide everything else.

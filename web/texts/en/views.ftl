@@ -1,4 +1,4 @@
-# The three views of a run. Labels that are drawn in the picture have little room.
+# The views of a run. Labels that are drawn in the picture have little room.
 
 cluster-view = Cluster view
 
@@ -14,7 +14,6 @@ keys = Keys
 services = Services
 
 # In place of the log of a node without data. Redis saves its data now and then.
-disk-erased = disk erased
 nothing-on-disk = nothing on disk
 
 # Between the log and the catalog of a crashed node, which its disk has.
@@ -171,7 +170,7 @@ switch-to = Switch to the { $view } view
 # After the name of the key, when presenting.
 view-key = view
 # In the list of shortcuts.
-next = switch between the Cluster, Logs and Sequence views
+next = switch to the next view
 # The tab with the rules of Raft.
 rules = Rules
 

@@ -40,6 +40,9 @@ cut-key = dividir
 # heal-key = heal
 heal-key = reparar
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = partir o reparar
+
 # more = more
 more = más
 

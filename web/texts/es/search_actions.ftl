@@ -294,3 +294,15 @@ outcome = Saltar al resultado
 
 # outcome-about = Show what has come of your last action.
 outcome-about = Muestra en qué acabó tu última acción.
+
+# view-roles = Show the roles
+view-roles = Mostrar los roles
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = Muestra el diagrama de estados de la figura 4 del artículo.
+
+# view-node = See what one node knows
+view-node = Ver lo que sabe un nodo
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = Adopta su perspectiva y oculta todo lo demás.

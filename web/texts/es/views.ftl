@@ -19,9 +19,6 @@ keys = Claves
 # services = Services
 services = Servicios
 
-# disk-erased = disk erased
-disk-erased = disco borrado
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = nada en disco
 
@@ -321,8 +318,8 @@ switch-to = Cambiar a la vista { $view }
 # view-key = view
 view-key = vista
 
-# next = switch between the Cluster, Logs and Sequence views
-next = alternar entre las vistas Clúster, Logs y Secuencia
+# next = switch to the next view
+next = pasar a la vista siguiente
 
 # rules = Rules
 rules = Reglas

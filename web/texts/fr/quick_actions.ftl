@@ -40,6 +40,9 @@ cut-key = couper
 # heal-key = heal
 heal-key = rétablir
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = couper ou réparer
+
 # more = more
 more = plus
 

@@ -294,3 +294,15 @@ outcome = Passer au résultat
 
 # outcome-about = Show what has come of your last action.
 outcome-about = Montre ce qu’a donné la dernière action.
+
+# view-roles = Show the roles
+view-roles = Afficher les rôles
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = Montre le diagramme d’états de la figure 4 de l’article.
+
+# view-node = See what one node knows
+view-node = Voir ce que sait un nœud
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = Adopte son point de vue et masque tout le reste.

@@ -19,9 +19,6 @@ keys = Clés
 # services = Services
 services = Services
 
-# disk-erased = disk erased
-disk-erased = disque effacé
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = rien sur disque
 
@@ -324,8 +321,8 @@ switch-to = Passer à la vue { $view }
 # view-key = view
 view-key = vue
 
-# next = switch between the Cluster, Logs and Sequence views
-next = basculer entre les vues Cluster, Journaux et Séquence
+# next = switch to the next view
+next = passer à la vue suivante
 
 # rules = Rules
 rules = Règles

@@ -40,6 +40,9 @@ cut-key = 分断
 # heal-key = heal
 heal-key = 復旧
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = 分断／復旧
+
 # more = more
 more = その他
 

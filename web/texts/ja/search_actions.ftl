@@ -294,3 +294,15 @@ outcome = 結果まで進む
 
 # outcome-about = Show what has come of your last action.
 outcome-about = 直前の操作がどうなったかを表示します。
+
+# view-roles = Show the roles
+view-roles = 役割を表示
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = 論文の図4の状態遷移図を表示します。
+
+# view-node = See what one node knows
+view-node = 1台のノードが知っていることを見る
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = その視点に立ち、ほかはすべて隠します。

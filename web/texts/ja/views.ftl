@@ -19,9 +19,6 @@ keys = キー
 # services = Services
 services = サービス
 
-# disk-erased = disk erased
-disk-erased = ディスク消去
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = ディスクは空
 
@@ -291,8 +288,8 @@ switch-to = { $view }ビューに切り替える
 # view-key = view
 view-key = ビュー
 
-# next = switch between the Cluster, Logs and Sequence views
-next = クラスター、ログ、シーケンスの各ビューを切り替える
+# next = switch to the next view
+next = 次のビューに切り替える
 
 # rules = Rules
 rules = ルール

@@ -40,6 +40,9 @@ cut-key = dividir
 # heal-key = heal
 heal-key = religar
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = partir ou reparar
+
 # more = more
 more = mais
 

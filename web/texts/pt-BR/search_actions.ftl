@@ -294,3 +294,15 @@ outcome = Pular para o resultado
 
 # outcome-about = Show what has come of your last action.
 outcome-about = Mostra no que deu sua última ação.
+
+# view-roles = Show the roles
+view-roles = Mostrar os papéis
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = Mostra o diagrama de estados da figura 4 do artigo.
+
+# view-node = See what one node knows
+view-node = Ver o que um nó sabe
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = Adota a perspectiva dele e oculta todo o resto.

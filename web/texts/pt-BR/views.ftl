@@ -19,9 +19,6 @@ keys = Chaves
 # services = Services
 services = Serviços
 
-# disk-erased = disk erased
-disk-erased = disco apagado
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = nada em disco
 
@@ -321,8 +318,8 @@ switch-to = Mudar para a visão { $view }
 # view-key = view
 view-key = visão
 
-# next = switch between the Cluster, Logs and Sequence views
-next = alternar entre as visões Cluster, Logs e Sequência
+# next = switch to the next view
+next = passar para a próxima visão
 
 # rules = Rules
 rules = Regras

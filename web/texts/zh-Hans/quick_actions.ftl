@@ -40,6 +40,9 @@ cut-key = 分区
 # heal-key = heal
 heal-key = 恢复
 
+# cut-or-heal-key = partition or heal
+cut-or-heal-key = 分区或恢复
+
 # more = more
 more = 更多
 

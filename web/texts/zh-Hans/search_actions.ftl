@@ -294,3 +294,15 @@ outcome = 跳到结果
 
 # outcome-about = Show what has come of your last action.
 outcome-about = 显示上一个操作的最终结果。
+
+# view-roles = Show the roles
+view-roles = 显示角色
+
+# view-roles-about = See the state diagram of the paper's Figure 4.
+view-roles-about = 查看论文图 4 的状态图。
+
+# view-node = See what one node knows
+view-node = 查看单个节点知道什么
+
+# view-node-about = Take its perspective, and hide everything else.
+view-node-about = 采用它的视角，隐藏其余一切。

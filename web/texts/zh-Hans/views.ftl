@@ -19,9 +19,6 @@ keys = 键
 # services = Services
 services = 服务
 
-# disk-erased = disk erased
-disk-erased = 磁盘已清空
-
 # nothing-on-disk = nothing on disk
 nothing-on-disk = 磁盘上无数据
 
@@ -297,8 +294,8 @@ switch-to = 切换到{ $view }视图
 # view-key = view
 view-key = 视图
 
-# next = switch between the Cluster, Logs and Sequence views
-next = 在集群、日志和时序视图之间切换
+# next = switch to the next view
+next = 切换到下一个视图
 
 # rules = Rules
 rules = 规则

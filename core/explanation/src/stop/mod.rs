@@ -27,6 +27,7 @@ pub use finder::{Finder, MAX_WAIT_US, has_own_stops, horizon, next_stop, previou
 pub(crate) use finder::{backs_up, is_new_rejection};
 pub use highlight::{Count, Highlight, MemberFate, Verdict};
 pub use instant::arrival;
+pub(crate) use instant::produced;
 pub(crate) use precedence::catalog_lags;
 pub use read_result::ReadResult;
 pub use reads::ReadStep;

@@ -18,6 +18,7 @@ use super::write::Write;
 use super::{election, focus};
 use crate::fact::{Fact, is_configuration};
 use crate::outcome::Outcomes;
+use crate::roles::Transitions;
 use crate::stop::{Acknowledgement, ReadStep, beginning_with};
 use crate::survival::Survival;
 
@@ -52,6 +53,7 @@ pub struct Stories {
     acknowledgements: VecDeque<Acknowledgement>,
     survival: Survival,
     outcomes: Outcomes,
+    transitions: Transitions,
     /// Whether a candidate without a quorum has had a line since the user's last action.
     has_told_minority: bool,
 }
@@ -76,6 +78,7 @@ impl Stories {
             survival: Survival::new(run),
             outcomes: Outcomes::new(run, &oldest),
             frame: oldest,
+            transitions: Transitions::default(),
             has_told_minority: false,
         }
     }
@@ -132,6 +135,12 @@ impl Stories {
         &self.outcomes
     }
 
+    /// The changes of role among them.
+    #[must_use]
+    pub fn transitions(&self) -> &Transitions {
+        &self.transitions
+    }
+
     fn recorded_stories(&self) -> impl Iterator<Item = &RecordedStory> {
         let writes = self.writes.iter().map(|write| &write.recorded_story);
         let reads = self.reads.iter().map(|read| &read.recorded_story);
@@ -164,7 +173,9 @@ impl Stories {
         self.has_told_minority &= !is_by_user;
         self.outcomes
             .prepare(trace, event, &fact, is_by_user, &self.frame);
+        self.transitions.prepare(event, &fact, &self.frame);
         self.frame.apply(event);
+        self.transitions.observe(event, &fact, &self.frame);
         self.outcomes.observe(trace, event, &fact, &self.frame);
         self.survival.observe(trace, event, &self.frame);
         if event.cause().is_some() && event.cause() == self.frame.loaded_at() {

@@ -37,6 +37,7 @@ const RAFT: &[BuiltInScene] = scenes!["scenes":
     "parts-of-a-cluster",
     "an-election",
     "a-split-vote",
+    "what-a-node-knows",
     "a-write-becomes-durable",
     "the-leader-dies",
     "minority-cannot-write",

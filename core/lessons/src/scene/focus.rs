@@ -1,6 +1,7 @@
 //! The `focus` lines of a lesson, which name what the views keep in sight at a pause:
 //! `focus values dune, emma; entries 3 to 6; catalogs`.
 
+use glassraft_base::NodeId;
 use glassraft_run::Frame;
 
 use super::command::Command;
@@ -14,7 +15,7 @@ const MAX_ITEMS: usize = 12;
 const VARIABLES: [&str; 3] = ["votedFor", "commitIndex", "lastApplied"];
 
 const USAGE: &str = "`focus' takes `values', `topic', `keys', `entries', `terms', `variables' or `without' with a list, \
-    or `catalogs' or `nothing' alone, as in `focus values dune, emma; entries 3 to 6'";
+    or `seen-by' with a node, or `catalogs' or `nothing' alone, as in `focus values dune, emma; entries 3 to 6'";
 
 /// What the views keep in sight. Each list begins with its most important item.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -35,6 +36,8 @@ pub struct Named {
     pub hides_roles: bool,
     /// The same for the logs.
     pub hides_logs: bool,
+    /// The node whose knowledge is all that the app shows.
+    pub seen_by: Option<NodeId>,
 }
 
 impl Named {
@@ -52,6 +55,15 @@ impl Named {
                 .map_err(error)?;
             for clause in filled.split(';') {
                 named.read_clause(clause.trim()).map_err(error)?;
+            }
+            if let Some(node) = named.seen_by
+                && !frame
+                    .node(node)
+                    .is_some_and(|own| own.contents.is_none() || own.has_paper_raft())
+            {
+                return Err(error(format!(
+                    "{node} is not a node of etcd or Raft in this run"
+                )));
             }
         }
         Ok(named)
@@ -93,6 +105,12 @@ impl Named {
                 Some(variable) => add(&mut self.variables, variable),
                 None => Err(format!("`{item}' is not one of {}", VARIABLES.join(", "))),
             },
+            "seen-by" => {
+                let node = NodeId::parse(item).ok_or_else(|| format!("`{item}' is not a node"))?;
+                self.seen_by
+                    .replace(node)
+                    .map_or(Ok(()), |_| Err("`seen-by' takes only one node".to_owned()))
+            }
             "without" => {
                 match item {
                     "roles" => self.hides_roles = true,

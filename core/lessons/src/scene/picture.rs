@@ -13,11 +13,13 @@ pub enum Picture {
     Logs,
     /// A sequence diagram of the messages.
     Sequence,
+    /// The roles as a state diagram.
+    Roles,
 }
 
 impl Picture {
     /// All views.
-    pub const ALL: &'static [Self] = &[Self::Cluster, Self::Logs, Self::Sequence];
+    pub const ALL: &'static [Self] = &[Self::Cluster, Self::Logs, Self::Sequence, Self::Roles];
 
     /// Its name in lessons and addresses.
     #[must_use]
@@ -26,6 +28,7 @@ impl Picture {
             Self::Cluster => "cluster",
             Self::Logs => "logs",
             Self::Sequence => "sequence",
+            Self::Roles => "roles",
         }
     }
 
@@ -38,14 +41,23 @@ impl Picture {
     /// Whether it can show a run of a system.
     #[must_use]
     pub fn can_show(self, system: SystemKind) -> bool {
-        self != Self::Logs || system.has_raft_log()
+        match self {
+            Self::Logs => system.has_raft_log(),
+            Self::Roles => matches!(system, SystemKind::Etcd | SystemKind::Raft),
+            _ => true,
+        }
     }
 
     /// Reads the name of a view that has to suit all of these systems.
     pub(crate) fn read(name: &str, systems: &[SystemKind]) -> Result<Self, String> {
-        let picture = Self::parse(name)
-            .ok_or_else(|| format!("`{name}' is not a view; choose cluster, logs or sequence"))?;
+        let picture = Self::parse(name).ok_or_else(|| {
+            format!("`{name}' is not a view; choose cluster, logs, sequence or roles")
+        })?;
         match systems.iter().find(|system| !picture.can_show(**system)) {
+            Some(system) if picture == Self::Roles => Err(format!(
+                "the view `{name}' is for Raft and etcd, so it cannot show {}",
+                system.name()
+            )),
             Some(system) => Err(format!(
                 "the view `{name}' shows the logs of Raft, etcd or Consul, so it cannot show {}",
                 system.name()

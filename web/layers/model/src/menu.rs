@@ -39,6 +39,8 @@ pub enum MenuAction {
     ElectionTimeout,
     /// Open what a click on the node's catalog opens.
     Ask,
+    /// Show only what this node knows.
+    SeeAs(NodeId),
     /// Open the form for a hand-made message.
     HandMessage,
     TakeSnapshot,
@@ -93,7 +95,8 @@ impl MenuAction {
             | Self::Member(_)
             | Self::ChangeMembers => system == SystemKind::Raft,
             // The messages of the other systems are parts of TCP connections, which keep their order.
-            Self::Campaign
+            Self::SeeAs(_)
+            | Self::Campaign
             | Self::ElectionTimeout
             | Self::Deliver
             | Self::Duplicate

@@ -65,6 +65,7 @@ impl Topic {
             Self::Elections => &[
                 "an-election",
                 "a-split-vote",
+                "what-a-node-knows",
                 "why-a-majority",
                 "three-four-five-nodes",
                 "which-log-is-newer",

@@ -1,5 +1,6 @@
-//! Which of the three views shows the run: the one that the user has chosen, or else that of the lesson.
+//! Which of the views shows the run: the one that the user has chosen, or else that of the lesson.
 
+use glassraft_base::NodeId;
 use glassraft_lessons::scene::Picture;
 use glassraft_share::link;
 use glassraft_world::SystemKind;
@@ -10,12 +11,47 @@ pub struct PictureChoice {
     chosen: Option<Picture>,
     /// The view of the open lesson or task at its current pause.
     scripted: Option<Picture>,
+    /// The node whose knowledge takes the place of the view, by the user's choice and by the lesson's at a pause.
+    witness: Option<NodeId>,
+    scripted_witness: Option<(NodeId, usize)>,
+    /// Whether the user has overridden the latter.
+    is_revealed: bool,
 }
 
 impl PictureChoice {
     /// `None` leaves the choice to the lesson.
     pub fn choose(&mut self, picture: Option<Picture>) {
-        self.chosen = picture;
+        (self.chosen, self.witness, self.is_revealed) = (picture, None, picture.is_some());
+    }
+
+    /// Chooses what an address asks for.
+    pub fn choose_from(&mut self, address: &str) {
+        self.choose(link::picture_of(address).and_then(|name| Picture::parse(&name)));
+        (self.witness, self.is_revealed) = (link::witness_of(address), false);
+    }
+
+    /// Shows only what a node knows, or everything.
+    pub fn see_as(&mut self, node: Option<NodeId>) {
+        (self.witness, self.is_revealed) = (node, true);
+    }
+
+    /// Follows the lesson's choice of such a node, which overrides the user's at each such pause.
+    pub fn follow_witness(&mut self, scripted: Option<(NodeId, usize)>) {
+        if scripted != self.scripted_witness {
+            self.witness
+                .take_if(|_| self.is_revealed || self.scripted_witness.is_some());
+            (self.scripted_witness, self.is_revealed) = (scripted, false);
+        }
+    }
+
+    /// The node whose knowledge is shown.
+    pub fn witness(self, system: SystemKind) -> Option<NodeId> {
+        self.witness
+            .or(self
+                .scripted_witness
+                .filter(|_| !self.is_revealed)
+                .map(|(node, _)| node))
+            .filter(|_| matches!(system, SystemKind::Etcd | SystemKind::Raft))
     }
 
     /// The user's own choice.
@@ -36,7 +72,7 @@ impl PictureChoice {
 
     /// Forgets the lesson of a run that was replaced.
     pub fn forget_lesson(&mut self) {
-        self.scripted = None;
+        (self.scripted, self.scripted_witness) = (None, None);
     }
 
     /// The view to show for a system.
@@ -48,10 +84,14 @@ impl PictureChoice {
     /// Adds the view to a fragment, unless the fragment opens in it anyway.
     pub fn add_to(self, fragment: &str, system: SystemKind) -> String {
         let shown = self.shown(system);
-        if shown == self.scripted.unwrap_or_default() {
+        let pictured = if shown == self.scripted.unwrap_or_default() {
             fragment.to_owned()
         } else {
             link::with_picture(fragment, shown.name())
+        };
+        match self.witness.and(self.witness(system)) {
+            Some(node) => link::with_witness(&pictured, node),
+            None => pictured,
         }
     }
 }
@@ -100,6 +140,6 @@ mod tests {
             next_picture(Picture::Cluster, SystemKind::Redis),
             Picture::Sequence
         );
-        assert_eq!(next_picture(Picture::Sequence, ETCD), Picture::Cluster);
+        assert_eq!(next_picture(Picture::Roles, ETCD), Picture::Cluster);
     }
 }

@@ -50,6 +50,7 @@ pub fn item(action: MenuAction) -> String {
         MenuAction::TransferLeadership => texts::menu::transfer_leadership().into(),
         MenuAction::TransferTo(node) => texts::menu::transfer_to(node),
         MenuAction::ElectionTimeout => texts::menu::election_timeout().into(),
+        MenuAction::SeeAs(node) => texts::knowledge::see(node),
         MenuAction::Ask => texts::ask::open().into(),
         MenuAction::HandMessage => texts::paper::hand_to_node().into(),
         MenuAction::TakeSnapshot => texts::whole_paper::menu_snapshot().into(),

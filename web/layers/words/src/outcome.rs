@@ -3,12 +3,12 @@
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::outcome::{Fate, Finding, Outcome};
-use glassraft_explanation::stop::{Effect, Tampered};
-use glassraft_world::{MessageKind, Packet, SystemKind};
+use glassraft_world::SystemKind;
 
 use crate::narrated::sentence;
+use crate::tampering::{kind_of, tampered};
 use crate::texts::{Phrase, Voice, duration, list, outcomes, phrase};
-use crate::{keyed, shared, stops, views};
+use crate::{keyed, shared, stops};
 
 /// More writes than this are counted instead of named.
 const MAX_NAMED: usize = 3;
@@ -165,35 +165,5 @@ fn fate_of(entry: Phrase, fate: &Fate) -> Phrase {
         Fate::Doomed(leader) => phrase!(outcomes::Doomed, entry, leader),
         Fate::AwaitsQuorum(nodes) => phrase!(outcomes::AwaitsQuorum, entry, nodes = names(nodes)),
         Fate::UnderWay => outcomes::under_way(entry),
-    }
-}
-
-fn kind_of(packet: &Packet) -> &'static str {
-    match packet.kind {
-        MessageKind::AppendResponse if !packet.reject => outcomes::acknowledgement(),
-        MessageKind::VoteResponse if !packet.reject => outcomes::vote(),
-        _ => views::kind_name(Voice::Technical, packet),
-    }
-}
-
-/// What has become of a message that the user has duplicated or delayed.
-pub(super) fn tampered(
-    Tampered {
-        packet,
-        is_copy,
-        effect,
-    }: &Tampered,
-) -> Phrase {
-    let (from, to, kind) = (packet.from, packet.to, kind_of(packet));
-    let message = if *is_copy {
-        phrase!(outcomes::Duplicate, from, kind)
-    } else {
-        phrase!(outcomes::Delayed, from, kind)
-    };
-    match effect {
-        Effect::Lost => phrase!(outcomes::MessageLost, message, to),
-        Effect::Nothing => phrase!(outcomes::MessageIdle, message, to),
-        Effect::AlreadyCounted => phrase!(outcomes::MessageCounted, message, to),
-        Effect::Usual => phrase!(outcomes::MessageHandled, message, to),
     }
 }

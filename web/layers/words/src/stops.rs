@@ -11,7 +11,7 @@ use glassraft_world::Setup;
 
 use crate::narrated::sentence;
 use crate::texts::{Phrase, Voice, clients, list, phrase, stops, whole_paper};
-use crate::{actions, keyed, outcome, raft, shared};
+use crate::{actions, keyed, raft, shared, tampering};
 
 /// All that has happened at a stop.
 pub fn caption(voice: Voice, setup: &Setup, stop: &Stop) -> Phrase {
@@ -66,7 +66,7 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Pending(write, Tally { count, of }) => {
             phrase!(stops::Pending, voice, entry = named(write), count, of)
         }
-        Highlight::Tampered(message) => outcome::tampered(message),
+        Highlight::Tampered(message) => tampering::tampered(message),
         Highlight::SenderDown(sender) => stops::sender_down(voice, *sender),
         Highlight::HandedOver(leader) => stops::handed_over(voice, *leader),
         Highlight::Reunited(nodes) => stops::reunited(voice, list(nodes.iter().copied())),

@@ -23,14 +23,6 @@ const MAX_TYPE_CHARS: usize = 24;
 /// The longest name of a receiver that does not exist.
 const MAX_RECEIVER_CHARS: usize = 12;
 
-/// In place of the log of a node without data.
-pub fn empty_disk(system: SystemKind) -> &'static str {
-    match system {
-        SystemKind::Redis => views::nothing_on_disk(),
-        _ => views::disk_erased(),
-    }
-}
-
 /// The indexes beside a row of the logs.
 pub fn indexes(row: &std::ops::RangeInclusive<u64>) -> String {
     match (row.start(), row.end()) {

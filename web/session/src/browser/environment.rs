@@ -1,6 +1,5 @@
 //! Time, random numbers, storage, the address and the user's preferences.
 
-use glassraft_lessons::scene::Picture;
 use glassraft_share::link;
 use gloo::utils::{document, window};
 use js_sys::{Date, Object, Promise, Reflect};
@@ -113,12 +112,6 @@ pub fn fragment() -> String {
 /// The part of the address from `#` on, as it is. A table of logs can end with a sign that [`fragment`] drops.
 pub(crate) fn whole_fragment() -> String {
     window().location().hash().unwrap_or_default()
-}
-
-/// The picture that the address asks for.
-pub(crate) fn picture_in_address() -> Option<Picture> {
-    let hash = window().location().hash().unwrap_or_default();
-    Picture::parse(&link::picture_of(&hash)?)
 }
 
 /// A fragment with `#`, and with the language that the address has.

@@ -61,8 +61,8 @@ pub use undo_key::undo_key;
 
 pub(crate) use dom::set_root_attribute;
 pub(crate) use environment::{
-    history_state, is_out_of_sight, ms_until, picture_in_address, prefers_dark, repeat_in_history,
-    set_fragment, store_in_tab, stored_in_tab, whole_fragment,
+    history_state, is_out_of_sight, ms_until, prefers_dark, repeat_in_history, set_fragment,
+    store_in_tab, stored_in_tab, whole_fragment,
 };
 pub(crate) use language::{language_file, wanted_language};
 pub(crate) use live::{connect, get_live_file, is_served_for_class, text_of};

@@ -4,6 +4,8 @@ use std::cell::{RefCell, RefMut};
 use std::ops::Range;
 use std::rc::Rc;
 
+use glassraft_base::NodeId;
+use glassraft_explanation::knowledge::Witness;
 use glassraft_explanation::outcome::Outcomes;
 use glassraft_explanation::sequence::{Chart, Recorder};
 use glassraft_explanation::story::{Stories, Story};
@@ -21,6 +23,9 @@ use super::view::EventListing;
 /// An explanation, with the violation that it explains.
 type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
 
+/// What a node has seen of a branch.
+type Witnessed = ((BranchId, NodeId), Rc<Witness>);
+
 /// Each cache notices by itself that another branch is active. Ids of branches are unique only within a run, so another
 /// run needs new caches.
 ///
@@ -31,6 +36,7 @@ pub(super) struct Caches {
     event_list: RefCell<Option<EventList>>,
     explained: RefCell<Option<Explained>>,
     stories: RefCell<Option<(BranchId, Stories)>>,
+    witness: RefCell<Option<Witnessed>>,
     insight: RefCell<Option<Rc<Insight>>>,
     /// Without the heartbeats that change nothing, and with them.
     charts: [RefCell<Option<Recorder>>; 2],
@@ -92,6 +98,16 @@ impl Caches {
         cached.take_if(|recorder| !recorder.follows(branch, run.trace()));
         let recorder = cached.get_or_insert_with(|| Recorder::new(branch, run, shows_all));
         recorder.update(run.trace())
+    }
+
+    /// What a node has seen of the active branch. It is copied if the caller keeps it until the next call.
+    pub(super) fn witness(&self, branch: BranchId, run: &Run, node: NodeId) -> Rc<Witness> {
+        let mut cached = self.witness.borrow_mut();
+        cached.take_if(|(of, _)| *of != (branch, node));
+        let (_, witness) =
+            cached.get_or_insert_with(|| ((branch, node), Rc::new(Witness::new(run, node))));
+        Rc::make_mut(witness).read(run);
+        Rc::clone(witness)
     }
 
     /// A story of an earlier insight, as it stands after this many events.

@@ -56,8 +56,13 @@ impl View {
 
     /// What has happened, and what follows from it. `told` takes the place of the narrator's sentence.
     pub fn narration(&self, told: Option<Phrase>) -> Option<Phrase> {
-        if let Some(outcome) = self.outcome_caption() {
-            return Some(outcome);
+        if let Some(whole) = self
+            .throttled
+            .perception
+            .clone()
+            .or_else(|| self.outcome_caption())
+        {
+            return Some(whole);
         }
         // The sentence whose consequences for the cluster are worth adding.
         let cause = match (self.stop().map(|stop| &stop.highlights[0]), &told) {

@@ -39,6 +39,8 @@ pub enum SessionCommand {
     SetStepKind(StepKind),
     /// Shows the same moment in another view.
     ShowPicture(Picture),
+    /// Shows only what a node knows, or everything again.
+    SeeAs(Option<NodeId>),
     /// Pause, and show the moment at this time.
     Seek(Micros),
     /// Pause, and show the moment after this many events.

@@ -88,6 +88,7 @@ impl Properties {
             | C::SetSpeed(_)
             | C::SetStepKind(_)
             | C::ShowPicture(_)
+            | C::SeeAs(_)
             | C::GoToMoment(_)
             | C::ToLive
             | C::RunUntil(_)

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_base::NodeId;
 use glassraft_lessons::scene::{Pause, Picture};
 use glassraft_lessons::task::{Judge, PreparedTask, TaskSource, deeds_of};
 use glassraft_run::{BranchId, Branches};
@@ -66,6 +67,12 @@ impl Coursework {
             .map(|scene| scene.pictures[scene.current]);
         let wanted = of_lesson.or_else(|| Some(self.task.as_ref()?.prepared.picture()))?;
         Some(wanted.unwrap_or_default())
+    }
+
+    /// The node through whose eyes the lesson looks, and its current pause.
+    pub(super) fn witness(&self) -> Option<(NodeId, usize)> {
+        let scene = self.lesson.as_ref()?;
+        Some((scene.focus.as_ref()?[scene.current].seen_by?, scene.current))
     }
 
     /// The branch of the lesson's own run.

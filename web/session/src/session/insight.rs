@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::outcome::Outcome;
+use glassraft_explanation::roles::Transition;
 use glassraft_explanation::stop::{Acknowledgement, Stop};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_explanation::survival::NoReturn;
@@ -12,7 +13,7 @@ use glassraft_world::EventId;
 
 use super::playback::Playback;
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Insight {
     pub story: Option<Story>,
     /// The recent stories that it has interrupted or followed.
@@ -26,6 +27,8 @@ pub struct Insight {
     pub outcome: Option<Rc<Outcome>>,
     /// Whether there is one to skip to.
     pub awaits_outcome: bool,
+    /// How each node has come to its role, the latest first.
+    pub transitions: Vec<Transition>,
     /// Whether the nodes were started from a table, and none has taken a step since.
     pub shows_table: bool,
     /// Whether the user has taken a step in this run.
@@ -82,6 +85,7 @@ impl Insight {
             stop,
             shows_table: playback.picture().shows_table(),
             has_stepped,
+            transitions: stories.transitions().latest(playback.frame()),
             no_return: if is_lesson {
                 Vec::new()
             } else {

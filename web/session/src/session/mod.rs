@@ -99,6 +99,7 @@ mod undo_tests;
 mod video;
 mod view;
 mod wait;
+mod witnessing;
 mod work;
 mod workloads;
 

@@ -26,6 +26,12 @@ const WAITING: f64 = 2.5;
 /// The same while a disk writes.
 const WRITING: f64 = 0.4;
 
+/// The same at the default speed, while only one node is shown and it notices nothing.
+const LISTENING: f64 = 0.25;
+
+/// A request and its reply take about as long as this many messages, including a disk write.
+const ROUND_TRIP: f64 = 2.5;
+
 /// The part of its election timeout after which a follower is waiting for a leader. Heartbeats come
 /// earlier.
 const WAITS_FOR_LEADER: f64 = 0.35;
@@ -47,6 +53,15 @@ fn while_flying(setup: &Setup, flight_ms: f64) -> f64 {
 /// The same while the run waits for its captions. It creeps on, so that it does not seem to have paused.
 pub(super) fn while_reading(setup: &Setup, flight_ms: f64) -> f64 {
     while_flying(setup, flight_ms * READING)
+}
+
+/// The same for one node, which has last noticed something this long ago. The replies to what it sent then come slowly.
+pub(super) fn after_observation(setup: &Setup, since_us: Micros, flight_ms: f64) -> f64 {
+    if (since_us as f64) < ROUND_TRIP * flight_us(setup) {
+        while_flying(setup, flight_ms)
+    } else {
+        LISTENING * LONGEST_WAIT_MS / flight_ms
+    }
 }
 
 /// Whether a message is not worth slowing down for, because it will not arrive or belongs to an election that cannot be won.

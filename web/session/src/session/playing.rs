@@ -67,13 +67,16 @@ impl Session {
                 || self.console.advances_time()
                 || self.playback.wait().is_waiting()
                 || self.coursework.task_waits(self.playback.now());
-            let pace = self.lesson_pace(flight_ms).unwrap_or_else(|| {
-                let frame = self.playback.frame();
-                if awaits_reader {
-                    return pace::while_reading(self.setup(), flight_ms);
-                }
-                pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
-            });
+            let pace = self
+                .witness_pace(flight_ms)
+                .or_else(|| self.lesson_pace(flight_ms))
+                .unwrap_or_else(|| {
+                    let frame = self.playback.frame();
+                    if awaits_reader {
+                        return pace::while_reading(self.setup(), flight_ms);
+                    }
+                    pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
+                });
             whole_us(passed_ms * 1_000.0 * pace).max(1)
         });
         // The last pause of a lesson can be at the newest moment.
@@ -128,7 +131,7 @@ impl Session {
         let (wait, run) = (self.playback.wait_mut(), self.branches.run_mut());
         let result = wait.advance(&mut self.console, run, at, over_budget);
         self.catch_up();
-        if may_pause {
+        if may_pause && self.seen_by.is_none() {
             self.pause_at_violation();
         }
         if let Some(result) = result {

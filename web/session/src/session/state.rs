@@ -50,6 +50,8 @@ pub struct Session {
     pub(super) stepping: SteppingState,
     /// A node that the user has added to etcd, and that no script is going to start.
     pub(super) newcomer: Option<NodeId>,
+    /// The node whose knowledge is all that is shown.
+    pub(super) seen_by: Option<NodeId>,
     /// The work that goes on in the background.
     pub(super) work: Option<Work>,
     /// The cluster of another process that the page follows.
@@ -74,6 +76,7 @@ impl Session {
             futures: FuturesState::default(),
             stepping: SteppingState::default(),
             newcomer: None,
+            seen_by: None,
             work: None,
             remote: None,
             notice: None,
@@ -190,7 +193,9 @@ impl Session {
             &self.stepping,
             self.scripted().is_some(),
         );
-        ThrottledView {
+        self.narrowed(ThrottledView {
+            knowledge: None,
+            perception: None,
             frame: frame.clone(),
             now: *now,
             situation: Rc::new(Situation::of_system(frame, self.setup().system_kind())),
@@ -233,7 +238,7 @@ impl Session {
                 is_behind: remote.is_behind(self.end()),
                 report: remote.report.clone(),
             }),
-        }
+        })
     }
 
     /// The start of the timeline's window.

@@ -66,6 +66,10 @@ impl Session {
             self.finish_opening()?;
             self.announce_branch(&[], line);
         }
+        if let Some(witness) = self.seen_by {
+            self.submit(node, line.to_owned())?;
+            return self.step_as(witness);
+        }
         begin_write(&mut self.console, self.branches.run_mut(), node, line);
         let last = EventId(self.event_count().saturating_sub(1));
         self.run_checks();
@@ -74,6 +78,9 @@ impl Session {
     }
 
     pub(super) fn step(&mut self, by: StepBy) -> Result<(), CommandError> {
+        if let Some(node) = self.seen_by {
+            return self.step_as(node);
+        }
         if self.step_towards_outcome(by)? {
             return Ok(());
         }
@@ -88,6 +95,9 @@ impl Session {
     }
 
     pub(super) fn step_back(&mut self, by: StepBy) -> Result<(), CommandError> {
+        if let Some(events) = self.previous_observation() {
+            return self.go_to(events);
+        }
         if self.step_back_at_outcome(by)? {
             return Ok(());
         }

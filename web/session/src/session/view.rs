@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
+use glassraft_explanation::knowledge::Knowledge;
 use glassraft_explanation::narration::{Sentence, Situation};
 use glassraft_lessons::questions::WhatIf;
 use glassraft_lessons::scene::Picture;
@@ -24,7 +25,7 @@ use crate::model::{
     PictureChoice, Progress, Prompt, Quiz, QuizQuestion, Screen, SearchRequest, Speed, Tab,
     TableDraft, TableTopic, Theme, Undoable, reads_like_question,
 };
-use crate::texts::Voice;
+use crate::texts::{Phrase, Voice};
 
 use super::captions::Caption;
 use super::class::ClassState;
@@ -152,6 +153,10 @@ pub struct ThrottledView {
     pub undecided: Vec<Promise>,
     /// Why a student's program has broken a promise, before or after the shown moment.
     pub explanation: Option<Rc<Explanation>>,
+    /// What one node knows, if nothing else is to be shown.
+    pub knowledge: Option<Rc<Knowledge>>,
+    /// The caption about that.
+    pub perception: Option<Phrase>,
     /// What explains the shown moment.
     pub insight: Rc<Insight>,
     /// The client operations that were judged up to the shown moment.

@@ -15,10 +15,12 @@ use crate::model::{Draft, DraftError, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View};
 use crate::words;
 
-/// The node that is asked to write: the leader, or else any that runs.
-fn writer(frame: &Frame) -> Option<&NodeFrame> {
+/// The node that is asked to write: the one whose view is shown, the leader, or else any that runs.
+fn writer(view: &View) -> Option<&NodeFrame> {
+    let frame = &view.frame;
+    let shown = view.seen_by().and_then(|node| frame.node(node));
     let running = frame.nodes.iter().find(|node| node.role().is_some());
-    Some(frame.leader().or(running)?)
+    Some(shown.or(frame.leader()).or(running)?)
 }
 
 /// The key that was written last, unless it is an object of Kubernetes.
@@ -91,7 +93,7 @@ pub(crate) fn ask_for_value(view: &View) -> SessionCommand {
 
 /// The node and the line that write what the user has typed.
 pub(crate) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
-    let node = writer(&view.frame).ok_or(DraftError::NoNode)?;
+    let node = writer(view).ok_or(DraftError::NoNode)?;
     let (setup, frame) = (&*view.setup, &view.frame);
     let line = words::ask::Asked { setup, frame, node }.write(draft)?;
     Ok((node.node, line))
@@ -150,4 +152,14 @@ pub(crate) fn cut_or_heal(view: &View) -> Option<SessionCommand> {
         }
     };
     Some(SessionCommand::RunLine(NodeId::new(1)?, line))
+}
+
+/// Shows what a follower knows, or everything again.
+pub(crate) fn see_as_follower(view: &View) -> Option<SessionCommand> {
+    let nodes = view.frame.nodes.iter().filter(|_| view.has_outcomes());
+    let follower =
+        nodes.max_by_key(|node| (node.role().is_some(), node.leader != Some(node.node)))?;
+    Some(SessionCommand::SeeAs(
+        view.seen_by().is_none().then_some(follower.node),
+    ))
 }

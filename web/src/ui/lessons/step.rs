@@ -34,6 +34,8 @@ pub(crate) struct LessonPanelProps {
 pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let store = use_store();
     let playing = use_view(|view| view.playing);
+    // The commands would tell what a single node cannot know.
+    let sees_all = use_view(|view| view.seen_by().is_none());
     let scene = &props.scene;
     let pause = scene.pauses[scene.current];
     let step = &scene.played.steps[pause.step];
@@ -91,7 +93,9 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
-                    if !scene.is_plain() { { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules } }
+                    if sees_all && !scene.is_plain() {
+                        { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
+                    }
                 </div>
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }

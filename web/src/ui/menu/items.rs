@@ -21,6 +21,8 @@ pub(crate) enum MenuChoice {
     Open(MenuTarget),
     /// Ask something beside the picture.
     Ask(Prompt),
+    /// Show only what this node knows.
+    SeeAs(NodeId),
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -182,6 +184,7 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
     }
     if of.role().is_some() {
         rows.row(MenuAction::Ask, MenuChoice::Open(MenuTarget::Catalog(node)));
+        rows.row(MenuAction::SeeAs(node), MenuChoice::SeeAs(node));
     }
     client_rows(rows, frame, node);
     if of.has_paper_raft() {

@@ -85,6 +85,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 on_change.emit(None);
                 store.send(SessionCommand::Lecture(LectureCommand::Ask(Some(prompt))));
             }
+            MenuChoice::SeeAs(node) => {
+                on_change.emit(None);
+                store.send(SessionCommand::SeeAs(Some(node)));
+            }
             MenuChoice::Open(next) => on_change.emit(Some(next)),
         })
     };
@@ -100,7 +104,7 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         let (choose, choice) = (choose.clone(), item.choice.clone());
         let onclick = Callback::from(move |event: MouseEvent| {
             choose.emit(choice.clone());
-            if matches!(choice, MenuChoice::Act(_)) {
+            if matches!(choice, MenuChoice::Act(_) | MenuChoice::SeeAs(_)) {
                 release_focus(&event);
             }
         });

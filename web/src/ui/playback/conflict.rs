@@ -33,7 +33,8 @@ fn just_broken(view: &View) -> Option<EventId> {
     let (_, broken) = promises.find(|(promise, _)| *promise == Promise::Linearizability)?;
     let violation = broken.as_ref()?;
     let is_recent = view.now < violation.time + BROKEN_SHOWN_US;
-    (!view.playing && is_recent && !view.shows_safeguard()).then_some(violation.at)
+    (!view.playing && is_recent && view.seen_by().is_none() && !view.shows_safeguard())
+        .then_some(violation.at)
 }
 
 #[component]

@@ -168,7 +168,9 @@ fn Place() -> Html {
         .iter()
         .map(|branch| (branch.id.0.to_string(), branch.name.clone()));
     let chosen = branches.iter().position(|branch| branch.id == active);
-    let switch = (branches.len() > 1).then(|| {
+    // A branch is named after the action that began it.
+    let sees_all = use_view(|view| view.seen_by().is_none());
+    let switch = (branches.len() > 1 && sees_all).then(|| {
         html! {
             <Select test_id="branch" label={texts::playback::branch()} options={names.collect::<Vec<_>>()} selected={chosen}
                 on_select={on_choose} />

@@ -20,7 +20,7 @@ const MAX_CHARS: usize = 84;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DecidingRule {
     rule: Rule,
-    /// Whether the paper's variables are named, as they are outside the Cluster view.
+    /// Whether the paper's variables are named, as they are in the Logs and Sequence views.
     has_variables: bool,
     /// The values that the node has compared.
     pub(crate) values: String,
@@ -39,7 +39,7 @@ impl DecidingRule {
         let commits = view.picture != Picture::Logs
             && matches!(view.stop().map(|stop| &stop.highlights[0]),
                 Some(Highlight::Counted(count)) if matches!(count.verdict, Verdict::Commits(_)));
-        let has_variables = view.picture != Picture::Cluster;
+        let has_variables = !matches!(view.picture, Picture::Cluster | Picture::Roles);
         Some(Self {
             has_variables,
             rule: if commits { Rule::Majority } else { check.rule },

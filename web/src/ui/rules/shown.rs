@@ -28,7 +28,9 @@ pub(crate) enum Explained<'a> {
 impl<'a> Explained<'a> {
     pub(crate) fn of(view: &'a View, insight: &'a Insight) -> Option<Self> {
         let latest = || view.throttled.step.as_deref().map(Self::Step);
-        let shows_steps = view.picture == Picture::Logs || view.throttled.lesson.is_some();
+        let shows_steps = view.picture == Picture::Logs
+            || view.seen_by().is_some()
+            || view.throttled.lesson.is_some();
         if insight.stop.is_none() && insight.outcome.is_none() && shows_steps {
             return latest();
         }

@@ -17,7 +17,9 @@ use crate::session::{
     ChangeCommand, ExploreCommand, LectureCommand, PracticeCommand, SessionCommand, Store,
     TableCommand, View,
 };
-use crate::ui::actions::{cut_or_heal, is_cut, kill_leader, step_through_write, write_value};
+use crate::ui::actions::{
+    cut_or_heal, is_cut, kill_leader, see_as_follower, step_through_write, write_value,
+};
 use crate::ui::questions::offers;
 use crate::ui::timing::FIRST_TIMING;
 use crate::ui::views::is_mesh;
@@ -107,6 +109,9 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "view-cluster" => picture(Picture::Cluster),
         "view-logs" => picture(Picture::Logs),
         "view-sequence" => picture(Picture::Sequence),
+        "view-roles" => picture(Picture::Roles),
+        "view-node" if view.seen_by().is_some() => Err(Needless),
+        "view-node" => see_as_follower(&view).ok_or(OtherSystem),
         "play" => Ok(SessionCommand::TogglePlay),
         "outcome" => view
             .can_skip()

@@ -24,6 +24,7 @@ const STYLES: &str = concat!(
     include_str!("../../../style/figures.css"),
     include_str!("../../../style/logs.css"),
     include_str!("../../../style/sequence.css"),
+    include_str!("../../../style/roles.css"),
     include_str!("../../../style/chart.css"),
     include_str!("../../../style/in-files.css"),
 );

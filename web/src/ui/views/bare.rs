@@ -11,7 +11,9 @@ use crate::ui::experiment::ExperimentChart;
 
 use super::cluster::{ClusterPicture, Layout, use_needs};
 use super::display::DisplayKind;
+use super::known::KnownPicture;
 use super::logs::LogsPicture;
+use super::roles::RolesPicture;
 use super::sequence::SequencePicture;
 use super::voted::Voted;
 
@@ -47,11 +49,14 @@ pub(super) fn BarePicture(props: &BarePictureProps) -> Html {
     let needs = use_needs();
     let layout = Layout::new(&needs, size, kind);
     let picture = use_view(|view| view.picture);
+    let seen_by = use_view(View::seen_by);
     let voted = use_view(Voted::of);
     if let Some(figure) = voted {
         return figure.draw(size);
     }
     match picture {
+        _ if seen_by.is_some() => html! { <KnownPicture {size} {kind} /> },
+        Picture::Roles => html! { <RolesPicture {size} {kind} /> },
         Picture::Logs => html! { <LogsPicture {size} {kind} /> },
         Picture::Sequence => html! { <SequencePicture {size} {kind} /> },
         _ => html! {

@@ -38,7 +38,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let events = use_view(|view| view.throttled.frame.events);
     let announcement = use_view(|view| {
         // On the way to an outcome, there are few enough captions to read out all of them.
-        if view.can_skip() || view.outcome().is_some() {
+        if view.seen_by().is_some() || view.can_skip() || view.outcome().is_some() {
             return view.narration(view.stop_caption());
         }
         view.stop_caption().or_else(|| {
@@ -118,7 +118,7 @@ fn Broken() -> Html {
         let broken = verdicts.filter_map(|(promise, broken)| Some((*promise, broken.clone()?)));
         let (promise, first) = broken.min_by_key(|(_, violation)| violation.at)?;
         let is_past = first.time < view.now && view.has_restored_rules();
-        (!view.shows_safeguard()).then_some((promise, first, is_past))
+        (!view.shows_safeguard() && view.seen_by().is_none()).then_some((promise, first, is_past))
     });
     let store = use_store();
     let Some((promise, violation, is_past)) = broken else {

@@ -1,4 +1,5 @@
-//! The Cluster, Logs and Sequence views, each in its folder. The other files are their frame and what they share.
+//! The Cluster, Logs, Sequence and Roles views, each in its folder, and one node's view in `known.rs`.
+//! The other files are their frame and what they share.
 
 mod appearance;
 mod asking;
@@ -10,12 +11,14 @@ mod data;
 mod display;
 mod figure;
 mod geometry;
+mod known;
 mod logs;
 mod messages;
 mod named;
 mod node_controls;
 mod posed;
 mod readable;
+mod roles;
 mod saying;
 mod sequence;
 mod shapes;
@@ -27,6 +30,7 @@ mod timer;
 mod traced;
 mod undelivered;
 mod voted;
+mod wrapped;
 
 pub(crate) use bare::picture_or_chart;
 #[cfg(all(test, not(target_family = "wasm")))]
@@ -49,7 +53,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::browser::{Size, use_size};
 use crate::model::MenuTarget;
-use crate::session::{View, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::experiment::ExperimentChart;
@@ -59,7 +63,9 @@ use crate::ui::tables::history;
 
 use caption::CaptionBar;
 use cluster::{ClusterPicture, Drag, Layout, Mesh, entry_below, use_ordered_needs};
+use known::KnownPicture;
 use logs::LogsPicture;
+use roles::RolesPicture;
 use sequence::SequencePicture;
 use switch::PictureSwitch;
 use voted::Voted;
@@ -142,10 +148,11 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let clicked = asking.clicked.clone();
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
     let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
-    let has_switch = !inert && voted.is_none() && !is_plain;
+    let seen_by = use_view(View::seen_by);
+    let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
     let store = use_store();
     let message = pointed_at
-        .filter(|_| menu.is_none())
+        .filter(|_| menu.is_none() && seen_by.is_none())
         .and_then(|sent| sent_message(&store, sent));
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
@@ -159,6 +166,13 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <ExperimentChart {experiment} {size} />
                 } else if let Some(figure) = voted.filter(|_| is_drawn) {
                     { figure.draw(size) }
+                } else if let Some(node) = seen_by.filter(|_| is_drawn) {
+                    <KnownPicture {size} {kind} />
+                    <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
+                        { texts::knowledge::reveal(node).text() }<span aria-hidden="true">{ " ✕" }</span>
+                    </button>
+                } else if is_drawn && shown == Picture::Roles {
+                    <RolesPicture {size} {kind} {open_menu} />
                 } else if is_drawn && shown == Picture::Logs {
                     <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                 } else if is_drawn && shown == Picture::Sequence {
@@ -176,7 +190,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             </div>
             if let Some(contents) = message {
                 <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
-            } else if let Some(entry) = *entry {
+            } else if let Some(entry) = entry.filter(|_| seen_by.is_none()) {
                 <div class="inspector-place"><div class="inspector"><EntryStatus {entry} /></div></div>
             }
             { key_history }

@@ -1,4 +1,4 @@
-//! The switch between the Cluster, Logs and Sequence views. Above the chart of a lesson, it leads to the experiment's settings.
+//! The switch between the views. Above the chart of a lesson, it leads to the experiment's settings.
 
 use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
@@ -65,6 +65,7 @@ fn name(picture: Picture) -> &'static str {
     match picture {
         Picture::Logs => texts::views::logs(),
         Picture::Sequence => texts::views::sequence(),
+        Picture::Roles => texts::roles::name(),
         _ => texts::views::cluster(),
     }
 }
@@ -73,6 +74,7 @@ fn name(picture: Picture) -> &'static str {
 fn icon(picture: Picture) -> &'static str {
     match picture {
         Picture::Logs => "M2 3h16v5H2zM7 3v5M13 3v5M2 12h11v5H2zM7 12v5",
+        Picture::Roles => "M1 7h7v6H1zM12 7h7v6h-7zM5 7V3h10v4M15 13v4H5v-4",
         Picture::Sequence => "M1 4h18M1 16h18M4 4l5 12l6-12",
         _ => {
             "M7 5a3 3 0 1 0 6 0a3 3 0 1 0-6 0M1 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0M13 15a3 3 0 1 0 6 0a3 3 0 1 0-6 0"

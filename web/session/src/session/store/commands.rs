@@ -110,6 +110,7 @@ impl Store {
             SessionCommand::SkipToOutcome => skip(&mut session(), view),
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
+            SessionCommand::SeeAs(node) => view.picture_choice.see_as(node),
             SessionCommand::Seek(at) => session().seek(at)?,
             SessionCommand::GoTo(events) => session().go_to(events)?,
             SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,
@@ -216,7 +217,9 @@ fn begin_stepping(view: &mut View) {
 }
 
 fn skip(session: &mut Session, view: &mut View) {
-    if view.can_skip() {
+    if view.can_skip() || view.seen_by().is_some() {
+        // No single node knows the outcome.
+        view.picture_choice.see_as(None);
         session.skip_to_outcome();
         // A live cluster cannot be hurried.
         (view.playing, view.steps_through) =

@@ -37,6 +37,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use glassraft_lessons::scene::Picture;
 use glassraft_run::{BranchId, StepKind};
+use glassraft_share::link;
 use gloo::events::EventListener;
 use gloo::render::AnimationFrame;
 use gloo::timers::callback::Timeout;
@@ -145,8 +146,11 @@ impl Store {
             today: browser::today(),
             ..first_view(&session)
         };
-        view.picture_choice.choose(browser::picture_in_address());
-        update_picture(&mut view, &session);
+        view.picture_choice.choose_from(&browser::whole_fragment());
+        update_picture(&mut view, &mut session);
+        if session.seen_by.is_some() {
+            view.throttled = Rc::new(session.throttled_view());
+        }
         browser::set_root_attribute("data-theme", view.theme.name());
         let store = Self::new(
             session,
@@ -278,6 +282,18 @@ impl Store {
         self.conclude(view, false);
     }
 
+    /// Follows an address in which only the view has changed.
+    fn show_view_of_address(&self) {
+        let address = browser::whole_fragment();
+        if let Some(picture) = link::picture_of(&address).and_then(|name| Picture::parse(&name)) {
+            self.send(SessionCommand::ShowPicture(picture));
+        }
+        let (view, wanted) = (self.view(), link::witness_of(&address));
+        if wanted != view.seen_by() && (wanted.is_some() || view.throttled.lesson.is_none()) {
+            self.send(SessionCommand::SeeAs(wanted));
+        }
+    }
+
     fn listen_to_page(&self) {
         let on_visibility = self.weakly(|store| {
             store.schedule_frame();
@@ -298,8 +314,8 @@ impl Store {
             // Some browsers send this event also when the page itself changes the address.
             if store.0.address_bar.take_change() {
                 store.send(SessionCommand::OpenAddress);
-            } else if let Some(picture) = browser::picture_in_address() {
-                store.send(SessionCommand::ShowPicture(picture));
+            } else {
+                store.show_view_of_address();
             }
             spawn_local(store.clone().show_wanted_language());
         });
@@ -395,7 +411,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         view.entries = Rc::new(session.entries().cloned().collect());
     }
     view.input_reader = session.console.entry_reading_input();
-    if renew_throttled {
+    if renew_throttled || session.seen_by != view.seen_by() {
         let files = session
             .files()
             .iter()
@@ -413,13 +429,23 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     }
 }
 
-fn update_picture(view: &mut View, session: &Session) {
+fn update_picture(view: &mut View, session: &mut Session) {
     view.picture_choice.follow(session.coursework.picture());
     // The members of a real cluster report neither logs nor messages.
     let is_real = session
         .remote
         .as_ref()
         .is_some_and(|remote| remote.report.is_some());
+    view.picture_choice
+        .follow_witness(session.coursework.witness());
+    let seen_by = view
+        .picture_choice
+        .witness(view.setup.system_kind())
+        .filter(|node| !is_real && session.playback.frame().node(*node).is_some());
+    // The console and the tools know everything.
+    view.drawer
+        .take_if(|_| seen_by.is_some() && session.seen_by.is_none());
+    session.seen_by = seen_by;
     view.picture = if is_real {
         Picture::Cluster
     } else {

@@ -102,7 +102,7 @@ impl Store {
         let address = browser::fragment();
         let (fragment, page) = PageView::split(&address);
         if let Some(opened) = self.open_linked_plan(fragment, view) {
-            view.picture_choice.choose(browser::picture_in_address());
+            view.picture_choice.choose_from(&browser::whole_fragment());
             view.notice = opened
                 .err()
                 .map(|error| Rc::new(Notice::CommandFailed(error)));
@@ -121,7 +121,7 @@ impl Store {
         match open_fragment(fragment) {
             Ok(opened) => {
                 self.show_opened(opened, fragment, view);
-                view.picture_choice.choose(browser::picture_in_address());
+                view.picture_choice.choose_from(&browser::whole_fragment());
             }
             Err(error) => {
                 view.page = page_before;

@@ -158,6 +158,12 @@ impl Store {
         self.show(|_| Ok(()));
     }
 
+    /// Shows only what a node knows.
+    pub fn see_still(&self, node: NodeId) {
+        self.adjust(|view| view.picture_choice.see_as(Some(node)));
+        self.show(|_| Ok(()));
+    }
+
     fn show(&self, go: impl FnOnce(&mut Session) -> Result<(), CommandError>) {
         let mut view = (*self.view()).clone();
         let mut session = self.0.session.borrow_mut();

@@ -67,9 +67,11 @@ impl Studio {
             });
             lesson = Some(store);
         }
+        let run = projected(copy, page, Some(page.view().picture));
+        run.adjust(|view| view.picture_choice.see_as(page.view().seen_by()));
         Ok(Some(Self {
             videos: videos.into_iter().map(Rc::new).collect(),
-            run: projected(copy, page, Some(page.view().picture)),
+            run,
             lesson,
         }))
     }

@@ -4,7 +4,6 @@ use std::rc::Rc;
 
 use glassraft_base::NodeId;
 use glassraft_run::NodeState;
-use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -14,7 +13,6 @@ use crate::ui::views::appearance::state_class;
 use crate::ui::views::asking::Asking;
 use crate::ui::views::text_width::{fitting_font, text_em};
 use crate::ui::widgets::px;
-use crate::words;
 
 use super::card::card;
 use super::content::{Content, NodeContent};
@@ -36,7 +34,6 @@ pub(super) struct ColumnsProps {
 
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
-    let system = use_view(|view| view.setup.system_kind());
     let content = Rc::clone(&props.content);
     let marked = use_view(move |view| {
         // Under a workload, the marks would change too fast to be seen.
@@ -57,17 +54,12 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
             .collect::<Vec<_>>()
     });
     let nodes = props.content.nodes.iter();
-    let columns = nodes.map(|node| column(props, node, system, &marked));
+    let columns = nodes.map(|node| column(props, node, &marked));
     html! { <g class="columns" aria-hidden="true"><g>{ for columns }</g>{ subject_frame(&props.content) }</g> }
 }
 
 /// `marked` are the entries that are stored but not yet acknowledged.
-fn column(
-    props: &ColumnsProps,
-    node: &NodeContent,
-    system: SystemKind,
-    marked: &[(NodeId, u64)],
-) -> Html {
+fn column(props: &ColumnsProps, node: &NodeContent, marked: &[(NodeId, u64)]) -> Html {
     let ColumnsProps {
         layout, content, ..
     } = props;
@@ -89,7 +81,7 @@ fn column(
     let measures = &layout.measures;
     let is_short = column.width < 10.0 * measures.least;
     let kept = match (node.has_empty_disk, node.has_log, node.keeps_catalog) {
-        (true, ..) => words::views::empty_disk(system),
+        (true, ..) => texts::views::nothing_on_disk(),
         (_, true, true) if is_short => texts::views::kept_short(),
         (_, true, false) if is_short => texts::views::log_kept_short(),
         (_, true, true) => texts::views::kept(),

@@ -2,6 +2,7 @@
 
 use anyhow::{Result, ensure};
 use glassraft_console::BlockingConsole;
+use glassraft_run::Run;
 use glassraft_share::{Position, link};
 use glassraft_world::Setup;
 
@@ -44,10 +45,10 @@ fn a_key_shows_what_a_node_knows_and_the_address_keeps_it() -> Result<()> {
 #[test]
 fn the_whole_page_is_the_same_whatever_has_silenced_the_others() -> Result<()> {
     with_page("silences", "", |page| {
-        for (leader, wait, mode) in [
-            ("n1", "600ms", ""),
-            ("n1", "3s", "&view=present"),
-            ("n3", "4s", ""),
+        for (leader, wait, role) in [
+            ("n1", "600ms", "follower"),
+            ("n1", "3s", "candidate"),
+            ("n3", "4s", "leader"),
         ] {
             let mut first = None;
             for fault in [
@@ -58,7 +59,7 @@ fn the_whole_page_is_the_same_whatever_has_silenced_the_others() -> Result<()> {
             ] {
                 let mut setup = Setup::default();
                 setup.options.check_quorum = false;
-                let mut console = BlockingConsole::new(setup, 7)?;
+                let mut console = BlockingConsole::with_run(Run::new(setup, 7)?);
                 for line in format!(
                     "link all latency 1ms..1ms; campaign {leader}; run 950ms; {fault}; run {wait}"
                 )
@@ -75,8 +76,9 @@ fn the_whole_page_is_the_same_whatever_has_silenced_the_others() -> Result<()> {
                     },
                 );
 
-                page.open(&format!("#{moment}&seen-by=n3{mode}"))?;
-                page.wait_for_text("sentence", "cannot tell")?;
+                page.open(&format!("#{moment}&seen-by=n3"))?;
+                page.wait_for_attribute("event", "data-event", &events.to_string())?;
+                page.wait_for_text("witness", role)?;
                 page.two_frames()?;
                 let seen = page.wait_for("the page", WHOLE_PAGE)?;
                 let expected = first.get_or_insert_with(|| seen.clone());

@@ -24,7 +24,7 @@ const SILENCES: [&str; 4] = [
 fn silenced(system: SystemKind, seed: u64, leader: &str, fault: &str) -> Store {
     let mut setup = Setup::of_system(system);
     setup.options.check_quorum = false;
-    let mut console = BlockingConsole::new(setup, seed).unwrap();
+    let mut console = BlockingConsole::with_run(Run::new(setup, seed).unwrap());
     let (stand, put) = if system == SystemKind::Etcd {
         ("campaign", "etcdctl put")
     } else {

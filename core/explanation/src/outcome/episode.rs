@@ -95,19 +95,20 @@ impl Episode {
                 ..
             } => self.has_links = true,
             Action::Link { .. } | Action::Clock { .. } | Action::ElectionTimeout { .. } => {
-                self.is_on_probation = true
+                self.is_on_probation = true;
             }
             _ if TimeoutRange::of(action).is_some()
                 || matches!(Order::of(action), Some(Order::Timeouts(_))) =>
             {
-                self.is_on_probation = true
+                self.is_on_probation = true;
             }
             Action::Join { node } => self.absent.extend([*node]),
             Action::Message { sent, fault } if let Some(flight) = before.in_flight.get(*sent) => {
                 match fault {
                     MessageFault::Duplicate => self.duplicated = Some(flight.packet),
                     MessageFault::Hold => {
-                        (self.message, self.duplicated) = (Some(Finding::Held(flight.packet)), None)
+                        (self.message, self.duplicated) =
+                            (Some(Finding::Held(flight.packet)), None);
                     }
                     MessageFault::Drop => {
                         self.message = Some(Finding::Dropped);

@@ -233,7 +233,7 @@ impl Requests {
             }
             Fact::Answered { client, reply } => self.end(trace, event, *client, reply, frame),
             Fact::Left { client, .. } => {
-                self.end(trace, event, *client, &Reply::Missing(String::new()), frame)
+                self.end(trace, event, *client, &Reply::Missing(String::new()), frame);
             }
             Fact::Appended {
                 entries,
@@ -419,7 +419,7 @@ impl Requests {
                     });
             }
             Finding::Unanswered(node, is_down) => {
-                *is_down &= !frame.nodes[node.index()].has_paper_raft()
+                *is_down &= !frame.nodes[node.index()].has_paper_raft();
             }
             _ => {}
         }

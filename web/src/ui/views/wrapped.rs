@@ -16,7 +16,7 @@ pub(super) fn wrap(text: &str, width_em: f64) -> Vec<String> {
     for part in unbreakable(text) {
         match lines.last_mut() {
             Some(last) if bold_em(last) + bold_em(part.trim_end()) <= width_em => {
-                last.push_str(part)
+                last.push_str(part);
             }
             _ => lines.push(part.to_owned()),
         }

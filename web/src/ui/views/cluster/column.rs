@@ -55,7 +55,8 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     });
     let nodes = props.content.nodes.iter();
     let columns = nodes.map(|node| column(props, node, &marked));
-    html! { <g class="columns" aria-hidden="true"><g>{ for columns }</g>{ subject_frame(&props.content) }</g> }
+    // The frame has a lasting group, or else Yew would replace the columns under the pointer when it appears.
+    html! { <g class="columns" aria-hidden="true"><g>{ for columns }</g><g>{ subject_frame(&props.content) }</g></g> }
 }
 
 /// `marked` are the entries that are stored but not yet acknowledged.

@@ -69,7 +69,12 @@ fn a_lesson_chooses_its_view_for_each_pause() {
 fn a_view_has_to_exist_and_to_suit_the_system() {
     let step = |line: &str| format!("## One\n```console\n{line}\nexpect leader\n```\n");
     let cases = [
-        ("picture: table", "", 3, "choose cluster, logs or sequence"),
+        (
+            "picture: table",
+            "",
+            3,
+            "choose cluster, logs, sequence or roles",
+        ),
         (
             "picture: logs\nsystem: etcd, Redis",
             "",

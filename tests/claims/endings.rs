@@ -101,7 +101,11 @@ fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
     let (mut findings, mut counts) = (Findings::default(), BTreeMap::<&str, usize>::new());
     let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost)", r"v\d+"]
         .map(|it| Regex::new(it).expect("it is valid"));
-    for seed in (0..12).chain(sampled_seeds(12, 12..1_000)) {
+    // In runs 517 and 591, a stranded leader appends a write after its successor has committed.
+    for seed in (0..12)
+        .chain([517, 591])
+        .chain(sampled_seeds(12, 12..1_000))
+    {
         let (mut random, mut said) = (Pcg64::seed_from_u64(seed), Vec::new());
         let store = Store::stepping_through(
             SYSTEMS[(seed % 2) as usize],

@@ -131,5 +131,6 @@ fn the_three_silences_of_the_lesson_look_alike() {
     });
     assert_eq!(first, second);
     assert_eq!(first, third);
-    assert!(first.0.contains("cannot tell") && revealed.1.contains("paused"));
+    assert_eq!(first.0, "n3 no longer hears from n1.");
+    assert!(revealed.1.contains("paused"));
 }

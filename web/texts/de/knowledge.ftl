@@ -57,3 +57,6 @@ never-short = nichts
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = hat das Log bis Eintrag { $index } bestätigt
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node } hört nichts mehr von { $leader }.

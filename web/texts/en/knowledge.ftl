@@ -24,3 +24,6 @@ as-candidate = { $heard }, as a candidate in term { $term }
 never = not heard from since startup
 never-short = no news
 acknowledged = has acknowledged the log up to entry { $index }
+
+# In a lesson, which may ask what that means.
+silent = { $node } no longer hears from { $leader }.

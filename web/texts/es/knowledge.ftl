@@ -57,3 +57,6 @@ never-short = nada
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = ha acusado recibo hasta la entrada { $index }
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node } ya no oye a { $leader }.

@@ -57,3 +57,6 @@ never-short = rien
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = a acquitté le journal jusqu’à l’entrée { $index }
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node } n’entend plus { $leader }.

@@ -57,3 +57,6 @@ never-short = なし
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = エントリ{ $index }まで確認応答済み
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node }には{ $leader }から連絡が来ません。

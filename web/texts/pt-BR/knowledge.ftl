@@ -57,3 +57,6 @@ never-short = nada
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = confirmou o log até a entrada { $index }
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node } já não ouve { $leader }.

@@ -57,3 +57,6 @@ never-short = 无消息
 
 # acknowledged = has acknowledged the log up to entry { $index }
 acknowledged = 已确认到条目 { $index }
+
+# silent = { $node } no longer hears from { $leader }.
+silent = { $node } 不再收到 { $leader } 的消息。

@@ -186,6 +186,8 @@ pub(super) struct Requests {
     waiting: Vec<(RequestId, bool)>,
     /// The latest answer that no fate tells, and before it the previous one if that ended a read.
     answers: Vec<Finding>,
+    /// The last entry that a leader has committed.
+    committed: Option<LogEntry>,
     /// Whether Raft's assumptions have been broken, so that no fate can be proved.
     pub(super) is_unsound: bool,
 }
@@ -231,6 +233,9 @@ impl Requests {
                     (write.waits_at, write.known) = (Some(node.node), None);
                 }
             }
+            Fact::Committed { .. } if node.leader == Some(node.node) => {
+                self.committed = node.entry(node.commit).cloned();
+            }
             Fact::Answered { client, reply } => self.end(trace, event, *client, reply, frame),
             Fact::Left { client, .. } => {
                 self.end(trace, event, *client, &Reply::Missing(String::new()), frame);
@@ -246,7 +251,16 @@ impl Requests {
                         self.follow(&subject, true);
                     }
                     if let Some(write) = self.writes.iter_mut().rfind(|write| write.is(&subject)) {
-                        write.open.push(entry.clone());
+                        // What a stranded leader appends after its successor's first commit is ruled out from the start.
+                        let is_late = self.committed.as_ref().is_some_and(|newer| {
+                            newer.term() > entry.term()
+                                && frame.nodes.iter().any(|any| holds(any, newer))
+                        });
+                        if is_late {
+                            write.overruled.push(entry.clone());
+                        } else {
+                            write.open.push(entry.clone());
+                        }
                         write.waits_at = None;
                     }
                 }

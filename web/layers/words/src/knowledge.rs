@@ -34,8 +34,8 @@ pub fn observation(run: &Run, noticed: &Observation) -> Option<Phrase> {
     })
 }
 
-/// What the node has just noticed, or else what it believes.
-pub fn caption(run: &Run, known: &Knowledge) -> Phrase {
+/// What the node has just noticed, or else what it believes. A lesson explains a silence itself.
+pub fn caption(run: &Run, known: &Knowledge, is_lesson: bool) -> Phrase {
     let (node, term) = (known.own.node, known.own.term);
     latest(known)
         .and_then(|last| observation(run, last))
@@ -48,6 +48,9 @@ pub fn caption(run: &Run, known: &Knowledge) -> Phrase {
             (NodeState::Up(Role::Leader), _) => knowledge::unheard(node),
             (NodeState::Up(Role::Follower), Some(leader)) if known.hears(leader) => {
                 phrase!(knowledge::Follows, node, leader, term)
+            }
+            (NodeState::Up(Role::Follower), Some(leader)) if is_lesson => {
+                phrase!(knowledge::Silent, node, leader)
             }
             (NodeState::Up(Role::Follower), Some(leader)) => {
                 phrase!(knowledge::Silence, node, leader)

@@ -53,7 +53,9 @@ impl Session {
         });
         let is_command = matches!(whole.wait_status, WaitStatus::Command { .. });
         ThrottledView {
-            perception: knowledge.as_ref().map(|known| caption(self.run(), known)),
+            perception: knowledge
+                .as_ref()
+                .map(|known| caption(self.run(), known, whole.lesson.is_some())),
             knowledge: knowledge.map(Rc::new),
             step: step.map(Rc::new),
             timeline: Rc::new(TimelineWindow {

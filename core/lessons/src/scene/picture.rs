@@ -54,15 +54,12 @@ impl Picture {
             format!("`{name}' is not a view; choose cluster, logs, sequence or roles")
         })?;
         match systems.iter().find(|system| !picture.can_show(**system)) {
-            Some(system) if picture == Self::Roles => Err(format!(
-                "the view `{name}' is for Raft and etcd, so it cannot show {}",
-                system.name()
-            )),
-            Some(system) => Err(format!(
+            // The Cluster view shows the roles too, and takes over in the other systems.
+            Some(system) if picture != Self::Roles => Err(format!(
                 "the view `{name}' shows the logs of Raft, etcd or Consul, so it cannot show {}",
                 system.name()
             )),
-            None => Ok(picture),
+            _ => Ok(picture),
         }
     }
 }

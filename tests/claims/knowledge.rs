@@ -70,7 +70,7 @@ fn sights(store: &Store) -> Vec<String> {
             store.query(|session| marks::check(&drawn, &view, session.run())),
             [""; 0]
         );
-        // The number of the event is there for tests, and nobody sees or hears it.
+        // Only tests read the number of the event; it is neither shown nor spoken.
         let picture = drawn.replace(&format!("data-event=\"{}\"", view.frame.events), "");
         format!(
             "{} {} {picture} {:?}",

@@ -1,4 +1,4 @@
-//! Who leads, and for how long nobody did.
+//! The current leader, and how long the cluster was without one.
 
 use std::rc::Rc;
 

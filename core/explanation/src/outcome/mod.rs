@@ -4,7 +4,7 @@
 //! event of its own: it compares the nodes with how they were, and holds until something new happens.
 //!
 //! - `episode.rs`: what has happened since the action, and the findings that sum it up;
-//! - `leadership.rs`: who leads, and for how long nobody did;
+//! - `leadership.rs`: the current leader, and how long the cluster was without one;
 //! - `rest.rs`: whether the cluster is at rest, or stuck;
 //! - `requests.rs`: the fate of each write, and the answers to other requests;
 //! - `outcomes.rs`: the episodes of a run.

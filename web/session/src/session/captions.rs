@@ -26,7 +26,7 @@ const WORD_MS: f64 = 200.0;
 /// In a script without blanks, a word is about this many columns wide.
 const WORD_WIDTH: usize = 6;
 
-/// How long a caption stays while the run plays, in ms. Whoever speeds the run up does not read aloud.
+/// How long a caption stays while the run plays, in ms. A faster speed leaves no time to read it aloud.
 pub fn reading_ms(caption: &Phrase, speed: Speed) -> f64 {
     let text = caption.text();
     let words = text
@@ -187,7 +187,7 @@ pub(crate) struct CaptionScheduler {
     is_newest_minor: bool,
     /// How long it takes to read what is shown, in ms.
     pub(super) reading_ms: f64,
-    /// Whether actions come from a recording, so that nobody waits to see them confirmed.
+    /// Whether actions come from a recording, and therefore need no confirmation.
     is_scripted: bool,
     /// The outcome that holds, and the real time at which it took the place of the shown caption.
     outcome: Option<(Rc<Outcome>, Option<f64>)>,

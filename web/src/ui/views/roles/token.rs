@@ -104,7 +104,7 @@ pub(super) fn Token(props: &TokenProps) -> Html {
         <g class={classes!("node", look.state_name())} tabindex="0" role="button" transform={format!("translate({:.1} {:.1})", at.x, at.y)}
             aria-label={texts::series(said).text()} data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
             data-term={look.term.to_string()} {onclick} {onkeydown} {oncontextmenu}>
-            // A new element starts its animation anew.
+            // Changing the key restarts the animation.
             <g key={event.map_or(0, |it| it.0)} class="token" ref={body}>
                 { for timer.map(|part| arc(1.25 * radius, part)) }
                 { node_shape(look.state, radius) }

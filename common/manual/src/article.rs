@@ -34,12 +34,23 @@ impl Article<'_> {
                     is_in_link = true;
                     format!(r#"<a href="{}">"#, target(&dest_url))
                 }
-                Event::Start(Tag::Image { dest_url, .. }) => format!(
-                    r#"<img src="{}" alt="{}"{} />"#,
-                    target(&dest_url),
-                    escape(&words_until(TagEnd::Image, &mut events)),
-                    self.size(&dest_url).unwrap_or_default()
-                ),
+                Event::Start(Tag::Image { dest_url, .. }) => {
+                    let picture = format!(
+                        r#"<img src="{}" alt="{}"{} />"#,
+                        target(&dest_url),
+                        escape(&words_until(TagEnd::Image, &mut events)),
+                        self.size(&dest_url).unwrap_or_default()
+                    );
+                    let name = dest_url
+                        .trim_start_matches("pictures/")
+                        .trim_end_matches(".png");
+                    match events.reference_definitions().get(name) {
+                        Some(run) if !is_in_link => {
+                            format!(r#"<a href="{}">{picture}</a>"#, target(&run.dest))
+                        }
+                        _ => picture,
+                    }
+                }
                 Event::Code(code) if !is_in_link && is_app_address(&code) => {
                     let (top, fragment) = (to_top(self.page), escape(&code));
                     format!(r#"<a href="{top}{APP}{fragment}"><code>{fragment}</code></a>"#)

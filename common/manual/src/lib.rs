@@ -4,7 +4,8 @@
 //!
 //! - A link to a lesson, a task or a lecture opens it in the app. Any other linked file gets a page of its own.
 //! - A link to `http://127.0.0.1:8080/#…`, and code such as `#learn`, lead to the app that serves the manual.
-//! - A picture that links to an address with `view=embed` becomes that embedded run.
+//! - `pictures/NAME.png` becomes an embedded run if its page defines the link `[NAME]` as an address with `view=embed`.
+//!   In the repository, where no app is running, it stays a plain picture.
 //! - A page whose text begins with "This page has moved to" forwards the reader to its first link, or to the link in the
 //!   list item that has the wanted anchor. `released.txt` lists the addresses that must keep working.
 //!

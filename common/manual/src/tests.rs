@@ -115,6 +115,20 @@ fn comments_are_dropped_but_code_is_left_as_it_is() {
 }
 
 #[test]
+fn a_picture_links_to_the_run_with_its_name() {
+    let article = Article {
+        root: &root(),
+        source: "docs/a.md",
+        page: "a.html",
+    };
+    let text = "![A](pictures/a.png)\n\n[a]: http://127.0.0.1:8080/#seed=1&view=embed";
+    assert_eq!(
+        article.render(text, &mut links(None)).trim(),
+        "<p><a href=\"../index.html#seed=1&amp;view=embed\"><img src=\"pictures/a.png\" alt=\"A\" /></a></p>"
+    );
+}
+
+#[test]
 fn a_missing_page_and_a_missing_heading_are_found() {
     let targets = [
         "../b.html#yes",

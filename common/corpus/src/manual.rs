@@ -59,8 +59,8 @@ fn page(chapter: &Chapter, markdown: &str, changes: &[&str]) -> Vec<Entry> {
                 Block::Question(asked) => section.questions.push(asked),
                 Block::Item(row)
                     if row
-                        .split_once(CELLS)
-                        .is_some_and(|(name, _)| changes.contains(&name)) => {}
+                        .split(CELLS)
+                        .any(|cell| cell.split(", ").all(|name| changes.contains(&name))) => {}
                 Block::Item(item) if defines && item.contains(": ") => {
                     found.extend(term(&item, &section));
                 }

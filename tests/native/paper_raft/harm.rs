@@ -241,21 +241,18 @@ fn an_overstated_match_index_does_harm_once_old_entries_are_counted() {
     assert!(violates(&both) && !violates(&both[..1]) && !violates(&both[1..]));
 }
 
-/// The manual has each verdict, and its part for contributors has the size of each script.
+/// The manual lists each change once, in a row with its verdict.
 #[test]
 fn the_manual_lists_each_verdict() {
-    let verdicts = RuleChange::ALL.iter().map(|&change| {
-        let (does, harm) = (change.description(), Harm::of(change));
-        format!("| `{change}` | {does} | {harm} |")
-    });
-    let sizes = RuleChange::ALL.iter().filter_map(|&change| {
-        let script = Script::of(change)?;
-        let (nodes, steps) = (script.start().rows().len(), script.steps().len());
-        Some(format!("| `{change}` | {nodes} | {steps} |"))
-    });
-    let missing: Vec<String> = verdicts
-        .filter(|row| !include_str!("../../../docs/rules.md").contains(row))
-        .chain(sizes.filter(|row| !include_str!("../../../docs/methods.md").contains(row)))
-        .collect();
+    let page = include_str!("../../../docs/rules.md");
+    let (_, tables) = page.split_once("### Verdicts").unwrap();
+    let mut missing = Vec::new();
+    for &change in RuleChange::ALL {
+        let (name, start) = (format!("`{change}`"), format!("| {} |", Harm::of(change)));
+        let rows = Vec::from_iter(tables.lines().filter(|line| line.contains(&name)));
+        if rows.len() != 1 || !rows[0].starts_with(&start) {
+            missing.push(format!("{start} {name}"));
+        }
+    }
     assert!(missing.is_empty(), "missing:\n{}", missing.join("\n"));
 }

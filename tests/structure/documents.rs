@@ -63,7 +63,6 @@ pub(crate) fn untested_examples(root: &Path) -> Vec<String> {
     let read = |file: &str| std::fs::read_to_string(root.join(file)).unwrap_or_default();
     let document = read(EXAMPLES);
     let tested = [
-        "cli/tests/example.rs",
         "tests/clients/conftest.py",
         "tests/clients/example.test.mjs",
         "tests/clients/test_example.py",

@@ -20,11 +20,17 @@ Serves the manual on this machine, together with the app, and opens a page in yo
 program, so it needs no network.";
 
 /// The pages that are merged into others, and the alias of `lesson`, each with its page and section.
-const OTHER_NAMES: [(&str, &str, &str); 4] = [
+const OTHER_NAMES: [(&str, &str, &str); 10] = [
+    ("consul", "other-systems", "consul"),
     ("embedding", "publishing", "embedding"),
+    ("internal-limits", "limits", ""),
+    ("kubernetes", "live", "kubernetes"),
+    ("languages", "page", "languages"),
     ("paper", "paper-raft", "differences-from-etcd"),
+    ("redis", "other-systems", "redis-and-sentinel"),
     ("scene", "scenes", ""),
     ("simulation", "etcd", "what-is-real-and-what-is-simulated"),
+    ("zookeeper", "other-systems", "zookeeper"),
 ];
 
 pub(crate) fn command() -> Command {

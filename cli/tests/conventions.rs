@@ -343,6 +343,12 @@ fn a_page_of_the_manual_has_several_names() {
         ("paper", "## How etcd differs"),
         ("paper#elections", "### Elections"),
         ("simulation", "## What is real"),
+        ("consul", "## Consul"),
+        ("internal-limits#the-checks", "## The checks"),
+        ("kubernetes", "## Kubernetes"),
+        ("languages", "## Languages"),
+        ("redis#after-a-crash", "## Redis"),
+        ("zookeeper", "## ZooKeeper"),
     ] {
         assert!(page(name).starts_with(heading), "{name}");
     }

@@ -81,7 +81,7 @@ impl Still {
         session.set_view(self.view)?;
         session.go(url)?;
         let trace = fs::read_to_string(crate::root().join("cli/tests/longest-log.jsonl"))?;
-        let guide = fs::read_to_string(crate::root().join(format!("docs/{}.md", self.name()))).ok();
+        let guide = guide(self.name());
         let script = format!("{FUNCTIONS} {}; await play(12)", self.steps);
         session.run(&script, &[json!(trace), json!(guide)])?;
         let screenshot = crate::target().join("still.png");
@@ -101,4 +101,12 @@ fn reduce_colours(screenshot: &Path, file: &Path) -> Result<()> {
     let mut ffmpeg = Command::new("ffmpeg");
     ffmpeg.args(["-v", "error", "-y", "-i"]).arg(screenshot);
     check(ffmpeg.args(["-vf", filter, "-pred", "none"]).arg(file))
+}
+
+/// The page that has a picture's name, or the section in which one of the other systems shows it.
+fn guide(name: &str) -> Option<String> {
+    let read = |page: &str| fs::read_to_string(crate::root().join(format!("docs/{page}.md"))).ok();
+    let (systems, picture) = (read("other-systems")?, format!("(pictures/{name}.png)"));
+    let section = systems.split("\n## ").find(|it| it.contains(&picture));
+    section.map(str::to_owned).or_else(|| read(name))
 }

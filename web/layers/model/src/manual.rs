@@ -59,11 +59,11 @@ pages! {
     OwnNodes => "your-own-nodes.html",
     PaperRaft => "paper-raft.html",
     Live => "live.html",
-    Kubernetes => "kubernetes.html",
+    Kubernetes => "live.html#kubernetes",
     RealClusters => "real-clusters.html",
-    Redis => "redis.html",
-    ZooKeeper => "zookeeper.html",
-    Consul => "consul.html",
+    Redis => "other-systems.html#redis-and-sentinel",
+    ZooKeeper => "other-systems.html#zookeeper",
+    Consul => "other-systems.html#consul",
 }
 
 impl ManualPage {

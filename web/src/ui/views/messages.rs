@@ -235,15 +235,10 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
             open.emit(());
         }
     });
-    // Keyboard users can only reach messages that do not move, and heartbeats only if they have asked to see all messages.
-    let is_routine = !is_notable(*news, *flag)
-        && !store.view().shows_all
-        && store.view().frame.is_heartbeat(packet);
-    let tabindex = if props.paused && !is_routine {
-        "0"
-    } else {
-        "-1"
-    };
+    // Keyboard users can only reach messages that do not move, and moving heartbeats would only clutter a screen reader's tree.
+    let is_routine =
+        !props.paused && !is_notable(*news, *flag) && store.view().frame.is_heartbeat(packet);
+    let tabindex = if props.paused { "0" } else { "-1" };
     html! {
         <g class={classes!("message", lost.map(|_| "lost"))} {tabindex} role="button" {onclick} {onkeydown}
             data-testid={format!("message-{}", sent.0)}

@@ -1,6 +1,6 @@
 //! The outcome of an action: in play, by one click, for a screen reader, and in Present.
 
-use anyhow::Result;
+use anyhow::{Context as _, Result};
 
 use crate::keyboard::press;
 use crate::page::with_page;
@@ -55,4 +55,21 @@ fn in_present_the_mouse_chooses_a_size_adds_a_node_and_skips_to_the_outcome() ->
             page.wait_for_text("sentence", "a quorum is now").map(drop)
         },
     )
+}
+
+#[test]
+fn a_link_to_an_outcome_opens_with_it() -> Result<()> {
+    with_page("outcome-shared", "#nodes=5&seed=7", |page| {
+        page.leader_after(0)?;
+        page.session().run(
+            "navigator.clipboard.writeText = async text => { window.copied = text; }",
+            &[],
+        )?;
+        for button in ["step-write", "skip-to-outcome", "share", "copy-link"] {
+            page.click(button)?;
+        }
+        let link = page.wait_for("the link", "window.copied")?;
+        page.session().go(link.as_str().context("it is a text")?)?;
+        page.wait_for_text("sentence", "is committed, because")
+    })
 }

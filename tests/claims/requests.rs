@@ -13,7 +13,8 @@ const FRAME_MS: u32 = 25;
 
 /// The number of nodes, what the lecturer does, and what the captions have to say, in that order and with the last part in the
 /// outcome. Besides lines of the console, there are `play` up to the outcome, `skip`, `to WORDS` for steps up to a caption, `add`
-/// for the question about a new node, and `entry`, `ack` or `vote` with what happens to that message.
+/// for the question about a new node, and `entry`, `ack` or `vote` with what happens to that message. `KEY=VALUE` is a whole
+/// write at the leader.
 #[rustfmt::skip]
 const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "kill n1; to two of five; kill candidate", "election timeout | took over | Both committed writes survived"),
@@ -39,6 +40,11 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "put a; to own disk; message from n1 drop; kill n1", "a is lost, because a conflicting"),
     (5, "put a; to own disk; kill n1", "n1 sent the message before | had it when it was elected"),
     (5, "partition n5 | rest; n5$ get; n2$ get", "reads emma | The read at n5 failed"),
+    (5, "kill n1; skip; put b", "sent to n1, which is down"),
+    (5, "a=1; b=2; c=3; d=4; partition n5 | rest; skip; e=5; f=6; g=7; a=8; n5$ etcdctl get a --consistency=s &", "is stale"),
+    (5, "x=1; y=2; z=3; kill leader; play; x=4; y=5; restart all; play; kill leader; play; z=6; x=7; restart all; skip; \
+        partition leader | rest; play; y=8; heal; play; z=9; x=10; kill leader",
+        "All five committed | brought n1 up to date | All seven committed | Only the side | No entry had | All twelve committed"),
     (7, "kill n5 n6 n7; put a", "a is committed"),
 ];
 
@@ -69,6 +75,16 @@ fn hurried(seen: &[(String, u32)]) -> impl Iterator<Item = &(String, u32)> {
         .filter(|(text, ms)| (*ms as usize) < 200 * text.split(' ').count())
 }
 
+fn write(store: &Store, key: &str, value: &str) {
+    let leader = store.view().frame.leader().expect("there is one").node;
+    store.type_still(leader, &format!("etcdctl put {key} {value} &"));
+    store.skip_still();
+    assert_eq!(
+        caption(store),
+        format!("{key}←{value} is committed, because a majority has stored it.")
+    );
+}
+
 fn act(store: &Store, line: &str) {
     let (prompt, command) = line.split_once("$ ").unwrap_or(("n1", line));
     let message = |kind| {
@@ -85,6 +101,9 @@ fn act(store: &Store, line: &str) {
     };
     let typed = match command.split_once(' ').unwrap_or((command, "")) {
         ("skip", _) => return store.skip_still(),
+        (pair, "") if let Some((key, value)) = pair.split_once('=') => {
+            return write(store, key, value);
+        }
         ("add", _) => return store.ask_still(WhatIf::AddNode),
         ("to", words) => {
             return assert!(
@@ -171,5 +190,27 @@ fn a_plain_failover_reaches_its_outcome_within_20_s_and_the_pace_does_not_change
             (0..40).for_each(|_| played.play_still(100.0));
             assert_eq!(played.view().outcome(), skipped.view().outcome(), "{case}");
         }
+    }
+}
+
+#[test]
+fn an_action_at_an_outcome_begins_a_new_story_also_in_the_past() {
+    for seed in 0..4 {
+        println!("seed {seed}");
+        let store = Store::stepping_through(SystemKind::Etcd, 5, seed);
+        store.skip_still();
+        for key in ["a", "b", "c", "d", "e", "f"] {
+            write(&store, key, "1");
+            assert!(
+                store.view().notice.is_none(),
+                "seed {seed}: {key} has started a branch"
+            );
+        }
+        let has_returned = (0..60).any(|_| {
+            store.step_still(false);
+            store.view().outcome().is_some() && caption(&store).starts_with("e←1")
+        });
+        assert!(has_returned, "seed {seed}");
+        write(&store, "g", "1");
     }
 }

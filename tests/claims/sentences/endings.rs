@@ -304,14 +304,12 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &["{entry} is lost, because no log has it."],
+        holds: is_in_no_log,
+    },
+    Claim {
+        says: &["{entry} is lost: it was sent to {node}, which is down, and no log has it."],
         holds: |moment, args| {
-            // An earlier write may have had the same name.
-            names(args).all(|name| {
-                entries(moment, name).all(|entry| {
-                    is_committed(moment, entry)
-                        || !moment.shown.nodes.iter().any(|node| has(node, entry))
-                })
-            })
+            moment.node(args.node(1)).role().is_none() && is_in_no_log(moment, args)
         },
     },
     Claim {
@@ -579,5 +577,14 @@ fn has_ended(moment: &Moment<'_>, link: [NodeId; 2], has_arrived: bool) -> bool 
                 && has_arrived == matches!(event.kind, EventKind::Delivered { .. })
         }
         _ => false,
+    })
+}
+
+fn is_in_no_log(moment: &Moment<'_>, args: &Args<'_>) -> bool {
+    // An earlier write may have had the same name.
+    names(args).all(|name| {
+        entries(moment, name).all(|entry| {
+            is_committed(moment, entry) || !moment.shown.nodes.iter().any(|node| has(node, entry))
+        })
     })
 }

@@ -91,6 +91,9 @@ discarded = { CAPITAL($entry) } ist verloren: Der Eintrag wurde nie committet un
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = { CAPITAL($entry) } ist verloren, weil kein Log den Eintrag hat.
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = { CAPITAL($entry) } ist verloren: Der Empfänger { $node } ist ausgefallen, und kein Log hat den Eintrag.
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = { CAPITAL($entry) } bleibt offen, bis { $leader } einen Eintrag seines eigenen Terms committet.
 

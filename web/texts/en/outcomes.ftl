@@ -41,6 +41,7 @@ repeated = { CAPITAL($entry) } is committed, because it was requested again.
 overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
 discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
 vanished = { CAPITAL($entry) } is lost, because no log has it.
+sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
 awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
 awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.

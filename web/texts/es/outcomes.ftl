@@ -91,6 +91,9 @@ discarded = Se ha perdido { $entry }: nunca se confirmó y se descartó en { $no
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = Se ha perdido { $entry }, porque no está en ningún log.
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = Se ha perdido { $entry }: se envió a { $node }, que está caído, y no está en ningún log.
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = { CAPITAL($entry) } sigue sin decidirse hasta que { $leader } confirme una entrada de su mandato.
 

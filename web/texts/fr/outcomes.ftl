@@ -91,6 +91,9 @@ discarded = Le cluster a perdu { $entry }, car l’entrée, jamais validée, a �
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = Le cluster a perdu { $entry }, qui ne figure dans aucun journal.
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = Le cluster a perdu { $entry } : son destinataire { $node } est arrêté, et aucun journal n’en a trace.
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = { CAPITAL($entry) } reste en suspens jusqu’à ce que { $leader } valide une entrée de son mandat.
 

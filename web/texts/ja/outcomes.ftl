@@ -91,6 +91,9 @@ discarded = { $entry }は失われました。コミットされないまま、{
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = どのログにもないので、{ $entry }は失われました。
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = 送信先の{ $node }が停止しており、どのログにもないので、{ $entry }は失われました。
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = { $leader }が自分の任期のエントリをコミットするまで、{ $entry }は未確定です。
 

@@ -91,6 +91,9 @@ discarded = O cluster perdeu { $entry }: a entrada nunca foi efetivada e foi des
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = O cluster perdeu { $entry }, que não está em nenhum log.
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = O cluster perdeu { $entry }: o destinatário { $node } está fora do ar, e nenhum log tem a entrada.
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = { CAPITAL($entry) } fica em aberto até que { $leader } efetive uma entrada do seu mandato.
 

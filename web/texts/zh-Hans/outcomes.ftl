@@ -91,6 +91,9 @@ discarded = { $entry } 已丢失：它从未被提交，已被 { $nodes } 丢弃
 # vanished = { CAPITAL($entry) } is lost, because no log has it.
 vanished = 没有任何日志包含 { $entry }，因此它已丢失。
 
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, which is down, and no log has it.
+sent-to-crashed = { $entry } 已丢失：接收它的 { $node } 已停机，且没有任何日志包含它。
+
 # awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an entry of its own term.
 awaits-entry = 在 { $leader } 提交自己任期的条目之前，{ $entry } 尚无定论。
 

@@ -348,19 +348,10 @@ fn is_worth_quoting(node: NodeId, event: &NodeEvent, before: &Frame) -> bool {
 
 /// Whether the effect of an action has an event of its own, which is narrated instead.
 fn has_own_event(action: &Action) -> bool {
-    !action.is_order()
-        && matches!(
+    action.is_by_client()
+        || matches!(
             action,
-            Action::Request { .. }
-                | Action::WithToken { .. }
-                | Action::External { .. }
-                | Action::CancelRequest { .. }
-                | Action::OpenStream { .. }
-                | Action::SendOnStream { .. }
-                | Action::CloseStream { .. }
-                | Action::StartProgram { .. }
-                | Action::Program { .. }
-                | Action::Output { .. }
+            Action::Output { .. }
                 | Action::Crash { .. }
                 | Action::Restart { .. }
                 | Action::Message {

@@ -121,19 +121,7 @@ impl Episode {
                 }
             }
             // What a client does ends with its answer, and a stream has captions of its own.
-            Action::Request { .. }
-            | Action::WithToken { .. }
-            | Action::External { .. }
-            | Action::CancelRequest { .. }
-            | Action::OpenStream { .. }
-            | Action::SendOnStream { .. }
-            | Action::CloseStream { .. }
-            | Action::StartProgram { .. }
-            | Action::Program { .. }
-                if !action.is_order() =>
-            {
-                return;
-            }
+            _ if action.is_by_client() => return,
             _ => {}
         }
         self.has_fault = true;

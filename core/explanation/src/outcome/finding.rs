@@ -104,6 +104,8 @@ pub enum Fate {
     Discarded(Vec<NodeId>),
     /// It is lost, because no log, message or client has it.
     Vanished,
+    /// The same, and the node at which it was requested is down.
+    SentToCrashed(NodeId),
     /// It is undecided: this leader has it from an earlier term, and needs an entry of its own.
     AwaitsEntry(NodeId),
     /// It is undecided, but this leader lacks it.
@@ -118,7 +120,10 @@ impl Fate {
     /// Whether the write can never be committed.
     #[must_use]
     pub fn is_lost(&self) -> bool {
-        matches!(self, Self::Overruled | Self::Discarded(_) | Self::Vanished)
+        matches!(
+            self,
+            Self::Overruled | Self::Discarded(_) | Self::Vanished | Self::SentToCrashed(_)
+        )
     }
 
     /// Whether the write is committed, for whatever reason.

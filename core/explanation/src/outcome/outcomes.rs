@@ -276,6 +276,14 @@ impl Outcomes {
         }
         self.is_waiting =
             self.requests.is_waiting() || self.episode.is_probing(&self.leadership, frame);
+        // A link keeps messages in order by delivering them 1 µs apart, which leaves no instant for an outcome between them.
+        if frame
+            .in_flight
+            .iter()
+            .any(|flight| flight.arrives_at == Some(frame.at + 1))
+        {
+            return;
+        }
         if !self.is_waiting && self.episode.has_ended(frame) {
             self.open(frame.at, frame);
             self.conclude(

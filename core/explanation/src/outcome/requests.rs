@@ -124,7 +124,11 @@ impl Write {
         } else if self.may_return(frame) || self.is_hidden(frame) {
             Fate::UnderWay
         } else if self.overruled.is_empty() {
-            Fate::Vanished
+            // A client of the paper's Raft has tried the other nodes, too.
+            self.waits_at
+                .and_then(|node| frame.node(node))
+                .filter(|node| node.role().is_none() && !node.has_paper_raft())
+                .map_or(Fate::Vanished, |down| Fate::SentToCrashed(down.node))
         } else if self.discarded.is_empty() {
             Fate::Overruled
         } else {

@@ -161,6 +161,7 @@ fn fate_of(entry: Phrase, fate: &Fate) -> Phrase {
         Fate::Overruled => outcomes::overruled(entry),
         Fate::Discarded(nodes) => phrase!(outcomes::Discarded, entry, nodes = names(nodes)),
         Fate::Vanished => outcomes::vanished(entry),
+        Fate::SentToCrashed(node) => phrase!(outcomes::SentToCrashed, entry, node),
         Fate::AwaitsEntry(leader) => phrase!(outcomes::AwaitsEntry, entry, leader),
         Fate::Doomed(leader) => phrase!(outcomes::Doomed, entry, leader),
         Fate::AwaitsQuorum(nodes) => phrase!(outcomes::AwaitsQuorum, entry, nodes = names(nodes)),

@@ -110,6 +110,7 @@ impl Session {
         self.console.abort_all();
         self.playback.drop_copy();
         self.finish_preparation();
+        self.keep_outcome();
         self.show_newest();
         self.run_checks();
         self.origin.enter_branch(self.branches.run().recording());

@@ -192,6 +192,21 @@ impl Session {
         found.unwrap_or(Next::Nothing)
     }
 
+    /// A replay ends at an event, just before the outcome that follows it. If that outcome is shown, the run catches up, so
+    /// that the next action begins a new episode.
+    pub(super) fn keep_outcome(&mut self) {
+        if let Some(at) = self
+            .playback
+            .picture()
+            .captions
+            .outcome()
+            .map(|outcome| outcome.at)
+            && (self.event_count(), self.end() + 1) == (self.playback.frame().events, at)
+        {
+            self.branches.run_mut().advance(at);
+        }
+    }
+
     fn show_outcome(&mut self, outcome: &Outcome) {
         self.show_just_after(outcome.at - 1);
     }

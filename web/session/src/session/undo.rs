@@ -54,6 +54,7 @@ impl Session {
         if is_noticeable {
             self.notice = Some(Notice::QuestionReplaced);
         }
+        self.keep_outcome();
         self.show_newest();
         Ok(())
     }

@@ -133,6 +133,7 @@ impl Store {
         let autosave = Autosave::new(storage);
         let key = initial.id.as_ref().and(key_in_history());
         autosave.start_session(initial.id);
+        session.follow_outcome(initial.playing);
         let mut view = View {
             page: PageView::split(&browser::fragment()).1,
             drawer: initial::first_drawer(&session),

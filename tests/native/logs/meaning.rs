@@ -41,6 +41,14 @@ fn braces_rows_without_logs_and_columns_of_state_are_read() {
             "Server|Role|Log\nS1|leader|1\nS2|follower|",
             "1 -; n1 leads",
         ),
+        (
+            "Server,Role,Log,\nS1,leader,1 2,\nS2,follower,1,",
+            "12 1; n1 leads",
+        ),
+        (
+            "Server;Log;Role;;\nS1;1 2;leader;;\nS2;1;follower;;",
+            "12 1; n1 leads",
+        ),
         ("id|votedFor|log\n0|-1|1\n1||1", "1 1; n1 has not voted"),
         (
             "Network partitioned\n1 2 3\nleader 1\nfollower 1",

@@ -30,6 +30,11 @@ fn a_question_is_read_as_people_type_it() {
             plain,
         ),
         ("node,timeout\n1,160\n2,190\n3,240\nrtt 30", plain),
+        ("node,timeout,\n1,160,\n2,190,\n3,240,\nrtt 30", plain),
+        (
+            "160 190 240; delay 15; partition n3 | rest",
+            "timeouts 160 190 240; delay 15; n1-n3 cut; n2-n3 cut",
+        ),
         ("S0 160, S1 190, S2 240; delay 15", plain),
         ("1: 160, 2: 190, 3: 240; delay 15", plain),
         ("0.16, 0.19 and 0.24 s; delay 15,0", plain),

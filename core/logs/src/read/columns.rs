@@ -66,6 +66,8 @@ pub(super) struct Columns {
     headings: Vec<String>,
     /// The column of the log, or one for each index.
     log: Range<usize>,
+    /// The number of empty columns at the end, which spreadsheets add.
+    padding: usize,
 }
 
 fn is_state(heading: &str) -> bool {
@@ -130,7 +132,9 @@ impl Columns {
     }
 
     fn divided(line: &[Token], divider: Divider) -> Option<Result<Self, TableError>> {
-        let cells = divider.cells(line);
+        let mut cells = divider.cells(line);
+        let written = cells.len();
+        while cells.len() > 1 && cells.pop_if(|last| Range::is_empty(last)).is_some() {}
         let headings = headings(line, &cells);
         let has_corner = is_among(&headings[0], LABELS);
         let first = headings
@@ -151,6 +155,7 @@ impl Columns {
                 divider,
                 headings,
                 log,
+                padding: written - cells.len(),
             }));
         };
         let place = line.get(cells[odd].start).unwrap_or(&line[0]).place;
@@ -168,6 +173,14 @@ impl Columns {
 
     pub(super) fn row(&self, line: &[Token]) -> Result<Clause, TableError> {
         let (mut cells, count) = (self.divider.cells(line), self.headings.len());
+        for _ in 0..self.padding.min(cells.len().saturating_sub(count)) {
+            if let Some(unheaded) = cells.pop().filter(|cell| !cell.is_empty()) {
+                return Err(TableError::at(
+                    line[unheaded.start].place,
+                    unknown_column(""),
+                ));
+            }
+        }
         // A row may end where its log does, but between spaces, nothing shows which cell is missing.
         if matches!(self.divider, Divider::Sign(_))
             && self.log.end == count

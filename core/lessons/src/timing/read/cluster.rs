@@ -249,6 +249,10 @@ impl Said {
 
     fn with_links(&self, mut timing: Timing) -> Result<Timing, Wording> {
         let mut placed = self.sides.concat();
+        let rest = Vec::from_iter(timing.table.nodes().filter(|node| !placed.contains(node)));
+        for _ in self.sides.iter().filter(|side| side.is_empty()) {
+            placed.extend(&rest);
+        }
         placed.sort_dyn();
         if !placed.is_empty() && !timing.table.nodes().eq(placed) {
             return Err(unclear_partition());

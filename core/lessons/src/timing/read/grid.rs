@@ -149,9 +149,12 @@ pub(super) fn without_grids(text: &str) -> Result<String, Wording> {
             at += 1;
             continue;
         };
-        for row in &rows[1..] {
+        for row in rows[1..].iter().filter(|row| !row.concat().is_empty()) {
             for (heading, cell) in rows[0].iter().zip(row).skip(1) {
-                plain.push(clause(row[0], heading, cell)?);
+                // A spreadsheet may end every row with its divider.
+                if !heading.is_empty() || !cell.is_empty() {
+                    plain.push(clause(row[0], heading, cell)?);
+                }
             }
         }
         at += count;

@@ -60,10 +60,14 @@ fn with_logs_apart(text: &str) -> String {
     marked
 }
 
-/// The sides in what follows the word `partition`.
+/// The sides in what follows the word `partition`. That of the word `rest` is empty.
 fn sides(text: &str, naming: &Naming) -> Option<Vec<Vec<NodeId>>> {
     let mut all = Vec::new();
     for side in text.replace('{', " ").split(['|', '/', '}', ']', ')']) {
+        if is_one_of(side.trim(), "rest") {
+            all.push(Vec::new());
+            continue;
+        }
         let nodes = tokens(side, naming)
             .ok()?
             .into_iter()
@@ -71,9 +75,8 @@ fn sides(text: &str, naming: &Naming) -> Option<Vec<Vec<NodeId>>> {
                 Token::Node(node) => Some(node),
                 _ => None,
             });
-        all.push(nodes.collect::<Option<Vec<_>>>()?);
+        all.extend(Some(nodes.collect::<Option<Vec<_>>>()?).filter(|named| !named.is_empty()));
     }
-    all.retain(|side| !side.is_empty());
     (all.len() > 1).then_some(all)
 }
 

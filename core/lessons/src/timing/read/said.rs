@@ -38,7 +38,7 @@ pub(super) struct Said {
     pub(super) isolates_leader: bool,
     /// Whether a node has a bare number just after a delay, as in `delay 10, n3 50`.
     pub(super) may_delay_node: bool,
-    /// The sides of a network partition.
+    /// The sides of a network partition. An empty one has all nodes that are on no other.
     pub(super) sides: Vec<Vec<NodeId>>,
     /// Whether it has given two values for the same thing.
     pub(super) is_contradictory: bool,

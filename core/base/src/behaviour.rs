@@ -84,6 +84,14 @@ pub enum Change {
     /// In the paper's Raft, a node with exact timeouts disregards candidates for the cluster's shortest timeout, and not
     /// for its own.
     SharedMinimumTimeout,
+    /// `etcdctl watch` and `lease keep-alive --once` fail at a member without a leader, and only a leader that has restarted the
+    /// leases tells how long they have left.
+    LeaderlessCalls,
+    /// A stopped member of etcd has only the commit index that it knew itself, and a restore does not rename it. `etcdctl` at
+    /// the prompt of a pasted host talks to that host.
+    OwnMachine,
+    /// Consul reads durations as Go does, answers `status/peers`, and says which paths it does not model.
+    ConsulPathsAndDurations,
 }
 
 impl Change {
@@ -115,13 +123,16 @@ impl Change {
             | Self::CancelledRequests => Behaviour(8),
             Self::JoiningVoters => Behaviour(9),
             Self::SharedMinimumTimeout => Behaviour(10),
+            Self::LeaderlessCalls | Self::OwnMachine | Self::ConsulPathsAndDurations => {
+                Behaviour(11)
+            }
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(10);
+    pub const PRESENT: Self = Self(11);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

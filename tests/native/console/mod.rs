@@ -1,5 +1,6 @@
 //! The console: etcdctl, the lab's commands, the shell, and invalid input.
 
+mod answers;
 mod clients;
 mod lab;
 mod life;

@@ -294,9 +294,9 @@ fn a_lease_does_not_expire_without_a_quorum() {
         })
         .expect("a request has an ID");
     let requested_at = lab.run.now();
-    // The client retries until its timeout.
-    assert_eq!(*lab.outcome(id), Err(Error::DeadlineExceeded));
-    assert_eq!(lab.run.now(), requested_at + 8 * SECOND);
+    // The member waits for a leader until its own time limit, and the client does not ask again.
+    assert_eq!(*lab.outcome(id), Err(Error::NoLeader));
+    assert_eq!((lab.run.now() - requested_at) / SECOND, 7);
     lab.act(Action::Heal);
     let leader = wait_for_timer(&mut lab);
     assert_eq!(

@@ -7,7 +7,7 @@
 //! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
-//! `first/` to `ninth/` are the corpora of behaviours 1 to 9. They never change.
+//! `first/` to `tenth/` are the corpora of behaviours 1 to 10. They never change.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -31,8 +31,9 @@ const AFTER_US: u64 = 5_000_000;
 const FOREIGN: [&str; 2] = ["by-hand", "first-session"];
 
 /// The folders of behaviours that are still simulated.
-const EXACT: [(&str, Behaviour); 8] = [
+const EXACT: [(&str, Behaviour); 9] = [
     ("", Behaviour::PRESENT),
+    ("tenth", Behaviour(10)),
     ("ninth", Behaviour(9)),
     ("eighth", Behaviour(8)),
     ("seventh", Behaviour(7)),

@@ -9,7 +9,7 @@ use glassraft_world::validate_options;
 
 use crate::etcdctl::{named_members, parse_bool, parse_duration_us};
 use crate::machines::NamedMember;
-use crate::shell::variables::Variables;
+use crate::shell::variables::{Variables, name_len};
 
 /// The flags that the simulation follows.
 const SIMULATED: &str = "name data-dir initial-cluster initial-cluster-state initial-cluster-token \
@@ -49,6 +49,18 @@ const SWITCHES: &str = "force-new-cluster pre-vote strict-reconfig-check client-
 
 /// The largest quota of a simulated member, in bytes.
 pub(super) const MAX_QUOTA_BYTES: u64 = 1 << 30;
+
+/// The longest election timeout that etcd accepts, in ms.
+const MAX_ELECTION_MS: u32 = 50_000;
+
+/// The shell leaves an unset variable as it is, and paths understand two of them.
+fn has_unset_variable(value: &str) -> bool {
+    let mut names = value
+        .split('$')
+        .skip(1)
+        .map(|it| it.trim_start_matches('{'));
+    names.any(|it| !["HOME", "PWD"].contains(&&it[..name_len(it)]))
+}
 
 fn listed(list: &'static str) -> impl Iterator<Item = Flag<'static>> {
     list.split_whitespace().map(|name| Flag {
@@ -129,7 +141,7 @@ impl Flags {
             };
             if is_switch {
                 self.parsed(name, |text| parse_bool(text).ok())?;
-            } else if value.contains('$') && !value.contains("HOME") && !value.contains("PWD") {
+            } else if has_unset_variable(value) {
                 return Err(format!(
                     "--{name} has a variable that is not set: {}",
                     displayed(value)
@@ -137,6 +149,12 @@ impl Flags {
             } else if name.ends_with("-urls") {
                 parse_urls(value.split(','))?;
             }
+        }
+        if self.get("listen-client-urls").is_some() && self.get("advertise-client-urls").is_none() {
+            return Err(
+                "--advertise-client-urls is required when --listen-client-urls is set explicitly"
+                    .to_owned(),
+            );
         }
         self.parsed("initial-cluster-state", |state| {
             ["new", "existing"].contains(&state).then_some(())
@@ -162,7 +180,13 @@ impl Flags {
             .transpose()
     }
 
-    pub(super) fn number<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, String> {
+    /// A negative quota means that there is none.
+    pub(super) fn quota_bytes(&self) -> Result<Option<u64>, String> {
+        let given = self.number::<i64>("quota-backend-bytes")?;
+        Ok(given.map(|bytes| u64::try_from(bytes).unwrap_or(u64::MAX)))
+    }
+
+    fn number<T: std::str::FromStr>(&self, name: &str) -> Result<Option<T>, String> {
         self.parsed(name, |text| text.parse().ok())
     }
 
@@ -212,7 +236,7 @@ impl Flags {
 
     /// A node's options with the changes that the flags make.
     pub(super) fn options(&self, mut options: NodeOptions) -> Result<NodeOptions, String> {
-        if let Some(bytes) = self.number::<u64>("quota-backend-bytes")? {
+        if let Some(bytes) = self.quota_bytes()? {
             options.quota_bytes = if bytes == 0 {
                 NodeOptions::default().quota_bytes
             } else {
@@ -238,13 +262,25 @@ impl Flags {
             self.number::<u32>("election-timeout")?,
         );
         if timing != (None, None) {
-            let (heartbeat_ms, election_ms) = (timing.0.unwrap_or(100), timing.1.unwrap_or(1_000));
+            let ms = |ticks: u32| {
+                u32::try_from(u64::from(ticks) * options.tick_us / 1_000).unwrap_or(u32::MAX)
+            };
+            let heartbeat_ms = timing.0.unwrap_or(ms(options.heartbeat_ticks));
+            let election_ms = timing.1.unwrap_or(ms(options.election_ticks));
+            if election_ms == 0 {
+                return Err("--election-timeout must be >0 (set to 0ms)".to_owned());
+            }
             options.election_ticks = election_ms
                 .checked_div(heartbeat_ms)
                 .ok_or("--heartbeat-interval must be >0 (set to 0ms)")?;
             if options.election_ticks < 5 {
                 return Err(format!(
                     "--election-timeout[{election_ms}ms] should be at least as 5 times as --heartbeat-interval[{heartbeat_ms}ms]"
+                ));
+            }
+            if election_ms > MAX_ELECTION_MS {
+                return Err(format!(
+                    "--election-timeout[{election_ms}ms] is too long, and should be set less than {MAX_ELECTION_MS}ms"
                 ));
             }
             (options.tick_us, options.heartbeat_ticks) = (u64::from(heartbeat_ms) * 1_000, 1);

@@ -48,7 +48,15 @@ pub(super) fn etcd(context: &mut CommandContext<'_>, words: &[String]) -> Result
     machines.give_host(node)?;
     let data_dir = identify::data_dir(&machines, node, &flags);
     if let Some(other) = machines.ahead_of(node).filter(|_| flags.is_forced()) {
-        let lack = format!("{node} lacks committed entries that {other} has");
+        let last = machines.commit_of(other);
+        let term_at = |of| machines.frame(of)?.term_at(last);
+        let lack = if term_at(node).is_some() && term_at(node) == term_at(other) {
+            format!(
+                "{node} discards entries that it has stored, because unlike {other} it has not learned that they are committed"
+            )
+        } else {
+            format!("{node} lacks committed entries that {other} has")
+        };
         if !is_chosen {
             return Err(format!(
                 "{lack}, so say which one survives: add --name {other} or --name {node}"
@@ -57,6 +65,13 @@ pub(super) fn etcd(context: &mut CommandContext<'_>, words: &[String]) -> Result
         machines.say(format!("{lack}."));
     }
     let mut server = Server::start(&mut machines, node, &flags, &data_dir)?;
+    if flags.is_forced()
+        && machines
+            .peers_of(node)
+            .any(|(_, peer)| peer.member_on(node).is_some())
+    {
+        machines.say("etcd's recovery guide warns that a member can panic if it is forced while its former peers still run. That is not simulated.");
+    }
     server.is_job = is_job;
     server.printed = machines.finish()?.lines;
     Ok(Started::waiting(server))
@@ -105,7 +120,7 @@ impl Server {
             return Err(Vec::from_iter([unchanged].into_iter().chain(flags.warnings())).join("\n"));
         }
         flags.warnings().for_each(|text| machines.say(text));
-        if flags.number("quota-backend-bytes")? > Some(MAX_QUOTA_BYTES) {
+        if flags.quota_bytes()? > Some(MAX_QUOTA_BYTES) {
             machines.say("The quota is 1 GiB, which is the most that a simulated member can have.");
         }
         if was_running && !machines.is_running(node) {

@@ -19,6 +19,7 @@ use glassraft_run::Run;
 use glassraft_world::{Action, ProgramAction};
 
 use super::exit::ERROR;
+use super::leader_monitor::{LeaderMonitor, refuses_stream};
 use super::print::{Printer, ResponseText};
 use super::stdin::Stdin;
 
@@ -118,6 +119,7 @@ pub(crate) struct ClientState {
     /// The streams by their numbers; `None` once closed.
     streams: Vec<Option<RequestId>>,
     stream_events: VecDeque<ClientEvent>,
+    pub(super) monitor: Option<LeaderMonitor>,
     /// The command that `lock` and `watch` run.
     pub(crate) nested: Option<Box<dyn Process>>,
     /// Whether the program waits for a line of standard input.
@@ -138,6 +140,7 @@ impl ClientState {
             sent_requests: 0,
             streams: Vec::new(),
             stream_events: VecDeque::new(),
+            monitor: None,
             nested: None,
             reads_line: false,
             timer: None,
@@ -156,6 +159,7 @@ impl ClientState {
             .or_else(|| self.poll_command(context))
             .or_else(|| self.poll_requests(context.run))
             .or_else(|| self.poll_streams(context.run))
+            .or_else(|| self.poll_monitor(context.run))
             .or_else(|| self.poll_stdin())
             .or_else(|| {
                 self.timer.take_if(|at| *at <= context.run.now())?;
@@ -256,6 +260,13 @@ impl ClientState {
             self.printed.extend(lines(StdStream::Stderr, &text));
         }
         self.stream_events.pop_front()
+    }
+
+    fn poll_monitor(&mut self, run: &mut Run) -> Option<ClientEvent> {
+        let number = self.monitor.take_if(|it| it.has_expired(run))?.stream;
+        let stream = self.streams[number].take()?;
+        let _already_closed = run.act(Action::CloseStream { stream });
+        Some(ClientEvent::StreamClosed(number, Some(Error::NoLeader)))
     }
 
     fn poll_stdin(&mut self) -> Option<ClientEvent> {
@@ -469,6 +480,35 @@ impl Client<'_> {
         let stream = self.act(Action::OpenStream { node, request })?;
         self.state.streams.push(stream);
         Continue(self.state.streams.len() - 1)
+    }
+
+    /// The same for a stream that ends if its member has no leader (`WithRequireLeader`).
+    pub(crate) fn open_stream_with_leader(
+        &mut self,
+        request: StreamRequest,
+    ) -> ControlFlow<i32, usize> {
+        let (node, stream) = (self.connected_node(), self.state.streams.len());
+        if self
+            .context
+            .run
+            .setup()
+            .behaviour
+            .has(Change::LeaderlessCalls)
+        {
+            if refuses_stream(self.context.run, node) {
+                self.state.streams.push(None);
+                self.state
+                    .pending
+                    .push_back(ClientEvent::StreamClosed(stream, Some(Error::NoLeader)));
+                return Continue(stream);
+            }
+            self.state.monitor = Some(LeaderMonitor {
+                stream,
+                node,
+                deadline: None,
+            });
+        }
+        self.open_stream(request)
     }
 
     pub(crate) fn send_on_stream(&mut self, number: usize, request: StreamRequest) {

@@ -20,6 +20,7 @@ mod exit;
 mod flags;
 mod go;
 mod help;
+mod leader_monitor;
 mod login;
 mod print;
 mod process;
@@ -270,7 +271,16 @@ fn parse_endpoints(
     command: &ParsedCommand<'_>,
 ) -> Result<(Vec<Endpoint>, Vec<OutputLine>), CommandOutput> {
     let Some(list) = command.flags.get("endpoints") else {
-        return Ok((vec![Endpoint::of_node(context.node)], Vec::new()));
+        let (mut node, mut notes) = (context.node, Vec::new());
+        if context.host.is_some() {
+            let mut machines = Machines::of(context);
+            node = machines
+                .default_endpoint()
+                .map_err(bad_args)?
+                .unwrap_or(node);
+            notes = machines.finish().map_err(bad_args)?.lines;
+        }
+        return Ok((vec![Endpoint::of_node(node)], notes));
     };
     let texts: Vec<&str> = list.split(',').collect();
     let mut machines = Machines::of(context);

@@ -40,7 +40,11 @@ impl Process for ToolProcess {
     fn next_deadline(&self) -> Option<Micros> {
         let nested = self.client.nested.as_ref();
         let deadline = nested.and_then(|command| command.next_deadline());
-        [deadline, self.client.timer].into_iter().flatten().min()
+        let leaderless = self.client.monitor.as_ref().and_then(|it| it.deadline);
+        [deadline, leaderless, self.client.timer]
+            .into_iter()
+            .flatten()
+            .min()
     }
 
     /// A stream may never receive a response.

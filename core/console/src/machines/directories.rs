@@ -7,8 +7,8 @@ use base64::prelude::BASE64_STANDARD;
 use bytes::Bytes;
 use serde::{Deserialize, Serialize};
 
-use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{MAX_SNAPSHOT_BYTES, MAX_TOKEN_BYTES, RestoreConfig, peer_url};
+use glassraft_base::{Change, NodeId};
 use glassraft_catalog::Catalog;
 use glassraft_world::{Action, MAX_NODES};
 
@@ -105,10 +105,16 @@ impl Machines<'_> {
         Ok(())
     }
 
-    /// The last committed entry in a node's log. A real member has stored this long before anyone can type a command.
+    /// The last entry in a node's log that it knows to be committed. A real member stores this before anyone can type a command.
     pub(crate) fn commit_of(&self, node: NodeId) -> u64 {
-        self.frame(node)
-            .map_or(0, |frame| self.run.frame().known_commit(frame))
+        let committed = self
+            .frame(node)
+            .map_or(0, |frame| self.run.frame().known_commit(frame));
+        let member = self
+            .run
+            .member(node)
+            .filter(|_| self.has(Change::OwnMachine));
+        member.map_or(committed, |own| own.own_commit().min(committed))
     }
 
     pub(super) fn catalog_of(&self, node: NodeId) -> Option<Catalog> {
@@ -237,7 +243,14 @@ impl Machines<'_> {
         self.make_room(node, &members, &token)?;
         self.set_memo(&Key::Directory(node, member), None);
         self.choose_data_dir(node, path::split(member).0);
-        self.show_name(node, &directory.name);
+        // A member publishes the `--name` of its service. The name in a restore only tells us that one if we lack it.
+        if self.has(Change::OwnMachine)
+            && (directory.name == "default" || self.fact(node, Fact::Name).is_some())
+        {
+            self.give_name(&directory.name, node);
+        } else {
+            self.show_name(node, &directory.name);
+        }
         for (other, urls) in &directory.members {
             self.show_peer_urls(*other, urls);
         }

@@ -1,7 +1,7 @@
 //! Gives each address and member name to a node on first use. It then keeps that node for the rest of the run.
 
-use glassraft_base::NodeId;
 use glassraft_base::stdio::displayed;
+use glassraft_base::{Change, NodeId};
 use glassraft_world::MAX_NODES;
 
 use super::address::Address;
@@ -104,12 +104,26 @@ impl Machines<'_> {
         self.give_host(node)
     }
 
-    /// Whether `localhost:2379` is this machine's member, whichever node had that address first.
-    fn has_own_localhost(&self, listed: &[Address]) -> bool {
+    /// Whether `localhost:2379` is this machine's member, whichever node had that address first. A pasted host then gets its node.
+    fn claim_localhost(&mut self, listed: &[Address]) -> Result<bool, String> {
         let given = self.addresses().map(|(address, _)| address);
-        let mut known = given.chain(listed.iter().cloned());
         // With further local ports, all members run on one host.
-        self.is_in_container || self.is_chosen && known.all(|it| it.is_default() || !it.is_local())
+        let is_alone = given
+            .chain(listed.iter().cloned())
+            .all(|it| it.is_default() || !it.is_local());
+        if is_alone && self.has(Change::OwnMachine) && listed.iter().any(Address::is_default) {
+            self.place_host()?;
+        }
+        Ok(self.is_in_container || self.is_chosen && is_alone)
+    }
+
+    /// The node that `etcdctl` reaches without `--endpoints`, if the prompt names a machine.
+    pub(crate) fn default_endpoint(&mut self) -> Result<Option<NodeId>, String> {
+        if !self.has(Change::OwnMachine) {
+            return Ok(None);
+        }
+        self.place_host()?;
+        Ok(self.is_chosen.then_some(self.here))
     }
 
     fn addresses_of(&self, node: NodeId) -> impl Iterator<Item = Address> {
@@ -215,7 +229,7 @@ impl Machines<'_> {
             None => Err(refusal(text, &range)),
         };
         let addresses: Vec<Address> = texts.iter().map(parse).collect::<Result<_, _>>()?;
-        let has_own_localhost = self.has_own_localhost(&addresses);
+        let has_own_localhost = self.claim_localhost(&addresses)?;
         let mut nodes = Vec::new();
         for (text, address) in texts.iter().zip(&addresses) {
             if NodeId::parse(address.host()).is_some_and(|node| node.index() >= count) {

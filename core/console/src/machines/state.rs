@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
-use glassraft_base::NodeId;
 use glassraft_base::stdio::{CommandOutput, Files, OutputLine, StdStream};
+use glassraft_base::{Change, NodeId};
 use glassraft_run::{Memo, Memos, NodeFrame, NodeState, Run};
 use glassraft_world::{Action, MAX_NODES};
 
@@ -54,6 +54,10 @@ impl<'a> Machines<'a> {
             machines.enter(name);
         }
         machines
+    }
+
+    pub(super) fn has(&self, change: Change) -> bool {
+        self.run.setup().behaviour.has(change)
     }
 
     pub(crate) fn say(&mut self, text: impl AsRef<str>) {

@@ -129,7 +129,7 @@ impl Values<'_> {
     ) -> Result<Option<String>, Unexpanded> {
         Ok(match source {
             Source::Variable(name) => variables.get(name).map(str::to_owned),
-            Source::Modified => None,
+            Source::Unsimulated(_) => None,
             Source::Status => Some(self.status.to_string()),
             Source::Arithmetic(expression) => {
                 Some(arithmetic::evaluate(expression, variables)?.to_string())

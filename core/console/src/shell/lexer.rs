@@ -12,6 +12,11 @@ const MAX_NESTING: usize = 8;
 /// The operators that some commands of the lab take as arguments.
 pub(super) const SYMBOLS: [char; 3] = ['|', '<', '>'];
 
+const MODIFIER_NOTE: &str = "bash: forms such as ${NAME:-default} and $'…' are not simulated and remain text; write the value or $NAME instead";
+const BRACES_NOTE: &str = "bash: braces such as {1..3} and {a,b} are not simulated and remain text; write each word, or quote the braces";
+const BACKQUOTES_NOTE: &str =
+    "bash: backquotes are not simulated and remain text; write the value or $(COMMAND) instead";
+
 /// A word or an operator.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Token {
@@ -53,6 +58,23 @@ pub(super) struct Lexeme {
 }
 
 impl Lexeme {
+    fn note(&mut self, note: &'static str) {
+        let end = self.token.text.len();
+        self.expansions.push(Expansion {
+            range: end..end,
+            is_quoted: true,
+            source: Source::Unsimulated(note),
+        });
+    }
+
+    /// Adds text in which bash would run what is between backquotes.
+    fn push_quoted(&mut self, text: &str) {
+        self.token.text.push_str(text);
+        if text.contains('`') {
+            self.note(BACKQUOTES_NOTE);
+        }
+    }
+
     fn at(place: usize, adjacent: bool) -> Self {
         Self {
             token: Token {
@@ -85,8 +107,8 @@ pub(super) enum Source {
     Commands(Vec<Lexeme>),
     /// `$((…))`.
     Arithmetic(String),
-    /// The start of a form such as `${NAME:-default}` or `$'…'`, which remains text.
-    Modified,
+    /// A form that bash would expand but that remains text, and the note that says so.
+    Unsimulated(&'static str),
 }
 
 /// `<<DELIMITER`, which makes the following lines the standard input of the command.
@@ -200,6 +222,13 @@ fn awaits_command(lexemes: &[Lexeme]) -> bool {
     let mut operators = lexemes.iter().rev().map(|lexeme| lexeme.token.operator);
     let last = (operators.next().flatten(), operators.next().flatten());
     matches!(last, (Some('|'), _) | (Some('&'), Some('&')))
+}
+
+fn has_brace_expansion(word: &str) -> bool {
+    let braced = word
+        .split_once('{')
+        .and_then(|(_, rest)| rest.rsplit_once('}'));
+    braced.is_some_and(|(inner, _)| inner.contains(',') || inner.contains(".."))
 }
 
 fn is_operator(character: char) -> bool {
@@ -367,7 +396,11 @@ impl<'a> Lexer<'a> {
             let mut lexer = Lexer::new(&text);
             while !lexer.rest.is_empty() {
                 let plain = lexer.take_until(|c| matches!(c, '$' | '\\') && !document.is_literal);
-                lexeme.token.text.push_str(plain);
+                if document.is_literal {
+                    lexeme.token.text.push_str(plain);
+                } else {
+                    lexeme.push_quoted(plain);
+                }
                 if lexer.take("\\$") {
                     lexeme.token.text.push('$');
                 } else if lexer.take("$") {
@@ -381,7 +414,8 @@ impl<'a> Lexer<'a> {
     }
 
     fn read_word(&mut self, word: &mut Lexeme) -> Result<(), ShellError> {
-        word.token.text.push_str(self.take_until(is_special));
+        let mut unquoted = self.take_until(is_special).to_owned();
+        word.token.text.push_str(&unquoted);
         while let Some(character @ ('\'' | '"' | '\\' | '$')) = self.peek() {
             self.next();
             if matches!(character, '\'' | '"') {
@@ -400,7 +434,12 @@ impl<'a> Lexer<'a> {
                     None => return Err(ShellError::UnfinishedEscape),
                 },
             }
-            word.token.text.push_str(self.take_until(is_special));
+            let plain = self.take_until(is_special);
+            word.token.text.push_str(plain);
+            unquoted.push_str(plain);
+        }
+        if !word.token.is_assignment && has_brace_expansion(&unquoted) {
+            word.note(BRACES_NOTE);
         }
         Ok(())
     }
@@ -415,7 +454,7 @@ impl<'a> Lexer<'a> {
         } else if self.take("?") {
             Some(Source::Status)
         } else if !is_quoted && self.peek() == Some('\'') {
-            Some(Source::Modified)
+            Some(Source::Unsimulated(MODIFIER_NOTE))
         } else {
             self.read_variable()
         };
@@ -438,7 +477,7 @@ impl<'a> Lexer<'a> {
         self.take(name);
         if has_braces && !self.take("}") {
             let is_modified = self.rest.starts_with([':', '#', '%', '/', '[', '^', ',']);
-            return is_modified.then_some(Source::Modified);
+            return is_modified.then_some(Source::Unsimulated(MODIFIER_NOTE));
         }
         (!name.is_empty()).then(|| Source::Variable(name.to_owned()))
     }
@@ -472,9 +511,7 @@ impl<'a> Lexer<'a> {
     fn read_double_quoted(&mut self, word: &mut Lexeme) -> Result<(), ShellError> {
         const UNCLOSED: ShellError = ShellError::UnclosedQuote('"');
         loop {
-            word.token
-                .text
-                .push_str(self.take_until(|c| matches!(c, '"' | '\\' | '$')));
+            word.push_quoted(self.take_until(|c| matches!(c, '"' | '\\' | '$')));
             match self.next().ok_or(UNCLOSED)? {
                 '"' => return Ok(()),
                 '$' => self.read_expansion(word, true)?,

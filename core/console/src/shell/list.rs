@@ -23,7 +23,7 @@ pub(crate) fn start_line(context: &mut CommandContext<'_>, line: Line, start: St
     list.status = context.entries.last_status();
     // A single command needs no list around it, which would be polled after every step of the world.
     if let [only] = &*list.commands.make_contiguous()
-        && !has_modifier(only)
+        && unsimulated_note(only).is_none()
         && let Ok(command) = expand(&only.lexemes, context.variables, list.status, &[])
     {
         return list.start_command(context, &command);
@@ -121,9 +121,7 @@ impl List {
                 ))
             }
             Ok(command) => {
-                if has_modifier(next) {
-                    let note = "bash: forms such as ${NAME:-default} and $'…' are not simulated and remain text; \
-                        write the value or $NAME instead";
+                if let Some(note) = unsimulated_note(next) {
                     printed.extend(lines(StdStream::Stderr, note));
                 }
                 self.start_command(context, &command)
@@ -188,9 +186,12 @@ impl List {
     }
 }
 
-fn has_modifier(command: &Command) -> bool {
+fn unsimulated_note(command: &Command) -> Option<&'static str> {
     let mut expansions = command.lexemes.iter().flat_map(|it| &it.expansions);
-    expansions.any(|it| matches!(it.source, Source::Modified))
+    expansions.find_map(|it| match it.source {
+        Source::Unsimulated(note) => Some(note),
+        _ => None,
+    })
 }
 
 /// Whether it is `expect output` or `expect exit`, which look at whole lines.

@@ -14,6 +14,9 @@ use super::wrappers::is_wrapper;
 /// The longest prompt of a shell, in characters.
 const MAX_PROMPT_CHARS: usize = 120;
 
+/// The characters with which a prompt can end.
+const SIGNS: &str = "$%#>➜❯✖✗λ»";
+
 /// The port of the first sentinel.
 const FIRST_SENTINEL: u16 = 26379;
 
@@ -45,6 +48,7 @@ pub(super) fn split_prompt(system: SystemKind, line: &str) -> (Prompt, Cow<'_, s
     for end in ["$ ", "# ", "% "] {
         if let Some((before, text)) = start.split_once(end)
             && before.contains('@')
+            && !before.contains(['$', '#'])
             && (before.starts_with('[') || is_word(before))
             && is_command(system, text)
         {
@@ -53,8 +57,12 @@ pub(super) fn split_prompt(system: SystemKind, line: &str) -> (Prompt, Cow<'_, s
     }
     match system {
         SystemKind::Redis => {
-            let split = start.split_once("> ");
-            if let Some((prompt, text)) = split.filter(|(prompt, _)| is_redis_prompt(prompt)) {
+            if let Some((prompt, rest)) = start.split_once('>')
+                && is_redis_prompt(prompt)
+                && let Some(text) = rest.strip_prefix(' ').or((prompt == "redis"
+                    || is_word(prompt) && port_of(prompt).is_some())
+                .then_some(rest))
+            {
                 return match port_of(prompt) {
                     Some(port @ FIRST_SENTINEL..) => {
                         let text = format!("redis-cli -p {port} {text}");
@@ -65,8 +73,11 @@ pub(super) fn split_prompt(system: SystemKind, line: &str) -> (Prompt, Cow<'_, s
             }
         }
         SystemKind::ZooKeeper if start.starts_with("[zk") => {
-            if let Some((prompt, text)) = start.split_once("] ") {
-                return (pasted(node_at(port_of(prompt), 2181)), text.into());
+            if let Some((prompt, text)) = start.split_once(']') {
+                return (
+                    pasted(node_at(port_of(prompt), 2181)),
+                    text.trim_start().into(),
+                );
             }
         }
         _ => {}
@@ -104,18 +115,36 @@ pub(crate) fn prompt_host(system: SystemKind, line: &str) -> Option<String> {
 /// Splits a line at the sign that ends the prompt of a shell. Such signs also occur in output, in values and before
 /// comments, so the less the start looks like a prompt, the more the rest must look like a command.
 fn split_shell_prompt(system: SystemKind, line: &str) -> Option<(&str, &str)> {
-    if line.starts_with('#') || is_command(system, line) {
+    // In `ann@oak:~$./etcdctl`, the prompt looks like a part of the program's folder.
+    let has_sign = line
+        .split(' ')
+        .next()
+        .is_some_and(|it| it.contains(['@', '#', '>']) && !is_assignment(it));
+    if line.starts_with('#') || is_command(system, line) && !has_sign {
         return None;
     }
     let characters = line.char_indices().take(MAX_PROMPT_CHARS);
     let mut unquoted = characters.take_while(|(_, it)| !matches!(it, '\'' | '"'));
     unquoted.find_map(|(at, sign)| {
         let (before, after) = (&line[..at], &line[at + sign.len_utf8()..]);
-        if !"$%#>➜❯✖✗λ»".contains(sign) || after.starts_with(|it: char| !it.is_whitespace())
-        {
+        if !SIGNS.contains(sign) {
             return None;
         }
         let mut text = after.trim_start();
+        if at == 0
+            && !sign.is_ascii()
+            && text
+                .split(' ')
+                .next()
+                .is_some_and(|it| it.contains('@') && it.contains(['[', '$', '#', '%']))
+        {
+            // The arrow only decorates a prompt that has a sign of its own.
+            return None;
+        }
+        if after.starts_with(|it: char| !it.is_whitespace()) {
+            return is_prompt_without_space(system, before, sign, text)
+                .then_some((before.trim(), text));
+        }
         if at == 0 && sign == '➜' {
             // Oh My Zsh shows the folder, the branch and its state after the arrow.
             let rests =
@@ -127,7 +156,10 @@ fn split_shell_prompt(system: SystemKind, line: &str) -> Option<(&str, &str)> {
                 .filter(|_| after.starts_with("  "))
                 .unwrap_or(text);
         }
-        let words: Vec<&str> = before.split_whitespace().collect();
+        let words: Vec<&str> = before
+            .split_whitespace()
+            .skip_while(|it| SIGNS.contains(it))
+            .collect();
         let is_attached = !before.ends_with(char::is_whitespace);
         let has_user = words.first().is_some_and(|it| it.contains('@'));
         let has_folder = words
@@ -149,11 +181,61 @@ fn split_shell_prompt(system: SystemKind, line: &str) -> Option<(&str, &str)> {
     })
 }
 
+/// Whether a sign ends a prompt although a word follows directly, as in `[root@oak ~]#ls` and `C:\etcd>etcdctl`.
+fn is_prompt_without_space(system: SystemKind, before: &str, sign: char, text: &str) -> bool {
+    let has_user = before.split_whitespace().take(2).any(|it| it.contains('@'));
+    let has_drive = before.trim_start_matches("PS ").get(1..3) == Some(":\\");
+    match sign {
+        '>' if has_drive => true,
+        // A request of another system may have anything in its value.
+        _ if has_user
+            && (system == SystemKind::Etcd || before.starts_with('[') || !before.contains(' ')) =>
+        {
+            before.ends_with([']', '~'])
+                || "$#".contains(sign)
+                    && !before.contains(' ')
+                    && before
+                        .rsplit('@')
+                        .next()
+                        .is_some_and(|it| it.contains(":/") || it.contains(":~"))
+                || is_command(system, text)
+        }
+        _ => {
+            !before.is_empty()
+                && !before.contains(char::is_whitespace)
+                && is_invocation(system, text)
+        }
+    }
+}
+
+/// Whether a command follows something that is no known prompt. Such a line is refused, rather than skipped as output.
+pub(super) fn hides_command(system: SystemKind, line: &str) -> bool {
+    let start = line.char_indices().take(MAX_PROMPT_CHARS);
+    let mut unquoted = start.take_while(|(_, it)| !matches!(it, '\'' | '"' | '`'));
+    unquoted.any(|(at, character)| {
+        let rest = &line[at + character.len_utf8()..];
+        if SIGNS.contains(character) {
+            is_invocation(system, rest)
+                || rest.trim().contains(' ') && is_program_line(system, rest)
+        } else {
+            // Manifests, help texts and lists of processes mention commands too.
+            let before = line[..at].trim();
+            let is_short = before.split_whitespace().count() <= 3
+                && !before.starts_with('-')
+                && !before.contains(':');
+            character == ' '
+                && is_short
+                && rest.starts_with("etcdctl ")
+                && is_invocation(system, rest)
+        }
+    })
+}
+
 /// Whether a comment looks like a command after root's prompt. It must not run, because scripts switch lines off in
 /// the same way.
 pub(crate) fn is_commented_command(system: SystemKind, line: &str) -> bool {
     let comment = line.trim_start().strip_prefix('#');
-    comment.is_some_and(|text| text.starts_with(char::is_whitespace) && is_invocation(system, text))
+    comment.is_some_and(|text| !text.starts_with('!') && is_invocation(system, text))
 }
 
 /// Whether a text is a command, rather than a sentence that begins with the name of a program.

@@ -11,10 +11,10 @@ use glassraft_base::NodeId;
 use glassraft_base::stdio::{MAX_LINE_BYTES, clean_text};
 use glassraft_world::SystemKind;
 
-use super::continuation::Continuation;
+use super::continuation::{Continuation, is_function_head};
 use super::lexer::HereDocument;
-use super::prompt::{is_commented_command, split_prompt};
-use super::start::{is_command, is_program_line, is_session_line};
+use super::prompt::{hides_command, is_commented_command, split_prompt};
+use super::start::{is_command, is_program_line, is_session_line, program_name};
 
 /// After this number of quotes that nothing closes, the rest of a text is read line by line.
 const MAX_MISTAKES: usize = 8;
@@ -88,6 +88,40 @@ pub fn text_commands(system: SystemKind, text: &str) -> Vec<TextCommand> {
     commands
 }
 
+/// Turns `.\etcdctl.exe` into `etcdctl.exe`, before the shell takes the backslash for an escape.
+fn without_windows_folder(system: SystemKind, line: &str) -> &str {
+    let word = line.split_whitespace().next().unwrap_or_default();
+    let is_program =
+        program_name(system, word) != word && !word.contains(['#', '=', '"', '\'', '>', ';', '&']);
+    word.rfind('\\')
+        .filter(|_| is_program)
+        .map_or(line, |at| &line.trim_start()[at + 1..])
+}
+
+/// Whether a line among pasted output begins a loop, a conditional, a function or a subshell.
+fn begins_block(system: SystemKind, line: &str) -> bool {
+    let text = line.trim();
+    let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
+    let has_body = rest
+        .split(';')
+        .skip(1)
+        .any(|part| matches!(part.split_whitespace().next(), Some("do" | "then")));
+    match first {
+        "do" | "then" | "(" => rest.is_empty() || is_command(system, rest),
+        "for" | "while" | "if" => {
+            has_body || rest.starts_with(['[', '!']) || is_command(system, rest)
+        }
+        "case" => rest.starts_with(['$', '"']) || rest.ends_with(" in"),
+        "function" if rest.ends_with('{') => true,
+        _ => {
+            is_function_head(text)
+                || ["() {", "(){", "&& {", "|| {", "; do", "; then"]
+                    .iter()
+                    .any(|end| text.ends_with(end))
+        }
+    }
+}
+
 impl CommandReader {
     pub(crate) fn new(system: SystemKind) -> Self {
         Self {
@@ -127,15 +161,15 @@ impl CommandReader {
     /// Begins a command, which may end with its line. Returns `None` for the output of a pasted command.
     fn begin(&mut self, line: &str) -> Option<Result<TextCommand, OpenCommand>> {
         let (prompt, text) = split_prompt(self.system, line);
+        let text = without_windows_folder(self.system, &text);
         let has_prompt = prompt.is_pasted;
         self.has_prompts |= has_prompt;
         let is_bare = !has_prompt && prompt.node.is_none();
         let is_typed = || {
-            is_command(self.system, &text)
-                || is_commented_command(self.system, &text)
-                || ["; do", "; then"]
-                    .iter()
-                    .any(|end| text.trim_end().ends_with(end))
+            is_command(self.system, text)
+                || is_commented_command(self.system, text)
+                || hides_command(self.system, text)
+                || begins_block(self.system, text)
         };
         if self.has_prompts && is_bare && !is_typed() {
             return None;
@@ -144,9 +178,8 @@ impl CommandReader {
             offset: self.lines - 1,
             prompt: prompt.node,
             command_len: text.len(),
-            text: text.clone().into_owned(),
+            text: text.to_owned(),
         };
-        let text = &*text;
         if is_session_line(self.system, text) {
             return Some(Ok(command));
         }
@@ -218,8 +251,9 @@ impl OpenCommand {
         }
     }
 
+    /// Whether a quote is open. A block that nothing closes takes the rest of the text instead, so that its body never runs.
     fn is_unclosed(&self) -> bool {
-        matches!(&self.awaited, Awaited::Line(open) if open.is_unclosed())
+        matches!(&self.awaited, Awaited::Line(open) if open.is_unclosed() && !open.is_in_block())
     }
 
     fn add(&mut self, line: &str) {

@@ -248,7 +248,12 @@ fn start_timeout(
     let command = &arguments[options.words..];
     let word = command.first().map_or("", |token| token.text.as_str());
     let name = program_name(context.run.setup().system_kind(), word);
-    let is_program = Tool::parse(name).is_some() || client_program::is_known(context.run, name);
+    let is_known = ["echo", "true", "false"].contains(&name)
+        || admin::NAMES.contains(&name)
+        || filters::NAMES.contains(&name)
+        || advice::refusal(file_name(name)).is_some();
+    let is_program =
+        is_known || Tool::parse(name).is_some() || client_program::is_known(context.run, name);
     if !is_program && !lab::is_name(name) && !wrappers::is_wrapper(name) {
         let name = displayed(name);
         let message = format!("timeout: failed to run command ‘{name}’: No such file or directory");

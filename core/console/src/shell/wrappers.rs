@@ -6,7 +6,7 @@ use crate::context::{CommandContext, Request, Started};
 
 use super::advice::{CHOOSE_NODE, file_name};
 use super::containers::{self, Exec};
-use super::error::not_simulated;
+use super::error::{ShellError, not_simulated};
 use super::grammar;
 use super::lexer::{self, Token};
 use super::list::List;
@@ -14,6 +14,9 @@ use super::options::Usage;
 use super::pipeline::Start;
 use super::subshell::Scope;
 use super::variables::{self, is_assignment};
+
+/// The maximum number of words after a wrapper, because each nested one copies them.
+const MAX_WORDS: usize = 10_000;
 
 const SUDO: Usage = Usage {
     program: "sudo",
@@ -45,6 +48,9 @@ pub(super) fn start(
     words: &[String],
     start: Start,
 ) -> Result<Started, CommandOutput> {
+    if words.len() > MAX_WORDS {
+        return Err(ShellError::TooMany("arguments", MAX_WORDS).into());
+    }
     match file_name(word) {
         "sudo" => sudo(context, words, start),
         "env" => env(context, words, start),

@@ -7,7 +7,7 @@ use serde::Deserialize;
 
 use crate::duration;
 use crate::http::{KeyPair, Method, Request, Response, to_json};
-use glassraft_base::{Micros, NodeId};
+use glassraft_base::{Behaviour, Micros, NodeId};
 
 use super::flags::Flags;
 use super::kv::read;
@@ -82,7 +82,9 @@ pub(super) fn refusal(arguments: &[String]) -> Option<String> {
     let (_, rest) = arguments
         .split_first()
         .filter(|(first, _)| *first == "lock")?;
-    let command = Lock::parse(rest, NodeId::new(1)?).ok()?.command;
+    let command = Lock::parse(rest, NodeId::new(1)?, Behaviour::PRESENT)
+        .ok()?
+        .command;
     let is_simulated = match command.split_whitespace().collect::<Vec<_>>()[..] {
         ["sleep", seconds] => seconds.parse::<u64>().is_ok(),
         ["echo", ..] => !command.contains(['$', '`', ';', '&', '|', '<', '>']),
@@ -93,7 +95,11 @@ pub(super) fn refusal(arguments: &[String]) -> Option<String> {
 
 impl Lock {
     /// Reads the words after `lock`.
-    pub(super) fn parse(words: &[String], beside: NodeId) -> Result<Self, String> {
+    pub(super) fn parse(
+        words: &[String],
+        beside: NodeId,
+        behaviour: Behaviour,
+    ) -> Result<Self, String> {
         let switches = ["child-exit-code", "pass-stdin", "shell", "verbose"];
         let options = ["n", "name", "timeout", "try", "monitor-retry"];
         let flags = Flags::parse(words, &switches, &options)?;
@@ -114,7 +120,7 @@ impl Lock {
         };
         let timeout_ms = match timeout {
             "" => 0,
-            timeout => duration::parse_ms(timeout)?,
+            timeout => duration::parse_ms(timeout, behaviour)?,
         };
         Ok(Self {
             node: flags.node(beside)?,

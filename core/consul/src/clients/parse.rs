@@ -35,7 +35,7 @@ pub(super) fn program(
         "members" => catalog::members(rest, beside)?,
         "operator" => catalog::operator(rest, beside)?,
         "lock" => {
-            let lock = lock::Lock::parse(rest, beside)?;
+            let lock = lock::Lock::parse(rest, beside, behaviour)?;
             return Ok((lock.node, Box::new(lock)));
         }
         _ => {

@@ -8,8 +8,8 @@ mod response;
 mod strict;
 
 pub(super) use json::{KeyPair, NodeHealth, Peer, Peers, indented, to_json};
-pub(super) use parse::{AgentCall, ServiceDefinition, Target, parse};
+pub(super) use parse::{AgentCall, ServiceDefinition, Target};
 pub(super) use query::read_response;
 pub(super) use request::{Method, Request};
 pub(super) use response::{Response, write_response};
-pub(super) use strict::{DATACENTER, strict};
+pub(super) use strict::{DATACENTER, target};

@@ -51,6 +51,7 @@ pub(crate) enum AgentCall {
     Services,
     Members,
     Leader,
+    Peers,
 }
 
 /// A service to register, perhaps with a check.
@@ -114,7 +115,7 @@ fn lock_delay<'de, D: Deserializer<'de>>(deserializer: D) -> Result<u64, D::Erro
     let delay = match Delay::deserialize(deserializer)? {
         Delay::Number(number) => number,
         Delay::Text(text) => {
-            let parsed = duration::parse_ms(&text);
+            let parsed = duration::parse_whole_ms(&text);
             parsed.map_err(serde::de::Error::custom)? * 1_000_000
         }
     };
@@ -167,7 +168,7 @@ fn read(request: &Request, query: Query) -> Result<Target, Response> {
         (false, false) => Mode::Default,
     };
     let after = request.parameter("index").unwrap_or("0").parse();
-    let wait = request.parameter("wait").map(duration::parse_ms);
+    let wait = request.parameter("wait").map(duration::parse_whole_ms);
     Ok(Target::Servers(Call::Read(Read {
         query,
         mode,
@@ -376,7 +377,7 @@ impl ServiceDefinition {
     /// The service's check for the catalog, and its time to live in ms.
     pub(crate) fn check(&self) -> Option<(Check, u64)> {
         let definition = self.check.as_ref()?;
-        let ttl_ms = duration::parse_ms(&definition.ttl).ok()?;
+        let ttl_ms = duration::parse_whole_ms(&definition.ttl).ok()?;
         let service = self.service();
         let check = Check {
             id: format!("service:{}", service.id),

@@ -1,10 +1,12 @@
-//! What a request asks for that [`parse`](super::parse()) would pass over: it works, or it is refused.
+//! What a request asks for that [`parse()`] would pass over: it works, or it is refused.
 
+use glassraft_base::{Behaviour, Change, NodeId};
 use serde_json::{Value, json};
 
 use crate::duration;
 
-use super::request::Request;
+use super::parse::{AgentCall, Target, parse};
+use super::request::{Method, Request};
 use super::response::Response;
 
 /// The only data centre.
@@ -19,8 +21,52 @@ const TRANSACTION: &str = "/v1/txn";
 const FIELDS: &str = "ID Name Tags Address Port Check Checks CheckID TTL Status DeregisterCriticalServiceAfter Node \
                       LockDelay Behavior NodeChecks ServiceChecks KV Verb Key Value Flags Index Session";
 
+/// What follows `/v1/` in the paths of the real Consul.
+const AREAS: &str = "acl agent catalog config connect coordinate discovery-chain event exported-services health internal \
+    namespace namespaces operator partition partitions peering peerings query session snapshot status txn";
+
+/// Finds out what a request to the agent of `node` means in a run with this behaviour.
+pub(crate) fn target(
+    request: &Request,
+    node: NodeId,
+    behaviour: Behaviour,
+) -> Result<Target, Response> {
+    if !behaviour.has(Change::NothingIgnored) {
+        return parse(request, node);
+    }
+    let found = parse(&strict(request, behaviour)?, node);
+    let is_unknown = found.as_ref().is_err_and(|response| response.status == 404);
+    if !is_unknown || !behaviour.has(Change::ConsulPathsAndDurations) {
+        return found;
+    }
+    let is_real = match Vec::from_iter(request.path.split('/'))[..] {
+        ["", "v1", "status", "peers"] if request.method == Method::Get => {
+            return Ok(Target::Agent(AgentCall::Peers));
+        }
+        ["", "v1", area, ..] => AREAS.split_whitespace().any(|known| known == area),
+        ["", "" | "ui", ..] => true,
+        _ => false,
+    };
+    if is_real {
+        let method = format!("{:?}", request.method).to_uppercase();
+        return Err(Response::new(
+            501,
+            format!("glassraft: {method} {} is not simulated", request.path),
+        ));
+    }
+    found
+}
+
+/// Rewrites a duration in the whole units that [`parse()`] reads.
+fn to_whole_units(text: &mut String, behaviour: Behaviour) -> Result<(), String> {
+    if behaviour.has(Change::ConsulPathsAndDurations) && !text.is_empty() {
+        *text = format!("{}ms", duration::parse_ms(text, behaviour)?);
+    }
+    Ok(())
+}
+
 /// The same request in the words that the simulation reads.
-pub(crate) fn strict(typed: &Request) -> Result<Request, Response> {
+fn strict(typed: &Request, behaviour: Behaviour) -> Result<Request, Response> {
     if typed
         .parameter("dc")
         .is_some_and(|name| !["", DATACENTER].contains(&name))
@@ -46,6 +92,13 @@ pub(crate) fn strict(typed: &Request) -> Result<Request, Response> {
     request
         .parameters
         .retain(|(name, value)| name != "passing" || !["false", "0"].contains(&value.as_str()));
+    for (_, wait) in request
+        .parameters
+        .iter_mut()
+        .filter(|(name, _)| name == "wait")
+    {
+        to_whole_units(wait, behaviour).map_err(|_| Response::new(400, "Invalid wait time"))?;
+    }
     let has_json = [REGISTER, CREATE_SESSION, TRANSACTION].contains(&request.path.as_str());
     let Some(mut body) = serde_json::from_str(&request.body)
         .ok()
@@ -54,11 +107,17 @@ pub(crate) fn strict(typed: &Request) -> Result<Request, Response> {
     else {
         return Ok(request);
     };
+    for field in ["/LockDelay", "/Check/TTL"] {
+        if let Some(Value::String(text)) = body.pointer_mut(field) {
+            to_whole_units(text, behaviour)
+                .map_err(|error| Response::new(400, format!("Request decode failed: {error}")))?;
+        }
+    }
     let is_given = |field: &Value| ![Value::Null, json!([]), json!({}), json!("")].contains(field);
     let check = &body["Check"];
     let has_ttl = check["TTL"]
         .as_str()
-        .is_some_and(|ttl| duration::parse_ms(ttl).is_ok());
+        .is_some_and(|ttl| duration::parse_whole_ms(ttl).is_ok());
     let unknown = [
         (
             request.path == REGISTER && is_given(&body["Checks"]),

@@ -10,6 +10,7 @@ use crate::state::{
     Check, CheckStatus, Command, NodeEntry, Registration, SERF_HEALTH, Service, Session, Verb,
 };
 use crate::{address, duration, uuid};
+use glassraft_base::Behaviour;
 use glassraft_base::NodeId;
 use glassraft_world::promises::changed_keys;
 
@@ -54,7 +55,7 @@ impl Server {
                 }
             }
             Command::CreateSession(session) => {
-                if let Err(problem) = check_ttl(session) {
+                if let Err(problem) = check_ttl(session, self.behaviour) {
                     self.respond(caller, Response::error(problem), effects);
                     return;
                 }
@@ -271,16 +272,16 @@ impl Server {
 }
 
 fn ttl_ms(session: &Session) -> Option<u64> {
-    let ttl_ms = duration::parse_ms(&session.ttl).ok();
+    let ttl_ms = duration::accepted_ms(&session.ttl);
     ttl_ms.filter(|ttl_ms| *ttl_ms > 0)
 }
 
-fn check_ttl(session: &Session) -> Result<(), String> {
+fn check_ttl(session: &Session, behaviour: Behaviour) -> Result<(), String> {
     let ttl = &session.ttl;
     if ttl.is_empty() {
         return Ok(());
     }
-    let ttl_ms = duration::parse_ms(ttl)
+    let ttl_ms = duration::parse_ms(ttl, behaviour)
         .map_err(|problem| format!("Session TTL '{ttl}' invalid: {problem}"))?;
     match ttl_ms {
         0 | MIN_TTL_MS..=MAX_TTL_MS => Ok(()),

@@ -3,9 +3,8 @@
 use crate::address;
 use crate::call::{Call, CallId};
 use crate::effects::Effects;
-use crate::http::{AgentCall, Request, Response, Target, parse, strict, to_json};
+use crate::http::{AgentCall, Request, Response, Target, target, to_json};
 use crate::message::Liveness;
-use glassraft_base::Change;
 use glassraft_base::NodeId;
 
 use super::state::{Caller, Server};
@@ -23,12 +22,7 @@ struct Member {
 impl Server {
     /// Handles a request of a client.
     pub(crate) fn request(&mut self, client: CallId, request: &Request, effects: &mut Effects<'_>) {
-        let target = if self.behaviour.has(Change::NothingIgnored) {
-            strict(request).and_then(|plain| parse(&plain, self.node))
-        } else {
-            parse(request, self.node)
-        };
-        match target {
+        match target(request, self.node, self.behaviour) {
             Ok(Target::Servers(call)) => self.call(Caller::Client(client), call, effects),
             Ok(Target::Agent(call)) => self.call_agent(client, call, effects),
             Err(problem) => effects.respond(client, problem),
@@ -65,6 +59,10 @@ impl Server {
             }
             AgentCall::Services => Err(Response::ok(to_json(self.agent.services()))),
             AgentCall::Members => Err(Response::ok(to_json(&self.members()))),
+            AgentCall::Peers => {
+                let peers = Vec::from_iter(NodeId::first(self.nodes).map(address::rpc));
+                Err(Response::ok(to_json(&peers)))
+            }
             AgentCall::Leader => {
                 let leader = self.reported.leader.map(address::rpc);
                 Err(Response::ok(to_json(&leader.unwrap_or_default())))

@@ -106,6 +106,16 @@ impl PendingRequest {
                 self.request.is_repeatable() || matches!(*self.request, Request::AuthStatus(_));
             return is_repeatable && error.code() == Code::Unavailable;
         }
+        // `KeepAliveOnce` in `client/v3/lease.go` repeats only after errors of the connection.
+        if behaviour.has(Change::LeaderlessCalls)
+            && self.client.is_none()
+            && matches!(
+                (&*self.request, error),
+                (Request::LeaseKeepAlive(_), Error::NoLeader | Error::Timeout)
+            )
+        {
+            return false;
+        }
         let is_repeated = match error.code() {
             // The time limit of the member, not of the client. The member reports it only if nothing was executed.
             Code::DeadlineExceeded | Code::Canceled => true,

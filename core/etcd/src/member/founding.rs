@@ -84,6 +84,13 @@ impl Member {
         })
     }
 
+    /// The highest commit index that the member knows, or knew when it stopped.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn own_commit(&self) -> u64 {
+        self.view().commit.max(self.last_commit)
+    }
+
     /// The catalog in the node's data directory, if the entries up to `commit` are committed.
     #[doc(hidden)]
     #[must_use]

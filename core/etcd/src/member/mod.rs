@@ -77,6 +77,8 @@ pub struct Member {
     data_since: Option<Micros>,
     /// When the node last stopped.
     stopped_at: Micros,
+    /// Its commit index at that time.
+    last_commit: u64,
     /// The member's identifier when the node last stopped.
     last_id: u64,
     /// The identifiers of the removed members that this one replaces.
@@ -163,6 +165,7 @@ impl Member {
             removed_at: None,
             data_since: Some(host.now()),
             stopped_at: 0,
+            last_commit: 0,
             last_id: 0,
             replaced_ids: Vec::new(),
             state: State::Running(Box::new(server)),
@@ -324,7 +327,8 @@ impl Member {
 
     /// The present options.
     #[must_use]
-    pub(crate) fn options(&self) -> &NodeOptions {
+    #[doc(hidden)]
+    pub fn options(&self) -> &NodeOptions {
         &self.identity.options
     }
 
@@ -521,6 +525,7 @@ impl Node<Etcd> for Member {
         self.state = match std::mem::replace(&mut self.state, placeholder) {
             State::Running(server) => {
                 self.last_id = server.member_id();
+                self.last_commit = server.view().commit;
                 State::Crashed(Box::new(server.crash(synced, host)))
             }
             crashed @ State::Crashed(_) => crashed,

@@ -127,6 +127,16 @@ impl Program for Watch {
                 client.fail("error reading watch request line: EOF", INVALID_INPUT)
             }
             ClientEvent::StreamResponse(_, response) => self.handle_response(&response, client),
+            ClientEvent::StreamClosed(_, Some(error @ Error::NoLeader)) => {
+                self.stream = None;
+                let refusal = WatchResponse {
+                    created: true,
+                    canceled: true,
+                    cancel_reason: error.to_string(),
+                    ..WatchResponse::default()
+                };
+                self.handle_response(&StreamResponse::Watch(refusal), client)
+            }
             ClientEvent::StreamClosed(_, error) => {
                 if let Some(error) = error {
                     client.print_error(&format!("watch was canceled ({error})"));
@@ -159,7 +169,7 @@ impl Watch {
         });
         match self.stream {
             Some(stream) => client.send_on_stream(stream, request),
-            None => self.stream = Some(client.open_stream(request)?),
+            None => self.stream = Some(client.open_stream_with_leader(request)?),
         }
         Continue(())
     }

@@ -104,6 +104,7 @@ fn headers(response: &Response) -> Vec<String> {
         200 => "OK",
         400 => "Bad Request",
         404 => "Not Found",
+        501 => "Not Implemented",
         409 => "Conflict",
         413 => "Request Entity Too Large",
         429 => "Too Many Requests",

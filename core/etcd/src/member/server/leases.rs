@@ -13,7 +13,7 @@ use glassraft_base::etcd_api::{
     Error, InternalRaftRequest, LeaseKeepAliveResponse, LeaseLeasesResponse, LeaseRevokeRequest,
     LeaseStatus, LeaseTimeToLiveResponse, Operation, Request, Response,
 };
-use glassraft_base::{BrokenRule, Micros, NodeOptions, RequestId};
+use glassraft_base::{BrokenRule, Change, Micros, NodeOptions, RequestId};
 use glassraft_catalog::Lease;
 use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, LeaseDeadline, NodeEvent};
 
@@ -29,6 +29,11 @@ pub(super) fn min_ttl_s(options: &NodeOptions) -> i64 {
     let ticks = u64::from(3 * options.election_ticks / 2);
     let seconds = (ticks * options.tick_us).div_ceil(1_000_000);
     i64::try_from(seconds).unwrap_or(i64::MAX)
+}
+
+/// Whether a call has to wait for a leader whose lessor is promoted, because no other member knows when a lease expires.
+fn needs_primary(request: &LeaseRequest, host: &Host<'_>) -> bool {
+    request.renew || host.environment.behaviour.has(Change::LeaderlessCalls)
 }
 
 impl Server {
@@ -53,9 +58,7 @@ impl Server {
     /// Serves a client's call if this node leads, or forwards it to the leader.
     fn serve_or_forward(&mut self, client: LeaseClient, host: &mut Host<'_>) {
         let request = LeaseRequest::new(0, &client.request);
-        // As in etcd, a new leader answers time-to-live requests at once, but renews leases only
-        // after its lessor is promoted.
-        let is_served_here = if request.renew {
+        let is_served_here = if needs_primary(&request, host) {
             self.lessor.is_primary()
         } else {
             self.raft.is_leader()
@@ -155,7 +158,7 @@ impl Server {
     ) {
         let id = request.lease;
         let now = host.now();
-        let response = if request.renew && !self.lessor.is_primary() {
+        let response = if needs_primary(request, host) && !self.lessor.is_primary() {
             LeaseResponse::without_lease(LeaseOutcome::Refused)
         } else if let Some(lease) = self.catalog.lease(id) {
             let granted_ttl = lease.ttl();

@@ -1,13 +1,15 @@
 //! The links of `docs/slides.md` have the numbers of their sources, and lead to what the page says.
 
 use std::collections::BTreeMap;
+use std::{env, fs};
 
 use glassraft_console::BlockingConsole;
 use glassraft_lessons::scene::{Scene, ScenePlayer, SceneSource};
 use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_raft::Setting;
-use glassraft_share::TableStart;
-use glassraft_world::SystemKind;
+use glassraft_run::Run;
+use glassraft_share::{Position, TableStart, link};
+use glassraft_world::{Setup, SystemKind};
 
 const PAGE: &str = include_str!("../../../docs/slides.md");
 
@@ -33,6 +35,11 @@ const TABLES: &[(&str, &str, &str)] = &[
         "Figure 8 (e)",
         "124 124 124 1 13; n1 leads term 4",
         "replicate n2 n3; expect commit = 3 on n1; kill n1; stand n5 term 5; expect no leader",
+    ),
+    (
+        "Figure 9",
+        "12 12 12 1 1; n1 leads term 2",
+        "replicate n2 n3; expect commit = 2 on n1; kill n1; stand n5 asks n3 n4; expect no leader",
     ),
     (
         "Slide 13",
@@ -109,6 +116,67 @@ const TABLES: &[(&str, &str, &str)] = &[
     ),
 ];
 
+/// A link to a recorded run, which opens between two lists of lines.
+struct Recorded {
+    label: &'static str,
+    nodes: u8,
+    view: &'static str,
+    before: &'static str,
+    after: &'static str,
+    /// What the clients are told, in that order.
+    answers: &'static str,
+}
+
+const RUNS: [Recorded; 6] = [
+    Recorded {
+        label: "Figure 1", nodes: 3, view: "",
+        before: "n1$ put x 3; n1$ put y 1; until value y = 1 on all; n1$ put y 9 &",
+        after: "until value y = 9 on all; expect value x = 3 on all and logs = 111 111 111",
+        answers: "OK OK OK",
+    },
+    Recorded {
+        label: "Figure 5", nodes: 3, view: "",
+        before: "run 2s; kill n1; run 500ms; stand n2; restart n1; run 3s; expect leader n2 and term = 2 on all
+            kill n2; run 500ms; campaign n1 n3",
+        after: "run 500ms; expect no leader and term = 3 on n1 and term = 3 on n3; stand n3; expect leader n3 and term = 4 on n3",
+        answers: "",
+    },
+    Recorded {
+        label: "A crash or a broken link", nodes: 3, view: "&seen-by=n3",
+        before: "n1$ put x 1; run 500ms; partition n1 | rest; run 700ms; expect n3 is follower",
+        after: "until term = 2 on n3; expect n1 is leader",
+        answers: "OK",
+    },
+    Recorded {
+        label: "Split brain", nodes: 2, view: "",
+        before: "n1$ put x 1; run 500ms; partition n1 | n2; n1$ put x 2 &",
+        after: "run 8s; expect n2 is candidate and value x = 1 on all",
+        answers: "OK",
+    },
+    Recorded {
+        label: "Overlapping reads", nodes: 3, view: "&picture=sequence",
+        before: "pause n2; n1$ put x 1 &; run 20ms; n2$ get x &; run 20ms; n3$ get x &; until value x = 1 on n1; run 20ms; n1$ put x 2 &
+            run 20ms; resume n2",
+        after: "run 500ms; expect no promise is broken",
+        answers: "OK 1 2 OK",
+    },
+    Recorded {
+        label: "A read that goes back", nodes: 3, view: "&picture=sequence",
+        before: "n1$ put x 1; until value x = 1 on all; partition n3 | rest; n1$ put x 2 &; run 20ms; n2$ get x; run 20ms",
+        after: "run 20ms; n3$ get x --local",
+        answers: "OK OK 2 1",
+    },
+];
+
+/// Runs lines that must succeed, and returns what they have printed.
+fn play(console: &mut BlockingConsole, label: &str, lines: &str) -> String {
+    String::from_iter(lines.split([';', '\n']).map(|line| {
+        let (printed, status) = console.run_line_with_status(line.trim()).unwrap();
+        assert_eq!(status, 0, "{label}: {printed}");
+        printed
+    }))
+}
+
 /// The fragment of each link to the app, by its label.
 fn links() -> BTreeMap<&'static str, &'static str> {
     PAGE.lines()
@@ -138,31 +206,75 @@ fn each_table_has_its_numbers_and_its_outcome() {
             .with(Setting::Timers(false))
             .with(Setting::Sending(false));
         let mut console = BlockingConsole::with_run(start.with_settings(manual).run().unwrap());
-        for line in outcome.split([';', '\n']) {
-            let (printed, status) = console.run_line_with_status(line.trim()).unwrap();
-            assert_eq!(status, 0, "{label}: {printed}");
-        }
+        play(&mut console, label, outcome);
+    }
+}
+
+#[test]
+fn each_recorded_run_opens_before_its_outcome() {
+    let mut page = PAGE.to_owned();
+    for Recorded {
+        label,
+        nodes,
+        view,
+        before,
+        after,
+        answers,
+    } in RUNS
+    {
+        let setup = Setup {
+            nodes,
+            ..Setup::of_system(SystemKind::Raft)
+        };
+        let mut console = BlockingConsole::with_run(Run::new(setup, 7).unwrap());
+        let mut printed = play(
+            &mut console,
+            label,
+            &format!("stand n1; run 200ms; {before}"),
+        );
+        let (events, at) = (console.run().frame().events, console.run().now());
+        printed += &play(&mut console, label, after);
+        let told = printed
+            .lines()
+            .filter(|line| *line == "OK" || line.starts_with('"'));
+        assert_eq!(
+            Vec::from_iter(told).join(" ").replace('"', ""),
+            answers,
+            "{label}"
+        );
+        let whole = link::encode(console.run().recording()).unwrap();
+        page = page.replace(
+            links()[label],
+            &(link::with_moment(&whole, Position { events, at }) + view),
+        );
+    }
+    if env::var_os("GLASSRAFT_ACCEPT").is_some() {
+        fs::write(
+            concat!(env!("CARGO_MANIFEST_DIR"), "/../docs/slides.md"),
+            page,
+        )
+        .unwrap();
+    } else {
+        assert!(page == PAGE, "GLASSRAFT_ACCEPT=1 writes the links");
     }
 }
 
 /// A lesson checks its numbers and its outcome with its own `expect` lines.
 #[test]
-fn each_lesson_plays_on_the_system_that_the_page_names() {
+fn each_lesson_plays_on_the_papers_raft() {
     for (label, fragment) in links() {
         let Some(linked) = SceneSource::from_fragment(fragment) else {
             continue;
         };
         let (source, pause) = linked.unwrap();
         let scene = Scene::parse(source.text()).unwrap();
-        let has_dagger = PAGE.contains(&format!("[{label}] †"));
-        let system = if has_dagger {
-            SystemKind::Etcd
-        } else {
-            SystemKind::Raft
-        };
         let mut player = ScenePlayer::new(scene).unwrap();
         while !player.advance(|| false).unwrap() {}
-        assert_eq!(player.run().setup().system_kind(), system, "{label}");
+        assert_eq!(
+            player.run().setup().system_kind(),
+            SystemKind::Raft,
+            "{label}"
+        );
         // A step with a question pauses a second time, at its answer.
         let mut asks = player
             .steps()

@@ -56,9 +56,15 @@ pub fn ending(key: &[u8], max_chars: usize) -> String {
 
 /// A value, shortened in the middle, where it matters least.
 pub fn shortened(bytes: &[u8], max_chars: usize) -> String {
-    // Long values are cut before they are decoded.
+    // Of a long value, only so much is decoded at each end.
     const MAX_BYTES: usize = 4_096;
-    let text = readable(&bytes[..bytes.len().min(MAX_BYTES)], MAX_BYTES);
+    let text = if bytes.len() > 2 * MAX_BYTES {
+        readable(&bytes[..MAX_BYTES], MAX_BYTES)
+            + "…"
+            + &readable(&bytes[bytes.len() - MAX_BYTES..], MAX_BYTES)
+    } else {
+        readable(bytes, 2 * MAX_BYTES)
+    };
     let chars: Vec<char> = text.chars().collect();
     if chars.len() <= max_chars {
         return text;
@@ -144,6 +150,12 @@ mod tests {
 
     #[test]
     fn a_long_value_is_shortened_in_the_middle() {
+        for length in [1_364, 1_366, 2_729, 2_731, 100_000] {
+            assert_eq!(
+                shortened(format!("ab{}yz", "語".repeat(length)).as_bytes(), 7),
+                "ab語…語yz"
+            );
+        }
         assert_eq!(shortened(b"emma", 4), "emma");
         assert_eq!(shortened(b"war and peace", 8), "war …ace");
         assert_eq!(shortened("書架書架書架".as_bytes(), 5), "書架…書架");

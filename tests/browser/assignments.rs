@@ -53,7 +53,19 @@ fn begin(page: &Page) -> Result<(String, String)> {
     choose_file(page, "scene-file", ASSIGNMENT)?;
     type_into(page, "student-name", "student 1")?;
     page.check_accessibility()?;
+    page.go_to("teach")?;
+    choose_file(page, "scene-file", ASSIGNMENT)?;
+    page.wait_for(
+        "the unconfirmed name",
+        "document.querySelector('[data-testid=student-name]')?.value === 'student 1'",
+    )?;
+    page.session().run(
+        "navigator.storage.persist = async () => window.isPersistent = true",
+        &[],
+    )?;
     click(page, "begin-assignment")?;
+    page.wait_for("the request for persistent storage", "window.isPersistent")?;
+    page.wait_for_text("keep-link", "Safari")?;
     click(page, "open-part-2")?;
     click(page, "show-hint")?;
     page.wait_for_attribute("show-hint", "aria-disabled", "true")?;

@@ -82,6 +82,9 @@ lacking = Noch ohne Versuch, Antwort oder Erklärung: { $parts }.
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = Dieser Browser kann deine Arbeit nicht speichern. Sichere deshalb den Link, bevor du die Seite schließt.
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = Sichere vor einer Pause den Link am Ende dieser Seite. Safari löscht deinen Fortschritt nach einer Woche ohne Besuch, und der Link stellt ihn wieder her.
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = Zeilen: { $students }. Bewertet: { $marked }. Nicht abgegeben: { $missing }. Von dir zu entscheiden: { $unclear }.
 

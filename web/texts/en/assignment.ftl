@@ -28,6 +28,7 @@ unanswered = Not fully answered yet
 hand-in-note = Give your teacher this link, whether or not you have finished. It says who you are, and contains your answers and your best attempt at each task. Copy it again after any change.
 lacking = Still without an attempt, answer or explanation: { $parts }.
 not-stored = This browser cannot store your work, so save the link before you close the page.
+keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
 summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 cannot-confirm = The input does not contain the names or numbers that the students typed, so it cannot confirm whose link is whose.
 grade = Grade

@@ -82,6 +82,9 @@ lacking = Aún sin intento, respuesta o explicación: { $parts }.
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = Este navegador no puede guardar tu trabajo, así que guarda el enlace antes de cerrar la página.
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = Antes de hacer una pausa, guarda el enlace del final de esta página. Safari borra tu progreso tras una semana sin visitas, y el enlace lo recupera.
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = Filas: { $students }. Calificadas: { $marked }. Sin entregar: { $missing }. Por decidir: { $unclear }.
 

@@ -82,6 +82,9 @@ lacking = Encore sans tentative, réponse ou explication : { $parts }.
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = Ce navigateur ne peut pas conserver votre travail. Enregistrez le lien avant de fermer la page.
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = Avant de faire une pause, enregistrez le lien au bas de cette page. Safari efface votre progression après une semaine sans visite, et le lien la rétablit.
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = Lignes : { $students }. Notées : { $marked }. Non rendues : { $missing }. À trancher : { $unclear }.
 

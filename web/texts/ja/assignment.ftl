@@ -82,6 +82,9 @@ lacking = 試行・解答・説明のいずれかがまだない問題：{ $part
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = このブラウザーには解答を保存できません。ページを閉じる前にリンクを保存してください。
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = 中断する前に、このページの末尾にあるリンクを保存してください。Safariは1週間アクセスがないと進捗を削除しますが、リンクから復元できます。
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = 全 { $students } 行：採点済み { $marked }、未提出 { $missing }、要判断 { $unclear }。
 

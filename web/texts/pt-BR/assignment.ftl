@@ -82,6 +82,9 @@ lacking = Ainda sem tentativa, resposta ou explicação: { $parts }.
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = Este navegador não consegue guardar seu trabalho, então salve o link antes de fechar a página.
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = Antes de fazer uma pausa, salve o link no fim desta página. O Safari apaga seu progresso após uma semana sem visitas, e o link o recupera.
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = Linhas: { $students }. Corrigidas: { $marked }. Não entregues: { $missing }. A decidir: { $unclear }.
 

@@ -82,6 +82,9 @@ lacking = 仍缺少尝试、答案或说明的题目：{ $parts }。
 # not-stored = This browser cannot store your work, so save the link before you close the page.
 not-stored = 此浏览器无法保存你的作答，请在关闭页面前保存链接。
 
+# keep-link = Before you take a break, save the link at the end of this page. Safari deletes your progress after a week without a visit, and the link brings it back.
+keep-link = 中途离开前，请保存本页末尾的链接。如果一周未访问，Safari 会删除你的进度，而该链接可以将其恢复。
+
 # summary = Rows: { $students }. Marked: { $marked }. Not handed in: { $missing }. For you to decide: { $unclear }.
 summary = 共 { $students } 行：已评分 { $marked }，未提交 { $missing }，待你判定 { $unclear }。
 

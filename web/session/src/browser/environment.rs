@@ -190,8 +190,10 @@ pub async fn copy(text: String) -> bool {
 
 /// Asks the browser to keep what the page has stored, even when space runs out. Some browsers ask the user.
 pub fn keep_storage() {
-    if window().is_secure_context() {
-        let _may_refuse = window().navigator().storage().persist();
+    // Insecure pages and some builds of WebKit have no storage manager.
+    let manager = window().navigator().storage();
+    if !manager.is_undefined() {
+        let _may_refuse = manager.persist();
     }
 }
 
@@ -223,12 +225,15 @@ pub fn reload() {
 }
 
 /// Reads a value that this tab has stored.
-pub(crate) fn stored_in_tab(key: &str) -> Option<String> {
+pub fn stored_in_tab(key: &str) -> Option<String> {
+    if !IN_BROWSER {
+        return None;
+    }
     window().session_storage().ok()??.get_item(key).ok()?
 }
 
 /// Stores a value for this tab, until it is closed.
-pub(crate) fn store_in_tab(key: &str, value: &str) {
+pub fn store_in_tab(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
         let _refused = storage.set_item(key, value);
     }

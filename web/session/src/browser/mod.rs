@@ -37,7 +37,7 @@ pub use environment::{
     address_with, copy, epoch_ms, error_text, format_date, fragment, has_manual, is_file,
     is_hidden, is_single_column, is_touch_screen, keep_storage, next_task, now_ms, open_tab,
     prefers_reduced_motion, print, public_address, random, random_seed, reload, sleep, store,
-    stored, today, with_own_language,
+    store_in_tab, stored, stored_in_tab, today, with_own_language,
 };
 pub use file::{
     ReadFile, download, dropped_file, read_chosen_bytes, read_chosen_text, read_whole, take_chosen,
@@ -62,7 +62,7 @@ pub use undo_key::undo_key;
 pub(crate) use dom::set_root_attribute;
 pub(crate) use environment::{
     history_state, is_out_of_sight, ms_until, prefers_dark, repeat_in_history, set_fragment,
-    store_in_tab, stored_in_tab, whole_fragment,
+    whole_fragment,
 };
 pub(crate) use language::{language_file, wanted_language};
 pub(crate) use live::{connect, get_live_file, is_served_for_class, text_of};

@@ -18,20 +18,30 @@ pub(super) struct NameFormProps {
 
 #[component]
 pub(super) fn NameForm(props: &NameFormProps) -> Html {
-    let (store, typed) = (use_store(), use_state_eq(String::new));
+    // What was typed outlasts a visit to another screen, a change of language and a reload.
+    let key = format!("glassraft.student.{}", props.assignment.title);
+    let (store, typed) = (
+        use_store(),
+        use_state_eq(|| browser::stored_in_tab(&key).unwrap_or_default()),
+    );
     let (label, autocomplete) = match props.assignment.identifier {
         Identifier::Name => (texts::assignment::name(), "name"),
         Identifier::Number => (texts::assignment::number(), "off"),
         Identifier::Email => (texts::assignment::email(), "email"),
     };
-    let set = typed.setter();
-    let oninput =
-        move |event: InputEvent| set.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    let (set, draft_key) = (typed.setter(), key.clone());
+    let oninput = move |event: InputEvent| {
+        let text = event.target_unchecked_into::<HtmlInputElement>().value();
+        browser::store_in_tab(&draft_key, &text);
+        set.set(text);
+    };
     let begun = Work::new(&props.assignment, &typed, browser::epoch_ms()).map(Rc::new);
     let disabled = begun.is_none();
     let onsubmit = move |event: SubmitEvent| {
         event.prevent_default();
         if let Some(work) = begun.clone() {
+            browser::store_in_tab(&key, "");
+            browser::keep_storage();
             store.send(AssignmentCommand::Resume(work).into());
         }
     };

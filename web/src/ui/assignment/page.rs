@@ -60,6 +60,9 @@ pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
                 { paragraphs(&assignment.intro) }
                 if let Some(work) = &shown {
                     { byline(&store, work, is_own) }
+                    if is_own {
+                        <p data-testid="keep-link">{ texts::keep_link() }</p>
+                    }
                 } else {
                     <NameForm assignment={Rc::clone(assignment)} />
                 }
@@ -78,6 +81,12 @@ pub(crate) fn AssignmentPage(props: &AssignmentPageProps) -> Html {
 }
 
 fn byline(store: &Store, work: &Rc<Work>, is_own: bool) -> Html {
+    let resume = store
+        .on_click(AssignmentCommand::Resume(Rc::clone(work)))
+        .reform(|event: MouseEvent| {
+            browser::keep_storage();
+            event
+        });
     html! {
         <div class="action">
             if is_own {
@@ -86,7 +95,7 @@ fn byline(store: &Store, work: &Rc<Work>, is_own: bool) -> Html {
             } else {
                 <p data-testid="student">{ texts::linked(work.student()).text() }</p>
                 <Button test_id="resume-work" label={texts::resume()}
-                    onclick={store.on_click(AssignmentCommand::Resume(Rc::clone(work)))} />
+                    onclick={resume} />
             }
         </div>
     }

@@ -69,6 +69,31 @@ const offerContents = (button, contents) => {
   });
 };
 
+// The service worker would download the program again if it did not find it in its cache.
+const keep = async (cacheName, file, response) => {
+  const cache = await caches.open(cacheName);
+  if (!await cache.match(file)) await cache.put(file, response);
+};
+
+const compile = async (file, cacheName) => {
+  const response = await fetch(file);
+  if (!response.ok) throw new Error(`${file} returned HTTP ${response.status}`);
+  const kept = cacheName && keep(cacheName, file, response.clone()).catch(console.warn);
+  const compiled = response.headers.get("Content-Type") === "application/wasm"
+    ? WebAssembly.compileStreaming(response) : WebAssembly.compile(await response.arrayBuffer());
+  return compiled.finally(() => kept);
+};
+
+// For web/static/start.js. The compiled program takes most of a figure's memory, so all figures share it.
+const programs = new Map();
+const glassraftCompile = (file, cacheName) => {
+  if (!programs.has(file)) {
+    programs.set(file, compile(file, cacheName));
+    programs.get(file).catch(() => programs.delete(file));
+  }
+  return programs.get(file);
+};
+
 // A picture that links to an embedded run becomes that run when the reader gets near it. The app itself stops a run
 // that is out of view.
 const bringToLife = (picture) => {
@@ -76,7 +101,7 @@ const bringToLife = (picture) => {
   const stage = create("div", { className: "stage" });
   const start = () => {
     stage.querySelector("iframe")?.remove();
-    stage.append(create("iframe", { src: link.href, title: picture.alt }));
+    stage.append(create("iframe", { src: link.href, title: picture.alt, glassraftCompile }));
   };
   const caption = create("figcaption", { textContent: "This figure is a live simulation." });
   caption.append(create("button", { type: "button", textContent: "Start again", onclick: start }));

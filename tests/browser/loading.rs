@@ -110,3 +110,16 @@ fn other_addresses_get_only_the_bar_which_is_right_although_the_host_compresses(
         Ok(())
     })
 }
+
+#[test]
+fn a_browser_that_is_too_old_says_so() -> Result<()> {
+    with_page("too-old", "", |page| {
+        page.before_each_page("CSS.supports = () => false")?;
+        page.session().reload()?;
+        page.wait_for(
+            "the sentence",
+            "document.querySelector('[role=alert]')?.textContent.includes('too old')",
+        )
+        .map(drop)
+    })
+}

@@ -38,7 +38,17 @@ fn the_program_serves_the_introduction_whose_figures_run_only_in_view() -> Resul
             page.wait_for("the figure to stop", &format!("!({MOVES})"))?;
             let back = "frames[0].frameElement.scrollIntoView()";
             page.session().run(back, &[])?;
-            page.wait_for("the figure to go on", MOVES).map(drop)
+            page.wait_for("the figure to go on", MOVES)?;
+            for index in 1..5 {
+                let stage = format!("document.querySelectorAll('.stage')[{index}]");
+                page.session()
+                    .run(&format!("{stage}.scrollIntoView()"), &[])?;
+                page.wait_for("the next figure", &format!("!!{stage}.querySelector('iframe')?.contentDocument.querySelector('[data-testid=play]')"))?;
+            }
+            let downloads = "[window, ...Array.from(frames)].flatMap(it => it.performance.getEntriesByType('resource'))
+                .filter(it => it.name.endsWith('.wasm')).length";
+            ensure!(page.session().eval(downloads)? == 1);
+            Ok(())
         })
     })
 }

@@ -45,20 +45,25 @@ const handOver = async () => {
   await startScreen.animate({ opacity: 0 }, { ...timing, delay: 150 }).finished;
 };
 
-const fail = (error) => {
-  console.error(error);
+const showProblem = (sentence) => {
   const words = document.getElementById("start-words");
   if (words === null) return;
   startScreen.classList.remove("sketched");
   progress.remove();
   words.parentElement.setAttribute("role", "alert");
-  words.textContent = `Glassraft could not start: ${error?.message ?? error}. `
-    + "Try reloading the page, and check that your browser supports WebAssembly.";
+  words.textContent = sentence;
+};
+
+const fail = (error) => {
+  console.error(error);
+  showProblem(`Glassraft could not start: ${error?.message ?? error}. `
+    + "Try reloading the page, and check that your browser supports WebAssembly.");
 };
 
 // After one visit, the page opens without a network. A server on the user's machine is left out, because other
 // programs use its address, too; its paths begin with a slash. So is the page in one file.
 const isKept = tag.dataset.js.startsWith("./");
+const CACHE = isKept ? `glassraft ${address("./")}` : null;
 
 const keepOffline = async () => {
   if (isKept) await navigator.serviceWorker?.register(address("offline.js"));
@@ -66,7 +71,7 @@ const keepOffline = async () => {
 
 // The service worker does not know which optional files the user needs, and does not run yet at the first visit.
 const keepOptional = async (file, response) => {
-  if (isKept) await (await caches.open(`glassraft ${address("./")}`)).put(file, response);
+  if (isKept) await (await caches.open(CACHE)).put(file, response);
 };
 
 // In the page that is one file, the program and the texts are compressed.
@@ -170,7 +175,17 @@ new MutationObserver((_, observer) => {
   handOver().finally(() => startScreen.remove());
 }).observe(document.getElementById("app"), { childList: true });
 
-try {
+// The figures of the manual share one compiled program, which their page provides. On other sites, `frameElement` is null.
+const loadProgram = async (file) => {
+  const shared = window.frameElement?.glassraftCompile?.(file, CACHE);
+  if (shared) return shared;
+  const response = await get(file, "application/wasm");
+  // If the download breaks off, starting the program reports it.
+  showProgress(response).catch(console.warn);
+  return response;
+};
+
+const startApp = async () => {
   const { lang, dataset } = wantedLanguage();
   if (dataset.texts) {
     document.getElementById("start-words").textContent = dataset.starting ?? "…";
@@ -179,13 +194,16 @@ try {
   }
   const [{ default: start }, module] = await Promise.all([
     import(address(tag.dataset.js)),
-    get(address(tag.dataset.wasm), "application/wasm"),
+    loadProgram(address(tag.dataset.wasm)),
   ]);
-  // If the download breaks off, `start` reports it.
-  showProgress(module).catch(console.warn);
   await start({ module_or_path: module });
   // A frame may not be allowed to keep files.
   keepOffline().catch(console.warn);
-} catch (error) {
-  fail(error);
+};
+
+// Every colour of the picture depends on this function.
+if (CSS.supports("color", "light-dark(white, black)")) {
+  startApp().catch(fail);
+} else {
+  showProblem("This browser is too old for Glassraft, which needs at least Safari or iOS 17.5, Firefox 121, or Chrome or Edge 123.");
 }

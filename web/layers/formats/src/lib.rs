@@ -1,5 +1,6 @@
 //! Videos and series of pictures as files. Libraries write the formats, and nothing here needs a browser.
 
+mod annex_b;
 mod archive;
 mod gif;
 mod palette;

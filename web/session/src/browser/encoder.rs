@@ -3,7 +3,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use js_sys::{JSON, Object, Promise, Reflect};
+use js_sys::{JSON, Object, Promise, Reflect, Uint8Array};
 use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
@@ -44,6 +44,12 @@ extern "C" {
     #[wasm_bindgen(method, catch)]
     fn close(this: &VideoEncoder) -> Result<(), JsValue>;
 
+    type Audio;
+    #[wasm_bindgen(constructor, catch)]
+    fn new() -> Result<Audio, JsValue>;
+    #[wasm_bindgen(method, js_name = canPlayType)]
+    fn can_play_type(this: &Audio, media_type: &str);
+
     type VideoFrame;
     #[wasm_bindgen(constructor, catch)]
     fn new(canvas: &HtmlCanvasElement, options: &JsValue) -> Result<VideoFrame, JsValue>;
@@ -81,6 +87,8 @@ fn config(format: VideoFormat, (width, height): (u16, u16)) -> Result<JsValue, J
 /// Whether the browser can write a video of this format and size.
 pub async fn can_write(format: VideoFormat, size: (u16, u16)) -> bool {
     let ask = async || {
+        // WebKit on Linux crashes at the next line unless a media element has started GStreamer.
+        Audio::new()?.can_play_type("video/mp4");
         let answer = VideoEncoder::is_config_supported(&config(format, size)?)?;
         Reflect::get(&JsFuture::from(answer).await?, &"supported".into())
     };
@@ -96,14 +104,22 @@ pub struct Encoder {
     at_ms: u32,
     next_key_ms: u32,
     chunks: Rc<RefCell<Vec<Chunk>>>,
-    _on_chunk: Closure<dyn Fn(EncodedVideoChunk)>,
+    _on_chunk: Closure<dyn FnMut(EncodedVideoChunk, JsValue)>,
 }
 
 impl Encoder {
     pub fn new(format: VideoFormat, size: (u16, u16)) -> Result<Self, JsValue> {
         let chunks = Rc::<RefCell<Vec<Chunk>>>::default();
         let encoded = Rc::clone(&chunks);
-        let on_chunk = Closure::new(move |chunk| encoded.borrow_mut().push(read(&chunk)));
+        let mut record = None;
+        let on_chunk = Closure::new(move |given, metadata| {
+            let mut chunk = read(&given);
+            record = description(&metadata).or(record.take());
+            if let Some(known) = record.as_ref().filter(|_| format == VideoFormat::Mp4) {
+                chunk.convert_to_annex_b(known);
+            }
+            encoded.borrow_mut().push(chunk);
+        });
         let callbacks = Object::new();
         Reflect::set(&callbacks, &"output".into(), on_chunk.as_ref())?;
         // An error closes the encoder, so its next call fails.
@@ -160,6 +176,13 @@ impl Drop for Encoder {
     fn drop(&mut self) {
         let _closed_by_an_error = self.browser.close();
     }
+}
+
+/// What a decoder needs besides the chunks. WebKit on Linux provides it instead of following the option `annexb`.
+fn description(metadata: &JsValue) -> Option<Vec<u8>> {
+    let decoder = Reflect::get(metadata, &"decoderConfig".into()).ok()?;
+    let bytes = Reflect::get(&decoder, &"description".into()).ok()?;
+    bytes.is_object().then(|| Uint8Array::new(&bytes).to_vec())
 }
 
 #[expect(

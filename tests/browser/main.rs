@@ -63,6 +63,8 @@ mod time;
 mod undisturbed;
 mod video;
 mod viewports;
+#[cfg(target_os = "linux")]
+mod webkit;
 mod what_happens;
 mod what_if;
 

@@ -6,14 +6,15 @@ use std::process::Command;
 use anyhow::{Context as _, Result, ensure};
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
+use glassraft_webdriver::Session;
 
-use crate::page::{Page, screenshots, with_page};
+use crate::page::{LIMIT, Page, screenshots, with_page};
 use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
 use crate::share::KEEP_OUTPUT;
 
 /// A lesson that waits in the middle of a write.
-const IN_A_WRITE: &str = "#scene=a-write-becomes-durable&pause=2&picture=cluster";
+pub(crate) const IN_A_WRITE: &str = "#scene=a-write-becomes-durable&pause=2&picture=cluster";
 
 /// Opens *Video*, with small pictures.
 fn open_video(page: &Page) -> Result<()> {
@@ -28,9 +29,14 @@ fn open_video(page: &Page) -> Result<()> {
 fn save(page: &Page) -> Result<Vec<u8>> {
     page.session().run("window.saved = null", &[])?;
     page.click("save-film")?;
-    page.wait_for("the file", "window.saved?.size ?? null")?;
+    saved(page.session())
+}
+
+/// Waits for the file that the page saves, and returns its content.
+pub(crate) fn saved(session: &Session) -> Result<Vec<u8>> {
+    session.wait_for("the file", LIMIT, "window.saved?.size ?? null")?;
     // ChromeDriver would take seconds to pass on an array with a number for each byte.
-    let encoded = page.session().eval(
+    let encoded = session.eval(
         "await new Promise(done => {
             const reader = new FileReader();
             reader.onload = () => done(reader.result.split(',').pop());
@@ -62,7 +68,7 @@ pub(crate) fn output(command: &mut Command) -> Result<Vec<u8>> {
 }
 
 /// The brightness of each pixel of a small copy, for two pictures a second.
-fn pictures(name: &str, content: &[u8]) -> Result<Vec<Vec<u8>>> {
+pub(crate) fn pictures(name: &str, content: &[u8]) -> Result<Vec<Vec<u8>>> {
     let mut ffmpeg = Command::new("ffmpeg");
     ffmpeg.args(["-v", "error", "-i"]).arg(keep(name, content)?);
     ffmpeg.args([
@@ -79,7 +85,7 @@ fn pictures(name: &str, content: &[u8]) -> Result<Vec<Vec<u8>>> {
 }
 
 /// The number of pixels in which two pictures differ clearly.
-fn difference(one: &[u8], other: &[u8]) -> usize {
+pub(crate) fn difference(one: &[u8], other: &[u8]) -> usize {
     let pairs = one.iter().zip(other);
     pairs.filter(|(a, b)| a.abs_diff(**b) > 32).count()
 }

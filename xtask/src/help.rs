@@ -27,8 +27,8 @@ Builds, tests and measures Glassraft. The commands are:
                                  library build book wasm browser soak
                          --rest  Run only those remaining steps.
                          --full  Check every case where a test usually takes a sample, use the
-                                 published build of the app, and add the browser's sweeps and
-                                 the suites of etcd's clients.
+                                 published build of the app, and add the browser's sweeps,
+                                 WebKit, etcd during faults and the suites of etcd's clients.
                          --seed  Seed the samples with N instead of the usual, fixed seed.
                          --after-cargo-test
                                  Leave out the tests that a plain `cargo test` runs.
@@ -71,6 +71,7 @@ Builds, tests and measures Glassraft. The commands are:
                          requests. With --grpc, the requests go to `glassraft live`.
   conformance --lines N [--seed S]
                          Compare the output of N random etcdctl commands.
+  conformance --faults   Compare each etcdctl command without a quorum, and after an election.
   conformance --client COMMAND
                          Run a client program against both and compare its output.
   help                   Print this help.

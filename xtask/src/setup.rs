@@ -20,6 +20,7 @@ pub(crate) mod protoc;
 pub(crate) mod python;
 mod readers;
 mod wasm_bindgen;
+mod webkit;
 
 use crate::ui::{Stopwatch, say};
 use anyhow::{Context, Result, bail};
@@ -40,6 +41,8 @@ pub(crate) enum Tool {
     WasmRunner,
     Chromium,
     Firefox,
+    /// Only full runs need it, so it is not among [`ALL_TOOLS`].
+    WebKit,
     /// Fonts for Chinese and Japanese.
     Fonts,
     /// ffmpeg and Poppler.
@@ -165,6 +168,7 @@ fn find_or_install(tool: Tool, tools: &mut Tools, missing: &mut Missing) -> Resu
         Tool::WasmRunner => tools.wasm_bindgen = Some(wasm_bindgen::find_or_install(cache)?),
         Tool::Chromium => tools.programs = chromium::find_or_install(cache, missing)?,
         Tool::Firefox => firefox::find_or_install(cache, missing)?,
+        Tool::WebKit => webkit::find_or_install(cache, missing)?,
         Tool::Fonts => fonts::find_or_install(cache, missing)?,
         Tool::Readers => readers::find_or_install(cache, missing)?,
         Tool::Axe => tools.axe = axe::find_or_install(cache, missing)?,

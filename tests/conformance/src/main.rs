@@ -11,11 +11,12 @@
 //! `--record` makes the recordings of the other tests anew instead, `--record=gateway` and `--record=etcdctl` a part of
 //! them.
 //!
-//! `--client PROGRAM` runs a program that uses a client library (`clients.rs`).
+//! `--client PROGRAM` runs a program that uses a client library (`clients.rs`), and `--faults` compares `etcdctl` during faults.
 
 mod clients;
 mod ending;
 mod etcd;
+mod faults;
 mod here;
 mod lines;
 mod live;
@@ -54,6 +55,8 @@ struct Options {
     lines: Option<u64>,
     /// Whether to count the equal lines instead of stopping at the first difference.
     count: bool,
+    /// Whether to compare the commands of `etcdctl` during faults instead.
+    faults: bool,
     /// If set, only renew the recordings of this part, or all of them if the name is empty.
     record: Option<String>,
     /// The command of a program that uses a client library. It runs instead.
@@ -64,6 +67,9 @@ fn main() -> Result<ExitCode> {
     let options = parse(Parser::from_env())?;
     if let Some(part) = options.record {
         return record::record(&part);
+    }
+    if options.faults {
+        return faults::compare();
     }
     if !options.client.is_empty() {
         return clients::compare(&options.client);
@@ -153,6 +159,7 @@ fn parse(mut args: Parser) -> Result<Options> {
         transport: Transport::Direct,
         lines: None,
         count: false,
+        faults: false,
         record: None,
         client: Vec::new(),
     };
@@ -161,6 +168,7 @@ fn parse(mut args: Parser) -> Result<Options> {
             Arg::Long("programs") => options.programs = args.value()?.parse()?,
             Arg::Long("requests") => options.requests = args.value()?.parse()?,
             Arg::Long("grpc") => options.transport = Transport::Grpc,
+            Arg::Long("faults") => options.faults = true,
             Arg::Long("count") => options.count = true,
             Arg::Long("lines") => options.lines = Some(args.value()?.parse()?),
             Arg::Long("record") => {

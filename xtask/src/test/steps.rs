@@ -210,6 +210,9 @@ const ENCODING_TEST: &str = "video::all_formats_hold_the_same_video_of_the_told_
 /// How the names of the browser tests begin that repeat a check over lessons, languages or window sizes.
 const SWEEP: &str = "sweep_";
 
+/// The module of the tests in WebKit, which take a further browser and so run only with `--full` or by this name.
+const WEBKIT: &str = "webkit";
+
 fn fmt(_: &Input<'_>) -> Result<()> {
     check(cargo().args(["fmt", "--all", "--check"]))
 }
@@ -312,6 +315,9 @@ fn conformance(input: &Input<'_>) -> Result<()> {
     };
     check(compare().args(["--programs", direct]))?;
     check(compare().args(["--grpc", "--programs", by_grpc, "--seed", "2"]))?;
+    if input.cases.is_full {
+        check(compare().arg("--faults"))?;
+    }
     check(compare().args(["--lines", "100"]))
 }
 
@@ -334,6 +340,11 @@ fn browser(input: &Input<'_>) -> Result<()> {
             THREADS,
             (thread::available_parallelism()?.get() * 3 / 2).to_string(),
         );
+    }
+    if input.cases.is_full || input.cases.names.iter().any(|name| name.contains(WEBKIT)) {
+        setup::set_up(&[Tool::WebKit])?;
+    } else {
+        tests.args(["--skip", WEBKIT]);
     }
     let driver = Driver::start(&input.tools.programs()?.chromedriver)?;
     let run = |command: &mut Command| {

@@ -75,7 +75,7 @@ impl Drop for Driver {
     }
 }
 
-fn stop(process: &mut Child) {
+pub(crate) fn stop(process: &mut Child) {
     // Both fail only if the process has exited already.
     let _ = process.kill();
     let _ = process.wait();

@@ -14,6 +14,7 @@ mod server;
 mod session;
 mod temporary;
 mod view;
+mod webkit;
 
 use anyhow::Result;
 use serde_json::Value;
@@ -27,6 +28,7 @@ pub use firefox::Firefox;
 pub use server::Server;
 pub use session::{LogEntry, Session};
 pub use view::{VIEWS, View};
+pub use webkit::WebKit;
 
 /// The sub-path of the page. It is not the root, to test that the page works anywhere.
 pub const MOUNT: &str = "/some/where/";

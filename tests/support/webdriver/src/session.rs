@@ -21,7 +21,7 @@ const POLL_INTERVAL: Duration = Duration::from_millis(25);
 const POLL_IN_PAGE: Duration = Duration::from_secs(1);
 
 /// The key of an element's reference in WebDriver's JSON.
-const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
+pub(crate) const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
 
 /// A message of the browser's console.
 #[derive(Clone, Debug)]
@@ -287,7 +287,7 @@ impl Session {
         fs::write(file, image).with_context(|| format!("writing {}", file.display()))
     }
 
-    fn find(&self, selector: &str) -> Result<String> {
+    pub(crate) fn find(&self, selector: &str) -> Result<String> {
         let response = self
             .post(
                 "/element",
@@ -301,7 +301,7 @@ impl Session {
         value_of(self.agent.get(format!("{}{command}", self.url)).call()?)
     }
 
-    fn post(&self, command: &str, body: &Value) -> Result<Value> {
+    pub(crate) fn post(&self, command: &str, body: &Value) -> Result<Value> {
         value_of(
             self.agent
                 .post(format!("{}{command}", self.url))

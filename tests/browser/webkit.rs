@@ -101,6 +101,15 @@ fn a_lesson_goes_on_and_becomes_a_video() -> Result<()> {
     ] {
         click(session, button)?;
     }
+    // Without a GPU, this browser renders only a few frames a second.
+    for tenths in 1..10 {
+        wait(
+            session,
+            &format!(
+                "document.querySelector('[data-testid=film-saving] progress')?.position >= 0.{tenths}"
+            ),
+        )?;
+    }
     let shown = pictures("webkit.mp4", &saved(session)?)?;
     ensure!(
         difference(&shown[0], &shown[shown.len() - 1]) > 500,

@@ -112,10 +112,15 @@ fn begins_block(system: SystemKind, line: &str) -> bool {
             has_body || rest.starts_with(['[', '!']) || is_command(system, rest)
         }
         "case" => rest.starts_with(['$', '"']) || rest.ends_with(" in"),
-        "function" if rest.ends_with('{') => true,
+        _ if text
+            .split_once('{')
+            .is_some_and(|(head, _)| is_function_head(head)) =>
+        {
+            true
+        }
         _ => {
             is_function_head(text)
-                || ["() {", "(){", "&& {", "|| {", "; do", "; then"]
+                || ["&& {", "|| {", "; do", "; then"]
                     .iter()
                     .any(|end| text.ends_with(end))
         }

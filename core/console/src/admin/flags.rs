@@ -180,7 +180,7 @@ impl Flags {
             .transpose()
     }
 
-    /// A negative quota means that there is none.
+    /// A negative number disables the quota.
     pub(super) fn quota_bytes(&self) -> Result<Option<u64>, String> {
         let given = self.number::<i64>("quota-backend-bytes")?;
         Ok(given.map(|bytes| u64::try_from(bytes).unwrap_or(u64::MAX)))

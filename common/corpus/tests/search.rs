@@ -76,6 +76,22 @@ fn questions_find_their_answers() {
 }
 
 #[test]
+fn the_section_that_declares_a_question_comes_before_those_that_mention_its_words() {
+    for query in [
+        "what is a cluster",
+        "what is a key",
+        "what is gRPC",
+        "Can I send my request to any node?",
+    ] {
+        let first = &search("en", query)[0].address;
+        assert!(
+            first.starts_with("manual/etcd-basics.html"),
+            "{query}: {first}"
+        );
+    }
+}
+
+#[test]
 fn a_loose_result_says_so() {
     let is_partial = |query| search("en", query)[0].is_partial;
     assert!(!is_partial("why are election timeouts random?"));

@@ -267,7 +267,7 @@ impl Judge<'_> {
         let factor = match row.0.field {
             Field::Context => 0.2,
             Field::Paragraph(_) => 0.4,
-            Field::Name if self.is_whole_query(row) => 4.0,
+            Field::Name | Field::Question(_) if self.is_whole_query(row) => 4.0,
             // A name of one word says little about a long question.
             Field::Name if !row.0.asks => {
                 0.45 + 1.9 * self.precision(row) * self.shared_words(row)
@@ -295,7 +295,7 @@ impl Judge<'_> {
         (self.shared_words(row) / length.max(1) as f32).min(1.0)
     }
 
-    /// Whether the query and a passage have the same words, as when someone asks for an action by its name.
+    /// Whether the query and a passage have the same words, as when someone types an action's name or a declared question.
     fn is_whole_query(&self, row: &Row) -> bool {
         let typed = self.concepts.iter().filter(|it| it.role != Role::Phrase);
         typed.count() == row.0.words && self.exact_words(row) == row.0.words

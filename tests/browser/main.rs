@@ -34,6 +34,7 @@ mod live;
 mod loading;
 mod logs;
 mod manual;
+mod moments;
 mod navigation;
 mod one_file;
 mod opening;

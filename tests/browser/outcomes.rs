@@ -1,14 +1,16 @@
 //! The outcome of an action: in play, by one click, for a screen reader, and in Present.
 
 use anyhow::{Context as _, Result};
+use glassraft_world::Setup;
 
 use crate::keyboard::press;
+use crate::moments::open_after;
 use crate::page::with_page;
 
 #[test]
 fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Result<()> {
-    with_page("outcome-played", "#nodes=5&seed=7", |page| {
-        page.leader_after(0)?;
+    with_page("outcome-played", "", |page| {
+        open_after(page, Setup::default(), "until leader; run 101ms", "")?;
         page.click("step-write")?;
         page.click("skip-to-outcome")?;
         page.wait_for_text("outcome", "is committed")?;

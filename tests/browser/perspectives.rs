@@ -1,12 +1,10 @@
 //! The Roles view, and one node's view.
 
 use anyhow::{Result, ensure};
-use glassraft_console::BlockingConsole;
-use glassraft_run::Run;
-use glassraft_share::{Position, link};
 use glassraft_world::Setup;
 
 use crate::keyboard::press;
+use crate::moments::open_after;
 use crate::page::with_page;
 
 /// All that the page shows or tells a screen reader.
@@ -16,9 +14,17 @@ const WHOLE_PAGE: &str = "[document.title, document.body.innerText, ...[...docum
 
 #[test]
 fn a_click_crashes_a_token_and_its_successor_lights_the_arrow() -> Result<()> {
-    with_page("roles", "#nodes=5&seed=7&picture=roles", |page| {
+    with_page("roles", "", |page| {
+        // At this moment the successor has no rival, whose defeat would light a later arrow.
+        open_after(
+            page,
+            Setup::default(),
+            "until leader; run 101ms",
+            "&picture=roles",
+        )?;
         page.wait_for_attribute("node-1", "data-role", "leader")?;
         page.click("node-1")?;
+        page.click("play")?;
         page.wait_for(
             "a successor",
             "document.querySelector('.roles .node.leader')?.dataset.term > 1",
@@ -59,25 +65,10 @@ fn the_whole_page_is_the_same_whatever_has_silenced_the_others() -> Result<()> {
             ] {
                 let mut setup = Setup::default();
                 setup.options.check_quorum = false;
-                let mut console = BlockingConsole::with_run(Run::new(setup, 7)?);
-                for line in format!(
+                let commands = format!(
                     "link all latency 1ms..1ms; campaign {leader}; run 950ms; {fault}; run {wait}"
-                )
-                .split("; ")
-                {
-                    console.run_line(line);
-                }
-                let (run, events) = (console.run(), console.run().frame().events);
-                let moment = link::with_moment(
-                    &link::encode(run.recording())?,
-                    Position {
-                        events,
-                        at: run.now(),
-                    },
                 );
-
-                page.open(&format!("#{moment}&seen-by=n3"))?;
-                page.wait_for_attribute("event", "data-event", &events.to_string())?;
+                open_after(page, setup, &commands, "&seen-by=n3")?;
                 page.wait_for_text("witness", role)?;
                 page.two_frames()?;
                 let seen = page.wait_for("the page", WHOLE_PAGE)?;

@@ -66,6 +66,8 @@ struct OpenCommand {
     has_prompt: bool,
     /// Whether a final `|` continues it, unlike a row of a table or an incomplete `partition`.
     takes_pipes: bool,
+    /// Whether its first line is clearly that of a block, unlike the sentence "do not stop it".
+    begins_block: bool,
     awaited: Awaited,
 }
 
@@ -98,7 +100,7 @@ fn without_windows_folder(system: SystemKind, line: &str) -> &str {
         .map_or(line, |at| &line.trim_start()[at + 1..])
 }
 
-/// Whether a line among pasted output begins a loop, a conditional, a function or a subshell.
+/// Whether a line, which may also be prose or pasted output, begins a loop, a conditional, a function or a subshell.
 fn begins_block(system: SystemKind, line: &str) -> bool {
     let text = line.trim();
     let (first, rest) = text.split_once(' ').unwrap_or((text, ""));
@@ -192,6 +194,7 @@ impl CommandReader {
             command,
             has_prompt,
             takes_pipes: is_program_line(self.system, text),
+            begins_block: begins_block(self.system, text),
             awaited: Awaited::Line(Continuation::default()),
         };
         Some(open.after(text))
@@ -258,7 +261,7 @@ impl OpenCommand {
 
     /// Whether a quote is open. A block that nothing closes takes the rest of the text instead, so that its body never runs.
     fn is_unclosed(&self) -> bool {
-        matches!(&self.awaited, Awaited::Line(open) if open.is_unclosed() && !open.is_in_block())
+        matches!(&self.awaited, Awaited::Line(open) if open.is_unclosed() && !(self.begins_block && open.is_in_block()))
     }
 
     fn add(&mut self, line: &str) {

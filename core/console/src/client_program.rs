@@ -177,7 +177,7 @@ impl Process for ClientProgram {
         printed: &mut Vec<OutputLine>,
     ) -> Option<CommandOutput> {
         for output in self.earlier.drain(..) {
-            printed.extend(lines(stream_of(&output.text), &output.text));
+            printed.extend(output.text.lines().map(printed_line));
         }
         loop {
             let Some(update) = context.run.take_program_update(self.id) else {
@@ -186,7 +186,7 @@ impl Process for ClientProgram {
             let mut refused = false;
             let mut has_answer = false;
             for output in &update.outputs {
-                printed.extend(lines(stream_of(&output.text), &output.text));
+                printed.extend(output.text.lines().map(printed_line));
                 has_answer |= output.outcome.is_some();
                 refused |= output.outcome.is_some_and(Outcome::is_failure);
             }
@@ -258,10 +258,14 @@ fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
 }
 
 /// A program in the world has only one stream, but a pipe must not swallow the note that a request is not simulated.
-fn stream_of(text: &str) -> StdStream {
-    if text.starts_with("glassraft: ") && text.ends_with(" is not simulated") {
+fn printed_line(text: &str) -> OutputLine {
+    let stream = if text.starts_with("glassraft: ") && text.ends_with(" is not simulated") {
         StdStream::Stderr
     } else {
         StdStream::Stdout
+    };
+    OutputLine {
+        stream,
+        text: text.to_owned(),
     }
 }

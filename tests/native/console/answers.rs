@@ -203,8 +203,25 @@ fn no_part_of_a_refused_construct_runs() {
             "$ echo\nWait; do not restart it.\n$ etcdctl put k v",
             "\nOK",
         ),
-        ("while true; do\netcdctl put k v", "!\nOK"),
     ]);
+}
+
+#[test]
+fn a_block_without_an_end_takes_the_later_lines_but_a_sentence_does_not() {
+    for (start, wanted) in [
+        ("while true; do", "!\nOK"),
+        ("for k in a b\ndo", "!\nOK"),
+        ("if unknown\nthen", "!\nOK"),
+        ("case $k in", "!\nOK"),
+        ("f() {", "!\nOK"),
+        ("do not stop it", "\nOK"),
+        ("Wait; do not stop it.", "\nOK"),
+        ("case 2: the leader fails", "\nOK"),
+        ("if the leader fails\nthen write again", "\nOK"),
+        ("{ \"header\": …", "\nOK"),
+    ] {
+        etcd(&[(&format!("{start}\netcdctl put k v"), wanted)]);
+    }
 }
 
 #[test]
@@ -235,6 +252,14 @@ fn consul_answers_a_real_request_or_says_that_it_cannot() {
         (
             "curl -X PUT localhost:8500/v1/snapshot",
             "PUT /v1/snapshot is not simulated",
+        ),
+        (
+            "curl -sf localhost:8500/v1/agent/self | grep leader",
+            "is not simulated",
+        ),
+        (
+            "curl -o /dev/null localhost:8500/v1/agent/self",
+            "is not simulated",
         ),
         ("consul lock -timeout=1.5s k echo hi", "\nhi"),
         ("consul lock -timeout=5s0 k echo hi", "missing unit"),

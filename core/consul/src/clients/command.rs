@@ -67,11 +67,12 @@ impl Task for Command {
         } else {
             outcome(&result)
         };
+        let is_unsimulated = result.as_ref().is_ok_and(|it| it.status == 501);
         let (text, status) = match (self.print)(&self.request, result) {
             Ok(text) => (text, 0),
             Err(text) => {
                 let status = (self.status)(&text);
-                let shown = if self.hides_errors {
+                let shown = if self.hides_errors && !is_unsimulated {
                     String::new()
                 } else {
                     text

@@ -22,8 +22,9 @@ use super::{conclude, sampled_seeds};
 
 const MOVES: usize = 90;
 
-/// Runs in which a leader crashes right after a commit, or commits several things at once.
-const RARE: [u64; 9] = [18, 85, 115, 140, 288, 318, 545, 881, 884];
+/// Runs in which a leader crashes right after a commit, or commits several things at once. In run 54, a row too low
+/// for letters awaits an acknowledgement.
+const RARE: [u64; 10] = [18, 54, 85, 115, 140, 288, 318, 545, 881, 884];
 
 /// Drawing takes much longer than anything else, so only one stop in so many is drawn.
 const STOPS_PER_PICTURE: u32 = 45;

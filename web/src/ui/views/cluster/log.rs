@@ -75,7 +75,9 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if !cell.synced { { part("unsynced", 0.0) } }
             if let Some(font) = row.font {
                 { texts(cell, term, (width, middle), font) }
-                if props.is_awaited { { hourglass(font * 0.1, y + font * 0.1, font * 0.85) } }
+            }
+            if let Some(size) = props.is_awaited.then(|| row.font.unwrap_or(row.height)) {
+                { hourglass(size * 0.1, y + size * 0.1, size * 0.85) }
             }
         </g>
     }

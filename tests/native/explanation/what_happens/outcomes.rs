@@ -69,7 +69,11 @@ fn is_rightly_refused(run: &Run, before: &Frame) -> bool {
         let EventKind::Responded { node, result, .. } = &event.kind else {
             return false;
         };
-        let voters = &before.nodes[node.index()].configuration.voters;
+        // The new node may already be answering other clients.
+        let Some(asked) = before.node(*node) else {
+            return false;
+        };
+        let voters = &asked.configuration.voters;
         result.is_err()
             && voters
                 .iter()

@@ -140,14 +140,12 @@ fn check_copies(
         rendered.view.setup.system_kind(),
     );
     let entry = leader.entry(index).ok_or("it counts no entry of its log")?;
-    // A line can also break after the ellipsis within a shortened word.
-    let title = texts(front, ".name")
-        .join(" ")
-        .replace("… ", "…")
-        .replace("…(", "… (");
+    let title = texts(front, ".name").join(" ");
     let subject = Subject::of_entry(entry);
     let named = said.rsplit_once(": ").map_or(&*title, |(name, _)| name);
-    let (name, term) = named.rsplit_once(" (").unwrap_or((named, ""));
+    // A line can also break after the ellipsis within a shortened word.
+    let whole = named.replace("… ", "…").replace("…(", "… (");
+    let (name, term) = whole.rsplit_once(" (").unwrap_or((&whole, ""));
     let is_named = !name.is_empty()
         && (name == format!("#{index}") || names(name, entry) || is_key(name, entry));
     ensure(

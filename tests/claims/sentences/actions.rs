@@ -197,6 +197,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| has_fault(moment, |fault| fault == MessageFault::Deliver),
     },
     Claim {
+        says: &["A message is dropped.", "A note is dropped."],
+        holds: |moment, _| has_fault(moment, |fault| fault == MessageFault::Drop),
+    },
+    Claim {
         says: &[
             "A message is delayed by {text}.",
             "A note is delayed by {text}.",

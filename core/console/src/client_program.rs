@@ -11,7 +11,7 @@ use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::Run;
 use glassraft_run::systems;
-use glassraft_world::{Action, Outcome, Output, ProgramAction};
+use glassraft_world::{Action, Outcome, Output, ProgramAction, SystemKind};
 
 use super::context::{CommandContext, Process, Started};
 use super::shell::signal::Signal;
@@ -29,6 +29,8 @@ struct ClientProgram {
     typed: Vec<Option<String>>,
     /// What the program shows while it waits for a line.
     prompt: Option<Rc<str>>,
+    /// Whether its input has ended. A run records this as an interruption, but it is no failure.
+    has_read_all: bool,
 }
 
 /// How client programs begin the line that refuses an unknown command or flag.
@@ -87,6 +89,7 @@ pub(crate) fn start(
         earlier: Vec::new(),
         typed,
         prompt: None,
+        has_read_all: false,
     }))
 }
 
@@ -145,6 +148,7 @@ fn type_line_at_session(
         earlier,
         typed: Vec::new(),
         prompt: None,
+        has_read_all: false,
     }))
 }
 
@@ -191,7 +195,8 @@ impl Process for ClientProgram {
                 refused |= output.outcome.is_some_and(Outcome::is_failure);
             }
             if let Some(exit) = update.exit {
-                return Some(CommandOutput::silent(exit));
+                let is_done = self.has_read_all && exit == 130;
+                return Some(CommandOutput::silent(if is_done { 0 } else { exit }));
             }
             if self.is_session {
                 return has_answer.then(|| CommandOutput::silent(refused.into()));
@@ -209,7 +214,11 @@ impl Process for ClientProgram {
                         continue;
                     }
                 },
-                None => ProgramAction::Interrupt,
+                None => {
+                    // `consul kv put KEY -` does fail without any input.
+                    self.has_read_all = context.run.setup().system_kind() != SystemKind::Consul;
+                    ProgramAction::Interrupt
+                }
             };
             if let Err(output) = act(context.run, self.id, input) {
                 return Some(output);

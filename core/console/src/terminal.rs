@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use glassraft_base::stdio::{
     CommandOutput, Files, MAX_DISPLAYED_CHARS, MAX_LINE_BYTES, OutputLine, StdStream, clean_text,
-    displayed,
+    displayed, lines,
 };
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_collections::SortedMap;
@@ -18,9 +18,11 @@ use super::shell::error::ShellError;
 use super::shell::grammar::Line;
 use super::shell::list;
 use super::shell::prompt::{is_commented_command, prompt_host};
+use super::shell::sample_output::SKIPPED_NOTE;
 use super::shell::script::{TextCommand, text_commands};
+use super::shell::session::is_session_line;
 use super::shell::signal::Signal;
-use super::shell::start::{is_session_line, start, start_nested, start_session_line};
+use super::shell::start::{start, start_nested, start_session_line};
 use super::shell::variables::Variables;
 
 /// The maximum number of commands that run at once.
@@ -225,7 +227,13 @@ impl Console {
                     return;
                 }
                 let id = command.entry;
-                self.type_without_poll(id, Some(&line));
+                if line.starts_with(SKIPPED_NOTE) {
+                    self.state
+                        .entries
+                        .print(id, lines(StdStream::Stderr, &line).collect());
+                } else {
+                    self.type_without_poll(id, Some(&line));
+                }
             } else if !line.trim().is_empty() {
                 let id = self.start_line(run, place, &line);
                 let is_job = self.entry(id).is_some_and(|entry| entry.job.is_some());

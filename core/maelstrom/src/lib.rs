@@ -52,7 +52,7 @@ pub use hints::HINT;
 pub use node::NO_SUCH_NODE;
 pub use promises::ProgramChecker;
 pub use report::{Report, ReportShortener};
-pub use request::{is_request, is_worker};
+pub use request::{is_request, is_request_name, is_worker};
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
 

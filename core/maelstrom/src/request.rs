@@ -10,6 +10,15 @@ pub(super) const NO_VALUE: &str = "none";
 /// The requests that runs before `Change::WholeMaelstrom` do not know.
 pub(super) const LATER_NAMES: [&str; 6] = ["insert", "send", "poll", "commit", "committed", "txn"];
 
+/// Whether the client has a request with this name.
+#[must_use]
+pub fn is_request_name(word: &str) -> bool {
+    matches!(
+        word,
+        "read" | "write" | "cas" | "echo" | "generate" | "broadcast" | "add"
+    ) || LATER_NAMES.contains(&word)
+}
+
 /// The request that the words stand for.
 pub(super) fn body(words: &[String]) -> Result<Value, String> {
     let words: Vec<&String> = words.iter().collect();

@@ -37,6 +37,12 @@ pub(crate) fn split_line(line: &str) -> Result<Vec<String>, String> {
     }
 }
 
+/// Whether the client has a command with this name.
+#[must_use]
+pub fn is_request_name(word: &str) -> bool {
+    matches!(word, "put" | "append" | "get" | "del")
+}
+
 pub(crate) fn parse(words: &[String]) -> Result<Command, String> {
     if words.iter().any(|word| word.len() > MAX_TEXT_BYTES) {
         return Err(too_long());

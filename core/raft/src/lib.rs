@@ -53,7 +53,7 @@ mod timers;
 mod words;
 
 pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
-pub use commands::{command_in, is_local_read, redirection_in};
+pub use commands::{command_in, is_local_read, is_request_name, redirection_in};
 pub use configuration::{configuration_of, has_majority};
 pub use deferral::Deferral;
 pub use node::inspect;

@@ -36,6 +36,7 @@ pub use contents::{RedisContents, ReplicaContents, SentinelContents, ServerConte
 pub use data::{Entry, Keyspace, Value};
 pub use long_id::LongId;
 pub use reply::Reply;
+pub use server::is_request_name;
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
 

@@ -35,6 +35,18 @@ pub fn info(system: SystemKind) -> &'static SystemInfo {
     }
 }
 
+/// Whether a word begins a request for the session of a system's client program, as `SET` does in Redis.
+#[must_use]
+pub fn is_request_name(system: SystemKind, word: &str) -> bool {
+    match system {
+        SystemKind::Redis => glassraft_redis::is_request_name(word),
+        SystemKind::ZooKeeper => glassraft_zookeeper::is_request_name(word),
+        SystemKind::Maelstrom => glassraft_maelstrom::is_request_name(word),
+        SystemKind::Raft => glassraft_raft::is_request_name(word),
+        SystemKind::Etcd | SystemKind::Consul => false,
+    }
+}
+
 /// The checks of a system's promises, before its first event.
 pub(crate) fn checker(system: SystemKind) -> Box<dyn Checker> {
     match system {

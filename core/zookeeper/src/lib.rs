@@ -33,6 +33,7 @@ mod storage;
 mod tree;
 mod watches;
 
+pub use clients::is_request_name;
 pub use contents::ZooKeeperContents;
 pub use ids::{SessionId, Zxid};
 pub use request::{ErrorCode, WatchEvent, WatchMode};

@@ -2,6 +2,7 @@
 
 mod answers;
 mod clients;
+mod constructs;
 mod lab;
 mod life;
 mod members;

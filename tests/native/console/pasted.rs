@@ -39,6 +39,23 @@ fn a_text_does_not_wait_for_an_earlier_one() {
 }
 
 #[test]
+fn the_note_about_skipped_lines_is_not_input() {
+    let mut lab = Lab::with_leader(3, 7);
+    let mut console = Console::new().interactive();
+    console.submit_text(
+        &mut lab.run,
+        n(1),
+        "$ etcdctl txn -i\n{\netcdctl put a 1\n}",
+    );
+    let entry = console.entries().last().unwrap();
+    assert!(entry.exit.is_none(), "{entry:?}");
+    assert!(
+        entry.output.last().unwrap().text.starts_with("# Skipped"),
+        "{entry:?}"
+    );
+}
+
+#[test]
 fn too_many_lines_are_refused() {
     let mut lab = Lab::with_leader(3, 7);
     let mut console = Console::new();

@@ -498,7 +498,7 @@ fn is_client(system: SystemKind, line: &str) -> bool {
         .split([';', '&', '|'])
         .next()
         .unwrap_or_default();
-    !name.is_empty() && recognised(system, name).is_none()
+    name.starts_with(|first| first != '#') && recognised(system, name).is_none()
 }
 
 /// The name of the command of a line, also if `timeout` or `retry` runs it.

@@ -1,5 +1,12 @@
 //! Whether a command continues on the next line. Each line is scanned once, however long the command grows.
 
+use std::collections::VecDeque;
+
+use super::lexer::HereDocument;
+
+/// The maximum number of here-documents that one line is searched for. The shell refuses even a second one.
+const MAX_DOCUMENTS: usize = 16;
+
 /// Something that a later line must close.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Bracket {
@@ -19,10 +26,19 @@ pub(super) struct Continuation {
     /// Whether the outermost block began as code does, unlike the sentence "do not stop it".
     pub(super) is_code: bool,
     /// Whether the present line has had the first word of a loop or a conditional.
-    has_head: bool,
-    pub(super) ends_with_backslash: bool,
-    /// Whether the last thing read is `|`, `||` or `&&`.
-    pub(super) ends_with_operator: bool,
+    pub(super) has_head: bool,
+    /// The here-documents that have not ended, in their order.
+    documents: VecDeque<HereDocument>,
+    /// Whether a backslash has put the word after `<<` on the next line.
+    awaits_delimiter: bool,
+    /// The number of open parentheses of `((…))`, in which `<<` is a shift.
+    arithmetic: usize,
+    /// Whether the last line was an outermost `{`, which may also begin JSON.
+    pub(super) follows_brace: bool,
+    ends_with_backslash: bool,
+    /// Whether the last thing read is `||` or `&&`.
+    ends_with_condition: bool,
+    pub(super) ends_with_pipe: bool,
 }
 
 /// Whether a line is `NAME()` or `function NAME`, so that the body begins on the next.
@@ -45,9 +61,13 @@ pub(super) fn lacks_end(command: &str) -> bool {
     command.trim_end().contains('\n')
         && command.lines().all(|line| {
             open.read(line, &|_| false);
-            open.is_unclosed() || open.ends_with_backslash || open.ends_with_operator
+            open.is_unclosed() || open.is_joined() || open.ends_with_pipe
         })
         && open.is_in_block()
+}
+
+pub(super) fn is_json_member(line: &str) -> bool {
+    line.trim_start().starts_with('"') && line.contains(':')
 }
 
 /// Whether at most a comment is left of a line.
@@ -64,12 +84,56 @@ impl Continuation {
         self.open.contains(&Bracket::Block) || self.open.first() == Some(&Bracket::Parenthesis)
     }
 
+    pub(super) fn is_in_quote(&self) -> bool {
+        matches!(self.open.last(), Some(Bracket::Quote(_)))
+    }
+
+    /// Whether something other than quoted text is open, be it only the head of a block.
+    pub(super) fn is_in_construct(&self) -> bool {
+        self.open
+            .first()
+            .is_some_and(|it| !matches!(it, Bracket::Quote(_)))
+    }
+
+    /// Whether a here-document, a backslash, `&&` or `||` asks for the next line.
+    pub(super) fn is_joined(&self) -> bool {
+        !self.documents.is_empty() || self.ends_with_backslash || self.ends_with_condition
+    }
+
+    /// Whether the next line belongs to a here-document.
+    pub(super) fn is_in_document(&self) -> bool {
+        !self.documents.is_empty() && !self.ends_with_backslash && !self.is_in_quote()
+    }
+
+    /// Forgets the quotes and brackets that are open. A `<<` inside a bracket was a part of a sentence.
+    pub(super) fn close_all(&mut self) {
+        if self.is_in_construct() {
+            self.documents.clear();
+        }
+        self.open.clear();
+    }
+
     /// Reads a line. `is_command` tells whether a text begins with a known command.
     pub(super) fn read(&mut self, line: &str, is_command: &dyn Fn(&str) -> bool) {
+        if self.is_in_document() {
+            self.documents
+                .pop_front_if(|document| document.is_ended_by(line));
+        } else {
+            self.read_code(line, is_command);
+        }
+    }
+
+    fn read_code(&mut self, line: &str, is_command: &dyn Fn(&str) -> bool) {
+        let mut documents = 0;
+        if std::mem::take(&mut self.awaits_delimiter) {
+            self.documents.extend(HereDocument::named_by(line));
+        }
+        self.is_code &= !(self.follows_brace && is_json_member(line));
+        self.follows_brace = self.open.is_empty() && line.trim() == "{";
         self.has_head &= self.ends_with_backslash;
         let mut is_command_start = !std::mem::take(&mut self.ends_with_backslash);
         let (mut rest, mut previous) = (line.chars(), ' ');
-        let is_function = line.trim_start().starts_with("function ");
+        let is_function = matches!(line.split_whitespace().next(), Some("function" | "coproc"));
         if line.trim_start().starts_with("```") && self.open.is_empty() {
             // This is a fence of Markdown, and no substitution.
             return;
@@ -92,6 +156,16 @@ impl Continuation {
                 (Some(Bracket::Quote(_)), _) => {}
                 (_, '#') if previous.is_whitespace() || matches!(previous, ';' | '&') => return,
                 (_, '\'' | '"' | '`') => self.open.push(Bracket::Quote(character)),
+                (_, '<')
+                    if previous != '<'
+                        && self.arithmetic == 0
+                        && documents < MAX_DOCUMENTS
+                        && let Some(after) = text.strip_prefix("<<") =>
+                {
+                    documents += 1;
+                    self.awaits_delimiter = after.trim_start() == "\\";
+                    self.documents.extend(HereDocument::named_by(after));
+                }
                 (Some(Bracket::Parenthesis), '(') => self.open.push(Bracket::Parenthesis),
                 (Some(Bracket::Parenthesis), ')') => self.close(),
                 (None, '(') if is_command_start || matches!(previous, '=' | '<') => {
@@ -102,7 +176,7 @@ impl Continuation {
                     && let Some(after) = self.read_keyword(text, is_command) =>
                 {
                     (rest, previous, is_command_start) = (after.chars(), character, true);
-                    self.ends_with_operator = false;
+                    (self.ends_with_pipe, self.ends_with_condition) = (false, false);
                     continue;
                 }
                 _ => {}
@@ -110,9 +184,21 @@ impl Continuation {
             if !character.is_whitespace() {
                 is_command_start = matches!(character, ';' | '&' | '|' | '(')
                     || character == ')' && self.open.len() == depth;
-                self.ends_with_operator = character == '|' || (previous, character) == ('&', '&');
+                self.ends_with_pipe = character == '|';
+                self.ends_with_condition = previous == character && matches!(character, '&' | '|');
+                self.count_arithmetic(text);
             }
             previous = character;
+        }
+    }
+
+    fn count_arithmetic(&mut self, text: &str) {
+        if text.starts_with(')') {
+            self.arithmetic = self.arithmetic.saturating_sub(1);
+        } else if !self.is_in_quote()
+            && text.starts_with(if self.arithmetic == 0 { "((" } else { "(" })
+        {
+            self.arithmetic += 1;
         }
     }
 
@@ -135,7 +221,7 @@ impl Continuation {
             ("if" | "while", []) => begins_with(&['[', '!']) || is_command(after),
             ("for", []) => begins_with(&['(']) || has_list(),
             ("case", []) => begins_with(&['$', '"']) || has_list(),
-            ("{", []) => !begins_with(&['"']),
+            ("{", []) => !begins_with(&['"']) && !after.ends_with(" }"),
             _ => false,
         };
         self.is_code |= is_code;

@@ -146,26 +146,33 @@ fn check(lexeme: &Lexeme, is_first: bool) -> Result<(), ShellError> {
     } else {
         ""
     };
-    let (what, instead) = match (lexeme.token.operator, word) {
-        (Some('`'), _) => ("substitution with backquotes", "write $(COMMAND) instead"),
-        (Some('(' | ')'), _) => (
+    let (what, instead) = match lexeme.token.operator {
+        Some('`') => ("substitution with backquotes", "write $(COMMAND) instead"),
+        Some('(' | ')') => (
             "a subshell, an array or a function",
             "type the commands without parentheses, or quote these if they belong to an argument",
         ),
-        (_, "for" | "while" | "do" | "done") => (
+        _ => return refused_keyword(word).map_or(Ok(()), Err),
+    };
+    Err(ShellError::NotSimulated(what.to_owned(), instead))
+}
+
+/// The refusal of a command that begins with a word of the shell's grammar.
+pub(super) fn refused_keyword(word: &str) -> Option<ShellError> {
+    let (what, instead) = match word {
+        "for" | "while" | "do" | "done" => (
             "a loop",
             "type each command, repeat one until it succeeds with `retry 10 COMMAND', or start writers with `clients 3'. \
              To fill the database, repeat `etcdctl check perf' until it reports that the space is exceeded.",
         ),
-        (
-            _,
-            "if" | "then" | "elif" | "else" | "fi" | "case" | "esac" | "!" | "[" | "[[" | "test",
-        ) => (
+        "if" | "then" | "elif" | "else" | "fi" | "case" | "esac" | "!" | "[" | "[[" | "test" => (
             "a conditional command",
             "join commands with && or ||, or check the cluster with `expect'",
         ),
-        (_, "function" | "{" | "}") => ("a function or a group", "type its commands one by one"),
-        _ => return Ok(()),
+        "function" | "coproc" | "{" | "}" => {
+            ("a function or a group", "type its commands one by one")
+        }
+        _ => return None,
     };
-    Err(ShellError::NotSimulated(what.to_owned(), instead))
+    Some(ShellError::NotSimulated(what.to_owned(), instead))
 }

@@ -122,11 +122,10 @@ pub(crate) struct HereDocument {
 }
 
 impl HereDocument {
-    /// The document that a line asks for. An invalid line can have one, too: its document must
-    /// not run as commands.
-    pub(crate) fn requested_by(line: &str) -> Option<Self> {
-        let mut lexer = Lexer::new(line);
-        let _reported_when_it_runs = lexer.read_line(&mut Vec::new());
+    /// The document that the text after `<<` asks for.
+    pub(super) fn named_by(text: &str) -> Option<Self> {
+        let mut lexer = Lexer::new(text);
+        lexer.read_delimiter(0).ok()?;
         lexer.document
     }
 
@@ -306,6 +305,13 @@ impl<'a> Lexer<'a> {
                     self.next();
                     break;
                 }
+                '\n' if self.document.is_some() && self.nesting == 0 => {
+                    let what = "a command that continues after its here-document".to_owned();
+                    return Err(ShellError::NotSimulated(
+                        what,
+                        "write all of it on the line with `<<'",
+                    ));
+                }
                 ')' if self.nesting > 0 => break,
                 '#' if !adjacent
                     || lexemes
@@ -379,7 +385,6 @@ impl<'a> Lexer<'a> {
             strip_tabs,
         });
         match first {
-            // The last document of a refused line ends all of its text.
             Some(_) => Err(ShellError::SecondDocument(place)),
             None => Ok(()),
         }

@@ -11,10 +11,13 @@ use glassraft_base::NodeId;
 use glassraft_base::stdio::{MAX_LINE_BYTES, clean_text};
 use glassraft_world::SystemKind;
 
+use crate::lab;
+
 use super::continuation::Continuation;
-use super::lexer::HereDocument;
-use super::prompt::{hides_command, is_commented_command, split_prompt};
-use super::start::{is_command, is_program_line, is_session_line, program_name};
+use super::prompt::split_prompt;
+use super::sample_output::{Reading, SampleOutput};
+use super::session::is_session_line;
+use super::start::{is_command, program_name};
 
 /// After this number of quotes that nothing closes, the rest of a text is read line by line.
 const MAX_MISTAKES: usize = 8;
@@ -52,6 +55,7 @@ pub(crate) struct CommandReader {
     system: SystemKind,
     lines: usize,
     open: Option<OpenCommand>,
+    output: SampleOutput,
     /// Whether a command was pasted with the prompt of a terminal.
     has_prompts: bool,
     /// Whether quotes end with their line, because too many were not closed.
@@ -67,14 +71,7 @@ struct OpenCommand {
     /// Whether a final `|` continues it, unlike a row of a table or an incomplete `partition`.
     takes_pipes: bool,
     system: SystemKind,
-    awaited: Awaited,
-}
-
-/// What the rest of a command needs to have.
-#[derive(Debug)]
-enum Awaited {
-    Line(Continuation),
-    Document(HereDocument),
+    awaited: Box<Continuation>,
 }
 
 /// The commands of a text.
@@ -99,20 +96,13 @@ fn without_windows_folder(system: SystemKind, line: &str) -> &str {
         .map_or(line, |at| &line.trim_start()[at + 1..])
 }
 
-/// Whether a line, which may also be prose or pasted output, begins a loop, a conditional, a function or a subshell.
-fn begins_block(system: SystemKind, line: &str) -> bool {
-    let mut open = Continuation::default();
-    open.read(line, &|text| is_command(system, text));
-    // Among pasted output, a brace begins JSON.
-    open.is_code && !line.trim_start().starts_with('{')
-}
-
 impl CommandReader {
     pub(crate) fn new(system: SystemKind) -> Self {
         Self {
             system,
             lines: 0,
             open: None,
+            output: SampleOutput::default(),
             has_prompts: false,
             ends_quotes: false,
         }
@@ -131,7 +121,7 @@ impl CommandReader {
             None => self.begin(line)?,
         };
         let read = match read {
-            Err(open) if self.ends_quotes && open.is_unclosed() => open.after_last_line(),
+            Err(open) if self.ends_quotes && open.is_unclosed() => open.cut_short(),
             read => read,
         };
         match read {
@@ -150,30 +140,30 @@ impl CommandReader {
         let has_prompt = prompt.is_pasted;
         self.has_prompts |= has_prompt;
         let is_bare = !has_prompt && prompt.node.is_none();
-        let is_typed = || {
-            is_command(self.system, text)
-                || is_commented_command(self.system, text)
-                || hides_command(self.system, text)
-                || begins_block(self.system, text)
-        };
-        if self.has_prompts && is_bare && !is_typed() {
-            return None;
-        }
-        let command = TextCommand {
+        let command = |typed: String| TextCommand {
             offset: self.lines - 1,
             prompt: prompt.node,
-            command_len: text.len(),
-            text: text.to_owned(),
+            command_len: typed.len(),
+            text: typed,
         };
+        if self.has_prompts && is_bare {
+            match self.output.read(self.system, text) {
+                Reading::Command => {}
+                Reading::Output => return None,
+                Reading::Unclear(note) => return Some(Ok(command(note))),
+            }
+        }
+        self.output = SampleOutput::default();
         if is_session_line(self.system, text) {
-            return Some(Ok(command));
+            return Some(Ok(command(text.to_owned())));
         }
         let open = OpenCommand {
-            command,
+            command: command(text.to_owned()),
             has_prompt,
-            takes_pipes: is_program_line(self.system, text),
+            takes_pipes: !text.trim_start().starts_with('|')
+                && lab::find_command(self.system, lab::command_name(text)).is_none(),
             system: self.system,
-            awaited: Awaited::Line(Continuation::default()),
+            awaited: Box::default(),
         };
         Some(open.after(text))
     }
@@ -193,7 +183,18 @@ impl CommandReader {
             let rest = command.text.split_off(end);
             command.command_len = end;
             self.lines = command.offset + 1;
-            commands.push(command);
+            // The line can still have a here-document.
+            let mut awaited = Box::<Continuation>::default();
+            awaited.read(&command.text, &|_| false);
+            let first = OpenCommand {
+                command,
+                awaited,
+                ..open
+            };
+            match first.cut_short() {
+                Ok(complete) => commands.push(complete),
+                Err(with_document) => self.open = Some(with_document),
+            }
             mistakes += 1;
             self.ends_quotes = mistakes == MAX_MISTAKES;
             commands.extend(rest[1..].lines().filter_map(|line| self.read_line(line)));
@@ -216,30 +217,24 @@ impl OpenCommand {
 
     /// Ends the command, unless its newest line leaves something open.
     fn after(mut self, line: &str) -> Result<TextCommand, Self> {
-        match &mut self.awaited {
-            Awaited::Document(document) if document.is_ended_by(line) => Ok(self.command),
-            Awaited::Document(_) => Err(self),
-            Awaited::Line(open) => {
-                self.command.command_len = self.command.text.len();
-                open.read(line, &|text| is_command(self.system, text));
-                let is_joined = self.takes_pipes
-                    || line.trim_end().ends_with("&&")
-                    || line.trim_end().ends_with("||");
-                if open.is_unclosed()
-                    || open.ends_with_backslash
-                    || open.ends_with_operator && is_joined
-                {
-                    Err(self)
-                } else {
-                    self.after_last_line()
-                }
-            }
+        if !self.awaited.is_in_document() {
+            self.command.command_len = self.command.text.len();
+        }
+        self.awaited
+            .read(line, &|text| is_command(self.system, text));
+        let open = &self.awaited;
+        if open.is_unclosed() || open.is_joined() || open.ends_with_pipe && self.takes_pipes {
+            Err(self)
+        } else {
+            Ok(self.command)
         }
     }
 
-    /// Whether a quote is open. A block that nothing closes takes the rest of the text instead, so that its body never runs.
+    /// Whether the later lines are commands if nothing ends this one, as after an open quote. A block that nothing closes
+    /// takes the rest of the text instead, so that its body never runs.
     fn is_unclosed(&self) -> bool {
-        matches!(&self.awaited, Awaited::Line(open) if open.is_unclosed() && !(open.is_code && open.is_in_block()))
+        let open = &self.awaited;
+        open.is_unclosed() && !(open.is_code && open.is_in_block())
     }
 
     fn add(&mut self, line: &str) {
@@ -255,10 +250,12 @@ impl OpenCommand {
     }
 
     /// Ends the command, unless it asks for a here-document.
-    fn after_last_line(self) -> Result<TextCommand, Self> {
-        match HereDocument::requested_by(&self.command.text).map(Awaited::Document) {
-            None => Ok(self.command),
-            Some(awaited) => Err(Self { awaited, ..self }),
+    fn cut_short(mut self) -> Result<TextCommand, Self> {
+        self.awaited.close_all();
+        if self.awaited.is_in_document() {
+            Err(self)
+        } else {
+            Ok(self.command)
         }
     }
 }
@@ -287,6 +284,30 @@ mod tests {
         assert_eq!(etcd("a # it's\nb"), ["a # it's", "b"]);
         assert_eq!(etcd("a <<E\nit's\nE\nb"), ["a <<E\nit's\nE", "b"]);
         assert_eq!(etcd("a \\\n <<E\nx\nE\nb"), ["a \\\n <<E\nx\nE", "b"]);
+    }
+
+    #[test]
+    fn only_its_delimiter_ends_a_here_document() {
+        for command in [
+            "put k <<EOF\nx\nEOF",
+            "put k <<A <<B\nB\nA\nx\nB",
+            "put k <<A 'b\nA\nc'\nx\nA",
+            "put k '((' <<A\nx\nA",
+            "put k $((1 << 2)) <<A\nx\nA",
+            "put k << \\\nA\nx\nA",
+            "put k $(((1 + (2)) +\n2 << 3))",
+            "put k '<<EOF'",
+            "put k <<<EOF",
+            "put k $((1 << 2))",
+            "put k # <<EOF",
+        ] {
+            assert_eq!(etcd(&format!("{command}\nnext")), [command, "next"]);
+        }
+        // The here-document of an invalid line must not run as commands either.
+        assert_eq!(
+            etcd("put k <<A 'b\nx\nA\nnext"),
+            ["put k <<A 'b\nx\nA", "next"]
+        );
     }
 
     #[test]

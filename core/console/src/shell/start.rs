@@ -43,21 +43,6 @@ pub fn program_name(system: SystemKind, word: &str) -> &str {
     }
 }
 
-/// Whether a line is for the session that a client program has at each node.
-pub(crate) fn is_session_line(system: SystemKind, line: &str) -> bool {
-    let info = systems::info(system);
-    let name = program_name(system, line.split_whitespace().next().unwrap_or("#"));
-    let is_shell = name.starts_with('#')
-        || info.programs.contains(&name)
-        || ["sudo", "docker", "kubectl"].contains(&name)
-        // The shell refuses a block as a whole, whereas a session would run its body.
-        || ["for", "while", "if", "case", "[", "[[", "("].contains(&name)
-        || name.trim_end_matches('{').ends_with("()")
-        || name == "function" && line.lines().next().is_some_and(|it| it.trim_end().ends_with('{'))
-        || lab::find_command(system, name).is_some();
-    info.split_line.is_some() && !is_shell
-}
-
 /// Whether a line begins with a command that the console of a system knows, so that it is not the output of one.
 pub(crate) fn is_command(system: SystemKind, line: &str) -> bool {
     let mut words = line.split_whitespace();
@@ -189,6 +174,17 @@ fn start_at_depth(
             let instead =
                 "type the command again, or repeat it until it succeeds with `retry 10 COMMAND'";
             return Err(not_simulated("bash: watch", "this program", instead));
+        }
+        _ if !has_shell
+            && !systems::is_request_name(system, name)
+            && advice::refusal(file_name(name)).is_some() =>
+        {
+            let instead = "type each request on a line of its own; `help' has examples";
+            return Err(not_simulated(
+                &format!("bash: {name}"),
+                "this program",
+                instead,
+            ));
         }
         _ if systems::info(system).programs.is_empty() => return Err(not_found(name)),
         _ => client_program::run_line(context, &[&[name.to_owned()], &words[..]].concat())?,

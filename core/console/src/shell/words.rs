@@ -69,7 +69,7 @@ mod tests {
     use crate::shell::error::ShellError;
     use crate::shell::expand::expand;
     use crate::shell::grammar::Line;
-    use crate::shell::lexer::{HereDocument, read, split};
+    use crate::shell::lexer::{read, split};
     use crate::shell::variables::Variables;
 
     fn words_of(line: &str) -> Result<Vec<String>, ShellError> {
@@ -163,24 +163,7 @@ mod tests {
             unended,
             Err(ShellError::UnterminatedDocument("EOF".to_owned()))
         );
-        assert!(
-            HereDocument::requested_by("put k <<EOF")
-                .unwrap()
-                .is_ended_by("EOF")
-        );
-        assert!(HereDocument::requested_by("put k '<<EOF'").is_none());
-        // The here-document of an invalid line ends at its own delimiter.
         assert_eq!(split("put k <<A <<B"), Err(ShellError::SecondDocument(11)));
-        assert!(
-            HereDocument::requested_by("put k <<A <<B")
-                .unwrap()
-                .is_ended_by("B")
-        );
-        assert!(
-            HereDocument::requested_by("put k <<A 'b")
-                .unwrap()
-                .is_ended_by("A")
-        );
     }
 
     fn symbols(line: &str) -> Vec<String> {

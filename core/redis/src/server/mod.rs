@@ -26,6 +26,7 @@ mod state;
 mod stream;
 mod subscriptions;
 
+pub use commands::is_request_name;
 pub(super) use commands::{VERSION, command_names, write_access};
 pub(super) use replication::Link;
 pub(super) use saved::Saved;

@@ -130,3 +130,9 @@ pub(super) fn list() -> String {
     }
     text
 }
+
+/// Whether `zkCli.sh` has a command with this name.
+#[must_use]
+pub fn is_request_name(word: &str) -> bool {
+    COMMANDS.iter().any(|known| known.name == word)
+}

@@ -30,6 +30,7 @@ mod state;
 mod workload;
 
 pub(super) use commands::{operation, value};
+pub use known::is_request_name;
 pub(crate) use session::{close_connections, on_client_timer};
 pub(super) use split::split_line;
 pub(super) use state::{Client, ClientTimer, Clients, Heard, Sent};

@@ -37,6 +37,14 @@ pub(super) fn parse(command: &[String]) -> Parsed {
             let instead = "pass a value as \"$(COMMAND)\", or use a here-document, as in <<'EOF'";
             Err(not_simulated("bash", "a pipe into etcdctl", instead))
         }
+        "redis-cli" | "zkCli.sh" => {
+            let instead = format!("give it a here-document, as in {name} <<'EOF'");
+            Err(not_simulated(
+                "bash",
+                &format!("a pipe into `{name}'"),
+                &instead,
+            ))
+        }
         _ => Err(advice::refusal(name).unwrap_or_else(|| {
             not_simulated(
                 "bash",

@@ -30,4 +30,5 @@ mod transactions;
 
 pub(super) use call::Call;
 pub(crate) use connection::VERSION;
+pub use table::is_request_name;
 pub(crate) use table::{command_names, write_access};

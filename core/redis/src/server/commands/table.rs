@@ -385,3 +385,10 @@ pub(crate) fn write_access(name: &str, arguments: &[String]) -> Option<KeyAccess
 pub(super) fn is_lacking(name: &str) -> bool {
     LACKING.contains(&name)
 }
+
+/// Whether a real server or sentinel has a command with this name, in any case.
+#[must_use]
+pub fn is_request_name(word: &str) -> bool {
+    let name = word.to_lowercase();
+    find(&name).is_some() || is_lacking(&name) || name == "sentinel"
+}

@@ -71,6 +71,7 @@ const REFUSED: &[&str] = &[
     "sort <<E\n@\nE",
     "echo a; cat >f <<E\n@\nE",
     "ls / | xargs \\\n@",
+    "get k && (\n@\n)",
     "get k || {\n@\n}",
     "cat <<E | redis-cli\n@\nE",
 ];
@@ -166,6 +167,9 @@ fn symbols_in_a_request_are_text() {
     }
     let mut redis = BlockingConsole::new(Setup::of_system(SystemKind::Redis), 1).unwrap();
     assert!(run(&mut redis, "echo a<<b").contains("\"a<<b\""));
+    assert!(run(&mut redis, r"echo 'it\'s'").contains("\"it's\""));
+    assert!(run(&mut redis, "rpush braces a && {").contains("(integer) 3"));
+    assert!(run(&mut redis, "unknown -e \"a\nSET a 1\n\"\nGET a").contains("(nil)"));
     assert!(run(&mut redis, "select 0").contains("\nOK"));
     assert!(run(&mut redis, "function list").contains("has no FUNCTION"));
     assert!(run(&mut redis, "rpush tokens a && (").contains("(integer) 3"));
@@ -189,6 +193,8 @@ fn a_client_succeeds_with_the_here_document_that_a_refusal_suggests() {
 fn requests_that_may_be_output_get_one_note() {
     for (system, first, requests) in [
         (SystemKind::Redis, "redis-cli PING", "SET a 1\nINCR a"),
+        (SystemKind::Redis, "PING", "\tSET a 1"),
+        (SystemKind::Redis, "PING", "JSON.GET a"),
         (SystemKind::Redis, "docker ps", "  flushall"),
         (
             SystemKind::Redis,

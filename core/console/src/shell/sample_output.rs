@@ -76,11 +76,16 @@ fn may_be_code(line: &str) -> bool {
     !ends_word && !text.starts_with(['|', '<'])
 }
 
-/// ZooKeeper's list of commands has a tab before each, and so does not count.
+/// ZooKeeper's list of commands has a tab before each, and so does not count. `JSON.SET`, of a Redis module, does.
 fn begins_with_request(system: SystemKind, line: &str) -> bool {
-    line.split(' ')
-        .find(|word| !word.is_empty())
-        .is_some_and(|name| is_request_name(system, name))
+    let name = line.split_whitespace().next().unwrap_or_default();
+    let is_of_module = name.trim_matches('.').contains('.')
+        && name.chars().all(|it| it == '.' || it.is_ascii_uppercase());
+    match system {
+        SystemKind::ZooKeeper if line.starts_with('\t') => false,
+        SystemKind::Redis if is_of_module => true,
+        _ => is_request_name(system, name),
+    }
 }
 
 fn looks_typed(system: SystemKind, line: &str) -> bool {

@@ -8,7 +8,6 @@ use crate::lab;
 use super::continuation::Continuation;
 use super::grammar::refused_keyword;
 use super::start::{is_command, program_name};
-use super::variables::is_assignment;
 
 /// The requests that are also commands of a real shell.
 const SHARED_NAMES: [&str; 11] = [
@@ -42,15 +41,16 @@ pub(crate) fn is_session_line(system: SystemKind, command: &str) -> bool {
         has_shell_syntax && (SHARED_NAMES.contains(&name) || line.starts_with("set -"));
     if is_request && !may_be_shell {
         // A value can contain any symbol, so the block must be evident.
-        let is_evident =
-            open.has_head || name == "function" || line.contains(" && {") || line.contains(" || {");
+        let may_take_list = system == SystemKind::Redis && !name.eq_ignore_ascii_case("get");
+        let is_joined = line.contains(" && ") || line.contains(" || ");
+        let is_evident = open.has_head || name == "function" || is_joined && !may_take_list;
         return !(is_evident && open.is_code && open.is_in_block());
     }
-    let is_program = is_request || is_command(system, line) || is_assignment(line);
+    let has_own_quotes = is_request && info.split_line.is_some_and(|split| split(line).is_ok());
     // An apostrophe within a word is more likely to be prose.
     let has_quote = [" '", " \"", "='", "=\"", "=`", " `"]
         .iter()
-        .any(|quote| line.ends_with(quote) || is_program && line.contains(quote));
+        .any(|quote| line.ends_with(quote) || !has_own_quotes && line.contains(quote));
     let is_for_shell = !is_request && (open.is_code || refused_keyword(name).is_some())
         || open.is_in_construct()
         || open.is_joined()

@@ -7,7 +7,7 @@ use super::sources::Sources;
 
 /// The crates behind the facade by their folders, lowest layer first. Those of one layer do not use each other.
 const LAYERS: &[&[&str]] = &[
-    &["collections", "base"],
+    &["base"],
     &["world", "catalog", "logs", "diagnosis"],
     &["etcd", "redis", "zookeeper", "consul", "raft", "maelstrom"],
     &["explore", "run"],

@@ -1,6 +1,6 @@
 //! The index of English and one other language, and the list of results.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use crate::entry::{Corpus, Entry, Hit, Kind};
 use crate::language::Language;
@@ -19,7 +19,7 @@ const MAX_LINE_CHARACTERS: usize = 200;
 pub struct Index {
     entries: Vec<Entry>,
     /// By the positions of their originals.
-    translations: SortedMap<usize, Entry>,
+    translations: BTreeMap<usize, Entry>,
     /// English, and then the language of the translations.
     languages: Vec<Language>,
     passages: Passages,
@@ -37,7 +37,7 @@ impl Index {
         let original = read(english)?;
         let mut index = Self {
             entries: original.entries,
-            translations: SortedMap::new(),
+            translations: BTreeMap::new(),
             languages: Vec::new(),
             passages: Passages::default(),
             vocabulary: Vocabulary::default(),
@@ -102,7 +102,7 @@ impl Index {
             &self.entries,
             &self.languages[0],
         );
-        let mut counts = SortedMap::new();
+        let mut counts = BTreeMap::new();
         let varied = ranked.iter().filter(|found| {
             let (name, most) = group(&self.entries[found.entry]);
             let count = counts.entry(name).or_insert(0);

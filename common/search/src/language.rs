@@ -1,6 +1,7 @@
 //! The stems of a language, and its lists of words.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
+
 use rust_stemmers::{Algorithm, Stemmer};
 
 use crate::words::{Script, folded, listed};
@@ -25,9 +26,9 @@ const SPELLINGS: [(&str, &str); 13] = [
 pub(crate) struct Language {
     pub(crate) tag: String,
     stemmer: Option<Stemmer>,
-    ignored: SortedSet<String>,
-    vague: SortedSet<String>,
-    technical: SortedSet<String>,
+    ignored: BTreeSet<String>,
+    vague: BTreeSet<String>,
+    technical: BTreeSet<String>,
 }
 
 impl Language {
@@ -52,8 +53,8 @@ impl Language {
             ignored: own(include_str!("../words/ignored.txt"))
                 .map(folded)
                 .collect(),
-            vague: SortedSet::new(),
-            technical: SortedSet::new(),
+            vague: BTreeSet::new(),
+            technical: BTreeSet::new(),
         };
         language.vague = own(include_str!("../words/vague.txt"))
             .map(|word| language.stem(word))

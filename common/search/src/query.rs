@@ -1,6 +1,7 @@
 //! Works out what each word of a query may stand for.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use unicode_normalization::UnicodeNormalization as _;
 
 use crate::language::Language;
@@ -32,7 +33,7 @@ pub(crate) enum Role {
 pub(crate) struct Concept {
     pub(crate) role: Role,
     /// The terms of the index that express it, each with a likelihood up to 1. An unknown word has none.
-    pub(crate) terms: SortedMap<String, f32>,
+    pub(crate) terms: BTreeMap<String, f32>,
     /// Less than 1 if it takes several such concepts to make a word.
     pub(crate) share: f32,
 }
@@ -50,7 +51,7 @@ impl Concept {
 struct Word {
     text: String,
     /// Its stems in both languages, or those of the words that it was probably meant to be.
-    stems: SortedSet<String>,
+    stems: BTreeSet<String>,
     is_ignored: bool,
     concept: Concept,
 }
@@ -131,7 +132,7 @@ impl Reader<'_> {
         concepts
     }
 
-    fn stems(&self, word: &str) -> SortedSet<String> {
+    fn stems(&self, word: &str) -> BTreeSet<String> {
         let computed = self.languages.iter().map(|language| language.stem(word));
         computed
             .chain(self.vocabulary.stems(word).cloned())
@@ -183,7 +184,7 @@ impl Reader<'_> {
         let completions = if is_open && bare.len() > 1 {
             self.vocabulary.stems_where(|word| word.starts_with(&bare))
         } else {
-            SortedSet::new()
+            BTreeSet::new()
         };
         if !is_known && !completions.is_empty() {
             (stems, likelihood) = (completions.clone(), COMPLETION);
@@ -210,7 +211,7 @@ impl Reader<'_> {
             } else {
                 Role::Subject
             },
-            terms: SortedMap::new(),
+            terms: BTreeMap::new(),
             share: 1.0,
         };
         self.extend(&mut concept, stems.clone(), likelihood);
@@ -321,7 +322,7 @@ impl Reader<'_> {
             .any(|word| word.concept.role == Role::Vague);
         let mut phrase = Concept {
             role: Role::Phrase,
-            terms: SortedMap::new(),
+            terms: BTreeMap::new(),
             share: if has_vague { 0.4 } else { 1.0 },
         };
         for (one, likelihood) in &first.concept.terms {

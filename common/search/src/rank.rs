@@ -4,7 +4,7 @@
 //! Words that are scattered over a long section therefore do not make it a result. The order also depends on how much
 //! the whole lesson or section dwells on the concepts. The factors were tuned on `corpus/tests/asked.txt`.
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::entry::{Entry, Kind};
 use crate::language::Language;
@@ -83,11 +83,11 @@ pub(crate) fn rank(
     };
     let by_entry = occurrences(concepts, passages);
     let whole = |entry: usize| entries[..=entry].iter().rposition(|it| !it.is_pause());
-    let mut by_whole = SortedMap::<_, Vec<_>>::new();
+    let mut by_whole = BTreeMap::<_, Vec<_>>::new();
     for (entry, rows) in &by_entry {
         by_whole.entry(whole(*entry)).or_default().extend(rows);
     }
-    let (mut ranked, mut emphases) = (Vec::new(), SortedMap::new());
+    let (mut ranked, mut emphases) = (Vec::new(), BTreeMap::new());
     for (&entry, rows) in &by_entry {
         if let Some(found) = judge.entry(entry, rows) {
             let emphasis = emphases
@@ -100,7 +100,7 @@ pub(crate) fn rank(
             });
         }
     }
-    ranked.sort_dyn_by(|one, other| other.score.total_cmp(&one.score));
+    ranked.sort_by(|one, other| other.score.total_cmp(&one.score));
     let best = ranked.first().map_or(0.0, |first| first.score);
     ranked.retain(|found| found.score >= best * MIN_RELATIVE_SCORE);
     ranked
@@ -143,7 +143,7 @@ fn weight(concept: &Concept, passages: &Passages, entries: usize) -> f32 {
             .iter()
             .filter(|(_, likelihood)| **likelihood >= least);
         let found = terms.flat_map(|(term, _)| passages.with(term));
-        let having: SortedSet<_> = found
+        let having: BTreeSet<_> = found
             .map(|(passage, _)| passages.all[*passage].entry)
             .collect();
         let exact = ((entries as f32 + 2.0) / (having.len() as f32 + 1.0)).ln();
@@ -168,8 +168,8 @@ fn prominence(concept: &Concept, passages: &Passages) -> f32 {
 }
 
 /// The passages in which any concept occurs, by their entries.
-fn occurrences<'a>(concepts: &[Concept], passages: &'a Passages) -> SortedMap<usize, Vec<Row<'a>>> {
-    let mut rows = SortedMap::new();
+fn occurrences<'a>(concepts: &[Concept], passages: &'a Passages) -> BTreeMap<usize, Vec<Row<'a>>> {
+    let mut rows = BTreeMap::new();
     for (at, concept) in concepts.iter().enumerate() {
         for (term, likelihood) in &concept.terms {
             for (passage, value) in passages.with(term) {
@@ -181,7 +181,7 @@ fn occurrences<'a>(concepts: &[Concept], passages: &'a Passages) -> SortedMap<us
             }
         }
     }
-    let mut by_entry = SortedMap::<_, Vec<_>>::new();
+    let mut by_entry = BTreeMap::<_, Vec<_>>::new();
     for (number, row) in rows {
         let passage = &passages.all[number];
         by_entry

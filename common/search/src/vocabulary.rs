@@ -1,6 +1,6 @@
 //! The words as the texts spell them. A word that is mistyped or unfinished has no useful stem, so it is looked up here.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::words::folded;
 
@@ -9,7 +9,7 @@ const MIN_CORRECTED_LETTERS: usize = 5;
 
 /// The stems of each word, which is spelled without accents.
 #[derive(Default)]
-pub(crate) struct Vocabulary(SortedMap<String, SortedSet<String>>);
+pub(crate) struct Vocabulary(BTreeMap<String, BTreeSet<String>>);
 
 impl Vocabulary {
     pub(crate) fn add(&mut self, word: &str, stem: &str) {
@@ -24,7 +24,7 @@ impl Vocabulary {
     }
 
     /// The stems of all words that pass a test.
-    pub(crate) fn stems_where(&self, fits: impl Fn(&str) -> bool) -> SortedSet<String> {
+    pub(crate) fn stems_where(&self, fits: impl Fn(&str) -> bool) -> BTreeSet<String> {
         let fitting = self.0.iter().filter(|(word, _)| fits(word));
         fitting.flat_map(|(_, stems)| stems).cloned().collect()
     }

@@ -1,8 +1,7 @@
 //! Decides whether a link was made for the student who has handed it in.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
-
-use glassraft_collections::SortedMap;
 
 use crate::marks::Status;
 use crate::review::{Fit, Name, Person, Sameness};
@@ -23,9 +22,9 @@ pub(crate) struct Owners {
     claims: Vec<Claim>,
     fits: Vec<Fit>,
     /// The rows by the key of each name and number that the table has for them.
-    known_as: SortedMap<String, Vec<usize>>,
+    known_as: BTreeMap<String, Vec<usize>>,
     /// The rows by the key of the name in their link.
-    claimed_by: SortedMap<String, Vec<usize>>,
+    claimed_by: BTreeMap<String, Vec<usize>>,
     /// False if the table evidently lacks what students have typed, such as their numbers.
     pub(crate) can_confirm: bool,
 }
@@ -33,7 +32,7 @@ pub(crate) struct Owners {
 impl Owners {
     pub(crate) fn new(claims: Vec<Claim>) -> Self {
         let [mut known_as, mut claimed_by] =
-            [(); 2].map(|()| SortedMap::<String, Vec<usize>>::new());
+            [(); 2].map(|()| BTreeMap::<String, Vec<usize>>::new());
         let mut fits = Vec::new();
         for (row, claim) in claims.iter().enumerate() {
             for name in claim.person.names() {

@@ -9,7 +9,6 @@ use glassraft_base::etcd_api::{
     Error, KeyRange, KeyValue, RangeRequest, RangeResponse, ResponseHeader, SortOrder, SortTarget,
     Version,
 };
-use glassraft_collections::DynSort as _;
 
 use super::Catalog;
 
@@ -124,7 +123,7 @@ fn sort(found: &mut [&Arc<Version>], request: &RangeRequest) {
     }
     let target = request.sort_target();
     let descending = request.sort_order() == SortOrder::Descend;
-    found.sort_dyn_by(|a, b| {
+    found.sort_by(|a, b| {
         let order = compare(&a.kv, &b.kv, target);
         if descending { order.reverse() } else { order }
     });

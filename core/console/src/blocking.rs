@@ -3,11 +3,11 @@
 //! `glassraft exec` and the test scripts use it. It owns the run, and advances virtual time by
 //! as much as each command needs.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::stdio::{Files, OutputLine};
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_run::check::RunObserver;
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
 use glassraft_world::{Setup, SetupError};
@@ -26,7 +26,7 @@ pub struct BlockingConsole {
     run: Run,
     console: Console,
     /// The background jobs, each with the number of lines that were returned so far.
-    jobs: SortedMap<EntryId, usize>,
+    jobs: BTreeMap<EntryId, usize>,
     reader: CommandReader,
     /// The host in the prompt of the command that is being read.
     host: Option<String>,
@@ -57,7 +57,7 @@ impl BlockingConsole {
             reader: CommandReader::new(run.setup().system_kind()),
             run,
             console: Console::with_limits(OutputLimits::PROGRAM),
-            jobs: SortedMap::new(),
+            jobs: BTreeMap::new(),
             host: None,
             first_failure: None,
         }

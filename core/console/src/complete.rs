@@ -1,6 +1,7 @@
 //! Completion of a line: commands, flags, keys and nodes.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
+
 use glassraft_run::Frame;
 use glassraft_world::SystemKind;
 
@@ -83,13 +84,13 @@ fn complete_etcdctl(frame: &Frame, tool: Tool, typed: &[String], prefix: &str) -
 }
 
 /// The keys of all nodes with a prefix that need no quotes.
-fn keys(frame: &Frame, prefix: &str) -> SortedSet<String> {
+fn keys(frame: &Frame, prefix: &str) -> BTreeSet<String> {
     let is_plain = |key: &&str| {
         let is_plain = |c: char| c.is_alphanumeric() || "/_-.,:@+=%".contains(c);
         !key.is_empty() && !key.starts_with('-') && key.chars().all(is_plain)
     };
     let versions = frame.nodes.iter().flat_map(|node| node.keyspace.values());
-    let mut found = SortedSet::new();
+    let mut found = BTreeSet::new();
     for version in versions {
         let key = std::str::from_utf8(&version.kv.key)
             .ok()

@@ -4,11 +4,11 @@
 //! other command is a [`Process`]. `etcdctl` starts it through [`CommandContext::start_nested`],
 //! because its modules lie below the shell, which knows every command.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use glassraft_base::stdio::{CommandOutput, Files, OutputLine};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
 
@@ -56,7 +56,7 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) entries: &'a Entries,
     pub(crate) files: &'a mut Files,
     /// The client program that takes lines without a known command, by node.
-    pub(crate) sessions: &'a mut SortedMap<NodeId, RequestId>,
+    pub(crate) sessions: &'a mut BTreeMap<NodeId, RequestId>,
     /// The variables of the shell.
     pub(crate) variables: &'a mut Variables,
     /// The number of commands such as `etcdctl lock` inside which this one runs.

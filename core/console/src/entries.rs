@@ -1,7 +1,7 @@
 //! The lines typed at a console, with their output.
 
 use std::borrow::Cow;
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
@@ -10,7 +10,6 @@ use glassraft_base::stdio::{
     CommandOutput, MAX_LINE_BYTES, OutputLine, StdStream, displayed, truncate,
 };
 use glassraft_base::{NodeId, invariant};
-use glassraft_collections::SortedSet;
 
 /// The maximum number of entries that are kept. The oldest finished entry is dropped first.
 pub(super) const MAX_ENTRIES: usize = 200;
@@ -129,7 +128,7 @@ pub(crate) struct Entries {
     /// Ascending by [`ConsoleEntry::id`].
     entries: VecDeque<Rc<ConsoleEntry>>,
     /// The entries with a failure that no `||` has handled.
-    failed: SortedSet<EntryId>,
+    failed: BTreeSet<EntryId>,
     next_id: u64,
     /// How many jobs were started so far.
     jobs: u32,

@@ -1,6 +1,6 @@
 //! The console: runs typed lines and keeps their output.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::stdio::{
@@ -8,7 +8,6 @@ use glassraft_base::stdio::{
     displayed, lines,
 };
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_run::Run;
 use glassraft_run::check::{MissedEvents, RunObserver};
 
@@ -62,7 +61,7 @@ struct SharedState {
     requests: Vec<Request>,
     entries: Entries,
     files: Files,
-    sessions: SortedMap<NodeId, RequestId>,
+    sessions: BTreeMap<NodeId, RequestId>,
     variables: Variables,
     observer: RunObserver,
     /// Whether the user can type standard input for a running command.

@@ -2,8 +2,9 @@
 //!
 //! The agent keeps them in files, and writes changes to the catalog of the servers (anti-entropy).
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::NodeId;
-use glassraft_collections::{SortedMap, SortedSet};
 
 use super::http::ServiceDefinition;
 use super::state::{Catalog, Check, CheckStatus, Command, NodeEntry, Registration, Service};
@@ -30,11 +31,11 @@ struct TtlCheck {
 #[derive(Clone, Debug)]
 pub(super) struct Agent {
     node: NodeId,
-    services: SortedMap<String, Service>,
+    services: BTreeMap<String, Service>,
     /// By the identifier of the check.
-    checks: SortedMap<String, TtlCheck>,
+    checks: BTreeMap<String, TtlCheck>,
     /// The services of which the catalog may not know the newest state.
-    changed: SortedSet<String>,
+    changed: BTreeSet<String>,
     compare_at_ms: u64,
     retry_at_ms: u64,
 }
@@ -43,15 +44,15 @@ impl Agent {
     pub(super) fn new(node: NodeId) -> Self {
         Self {
             node,
-            services: SortedMap::new(),
-            checks: SortedMap::new(),
-            changed: SortedSet::new(),
+            services: BTreeMap::new(),
+            checks: BTreeMap::new(),
+            changed: BTreeSet::new(),
             compare_at_ms: COMPARE_MS,
             retry_at_ms: 0,
         }
     }
 
-    pub(super) fn services(&self) -> &SortedMap<String, Service> {
+    pub(super) fn services(&self) -> &BTreeMap<String, Service> {
         &self.services
     }
 

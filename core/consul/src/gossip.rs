@@ -5,8 +5,9 @@
 //! counts as failed after 4 s; in clusters of four nodes or more that takes up to 24 s, unless others
 //! confirm the suspicion.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedSet;
 
 use super::address;
 use super::effects::Effects;
@@ -30,7 +31,7 @@ struct Member {
     liveness: Liveness,
     incarnation: u64,
     suspected_at_ms: u64,
-    suspected_by: SortedSet<NodeId>,
+    suspected_by: BTreeSet<NodeId>,
 }
 
 /// A probe that has not ended.

@@ -1,9 +1,9 @@
 //! The promises of Consul.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, text};
-use glassraft_collections::SortedMap;
 use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter, changed_keys};
 use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
 
@@ -20,11 +20,11 @@ pub struct ConsulChecker {
     /// The state after an entry of the log.
     states: EqualStates<u64, State>,
     /// Each node's last state.
-    latest: SortedMap<NodeId, State>,
+    latest: BTreeMap<NodeId, State>,
     /// The state after the newest entry.
     newest: State,
     /// The keys whose holders were invalidated, and when their lock delay ends.
-    delayed: SortedMap<Rc<str>, Micros>,
+    delayed: BTreeMap<Rc<str>, Micros>,
 }
 
 impl Checker for ConsulChecker {

@@ -4,9 +4,8 @@
 //! entry of a log stands for the whole log. A faulty leader can send entries that do not fit the tree, so each fact has
 //! the line that revealed it, and a step is judged by what had been sent until then.
 
+use std::collections::BTreeMap;
 use std::fmt;
-
-use glassraft_collections::SortedMap;
 
 /// A term as the lab numbers it. Some labs begin at −1.
 pub type Term = i64;
@@ -61,11 +60,11 @@ impl Dated {
 
 #[derive(Debug, Default)]
 pub(crate) struct Entries {
-    known: SortedMap<EntryId, Dated>,
+    known: BTreeMap<EntryId, Dated>,
     /// For each term and from each line on, the lowest index that is known to have that term.
-    lowest: SortedMap<(Term, u32), Index>,
+    lowest: BTreeMap<(Term, u32), Index>,
     /// The terms whose entries do not form one row, each with the line that first shows it.
-    disputed: SortedMap<Term, u32>,
+    disputed: BTreeMap<Term, u32>,
     first_dispute: Option<u32>,
 }
 

@@ -1,6 +1,6 @@
 //! Puts the tests of one or more traces in the order in which a student should read them.
 
-use glassraft_collections::{DynSort as _, SortedMap};
+use std::collections::BTreeMap;
 
 use crate::verdict::{Finding, Topic, Verdict};
 
@@ -28,7 +28,7 @@ impl<'a> Summary<'a> {
     pub fn of(verdicts: impl IntoIterator<Item = &'a Verdict>) -> Self {
         let tests: Vec<_> = verdicts.into_iter().map(|of| (of, of.findings())).collect();
         let mut order: Vec<_> = (0..tests.len()).collect();
-        order.sort_dyn_by_key(|test| {
+        order.sort_by_key(|test| {
             let (verdict, findings) = &tests[*test];
             let seems_fine = verdict.observations.is_empty() && verdict.violation.is_none();
             (
@@ -37,7 +37,7 @@ impl<'a> Summary<'a> {
                 findings.is_empty(),
             )
         });
-        let (mut mistakes, mut places) = (Vec::new(), SortedMap::<Topic, usize>::new());
+        let (mut mistakes, mut places) = (Vec::new(), BTreeMap::<Topic, usize>::new());
         for &test in &order {
             for &example in &tests[test].1 {
                 let place = *places.entry(example.topic()).or_insert(mistakes.len());

@@ -1,6 +1,6 @@
 //! What a trace contains, in the terms of Figure 2 instead of those of one lab.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use crate::entries::{CommandId, Entries};
 pub use crate::entries::{EntryId, Index, Term};
@@ -63,7 +63,7 @@ pub(crate) struct Habits {
     /// A field of RequestVote that tells two kinds of request apart, without saying which is the real one.
     pub(crate) unclear_votes: Option<String>,
     /// The RPCs that are not in the paper.
-    pub(crate) other_rpcs: SortedSet<String>,
+    pub(crate) other_rpcs: BTreeSet<String>,
     /// The fields of Figure 2 that it does not have.
     pub(crate) missing_fields: Vec<&'static str>,
 }

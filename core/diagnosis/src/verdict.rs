@@ -1,6 +1,6 @@
 //! The result of judging a test.
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
 
 use crate::observation::{Observation, Sign};
 use crate::rule::Rule;
@@ -42,11 +42,11 @@ impl Verdict {
             .chain(self.violation.iter().map(Finding::Violation))
             .chain(self.observations.iter().map(Finding::Observation))
             .collect();
-        all.sort_dyn_by_key(|finding| match finding {
+        all.sort_by_key(|finding| match finding {
             Finding::Observation(of) if self.comes_first(of) => 0,
             _ => 1,
         });
-        let mut topics = SortedSet::new();
+        let mut topics = BTreeSet::new();
         all.retain(|finding| topics.insert(finding.topic()));
         all
     }

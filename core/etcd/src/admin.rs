@@ -2,7 +2,6 @@
 
 use glassraft_base::etcd_api::{MAX_SNAPSHOT_BYTES, MAX_TOKEN_BYTES, RestoreConfig};
 use glassraft_base::{Change, Configuration, NodeId, NodeOptions, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_world::{
     ActionError, MAX_NODES, NewCluster, Node as _, World, ensure, ensure_valid, validate_options,
 };
@@ -67,7 +66,7 @@ pub(super) fn check_reconfigure(
         world.existing_member(*named)?;
     }
     let sorted = |mut nodes: Vec<NodeId>| {
-        nodes.sort_dyn();
+        nodes.sort();
         nodes
     };
     let named = sorted([voters, learners].concat());

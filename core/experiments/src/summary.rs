@@ -1,7 +1,6 @@
 //! What is kept of a trial, and the statistics of many.
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 
 /// The result of one trial.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -62,7 +61,7 @@ impl Summary {
                 summary.first_disturbed.get_or_insert(trial);
             }
         }
-        summary.points.sort_dyn();
+        summary.points.sort();
         summary
     }
 

@@ -3,11 +3,10 @@
 //! A [`Witness`] looks only at the events of its node, and a [`Knowledge`] refers to no other node's state. Whatever is drawn from
 //! it therefore cannot give away a crash, a cut link or a message that is still under way.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_raft::has_majority;
 use glassraft_run::{Frame, NodeFrame, NodeState, Run, Trace};
 use glassraft_world::{Action, Event, EventId, EventKind, MessageKind, Packet};
@@ -104,7 +103,7 @@ pub struct Witness {
     node: NodeId,
     frame: Frame,
     /// For each peer, by the number of events. A crash wipes them from the node's memory.
-    contacts: SortedMap<NodeId, VecDeque<(u64, Option<Contact>)>>,
+    contacts: BTreeMap<NodeId, VecDeque<(u64, Option<Contact>)>>,
     observations: VecDeque<Observation>,
     beliefs: VecDeque<Belief>,
     /// What could tell the present step of the world, and whether the node notices that step.
@@ -122,7 +121,7 @@ impl Witness {
         Self {
             node,
             frame,
-            contacts: SortedMap::new(),
+            contacts: BTreeMap::new(),
             observations: VecDeque::new(),
             beliefs: VecDeque::new(),
             source: None,
@@ -191,7 +190,7 @@ impl Witness {
         ]
         .into_iter()
         .flatten();
-        let known = SortedSet::from_iter(
+        let known = BTreeSet::from_iter(
             members
                 .chain(
                     self.contacts

@@ -1,7 +1,8 @@
 //! What is kept of each future, and how many have ended alike.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::{DynSort as _, SortedMap};
 
 /// The answer that a future gives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -49,7 +50,7 @@ pub struct Group {
 /// Groups the measures of a sample, in the order of their outcomes.
 #[must_use]
 pub fn tally(futures: &[Future]) -> Vec<Group> {
-    let mut alike = SortedMap::<Outcome, Vec<_>>::new();
+    let mut alike = BTreeMap::<Outcome, Vec<_>>::new();
     for (number, future) in (0..).zip(futures) {
         alike
             .entry(future.outcome)
@@ -57,7 +58,7 @@ pub fn tally(futures: &[Future]) -> Vec<Group> {
             .push((number, *future));
     }
     let groups = alike.into_values().map(|mut members| {
-        members.sort_dyn_by_key(|(_, future)| future.span_us);
+        members.sort_by_key(|(_, future)| future.span_us);
         let count = members.len();
         let (number, example) = members[count / 2];
         Group {

@@ -3,8 +3,9 @@
 //! If two writes had the same value, a lost one would seem to survive in the other. Logs and catalogs forget what was
 //! overwritten or compacted, and do not have a request that is still on its way, so the run's actions decide what is used.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::etcd_api::{Request, RequestUnion, TxnRequest};
-use glassraft_collections::SortedSet;
 use glassraft_run::Run;
 use glassraft_world::{Action, ProgramAction};
 
@@ -33,7 +34,7 @@ pub fn fresh_values(run: &Run) -> impl Iterator<Item = String> + use<> {
     // A cluster that was restored from a backup has values that no action has written.
     let nodes = run.frame().nodes.iter();
     let stored = nodes.flat_map(|node| node.keyspace.iter().map(|(_, held)| &held.kv.value[..]));
-    let used: SortedSet<Vec<u8>> = asked
+    let used: BTreeSet<Vec<u8>> = asked
         .chain(stored)
         .filter(|value| BOOKS.iter().any(|book| value.starts_with(book.as_bytes())))
         .map(<[u8]>::to_vec)

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, NodeId, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Tally;
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Action, LinkChange, share_group};
@@ -28,7 +27,7 @@ impl Sides {
         let works = |a: NodeId, b: NodeId| !frame.links.get(a, b).cut && !frame.links.get(b, a).cut;
         let nodes: Vec<NodeId> = frame.nodes.iter().map(|node| node.node).collect();
         let (mut groups, bridge) = groups(&nodes, works);
-        groups.sort_dyn();
+        groups.sort();
         Self { groups, bridge }
     }
 }
@@ -58,7 +57,7 @@ pub fn move_node(frame: &Frame, node: NodeId, companions: &[NodeId]) -> Vec<Acti
         })
         .collect();
     let mut groups = connected(&nodes, &|from, to| !will_be_cut(from, to));
-    groups.sort_dyn_by_key(|group| (group.len(), group[0]));
+    groups.sort_by_key(|group| (group.len(), group[0]));
     let is_clean =
         links().all(|(from, to)| will_be_cut(from, to) != share_group(&groups, from, to));
     match groups.len() {
@@ -111,7 +110,7 @@ fn connected(nodes: &[NodeId], works: &impl Fn(NodeId, NodeId) -> bool) -> Vec<V
             left = rest;
             next += 1;
         }
-        group.sort_dyn();
+        group.sort();
         groups.push(group);
     }
     groups

@@ -3,8 +3,6 @@
 //! Log Matching often decides them. Otherwise the snapshot is taken to continue the most up-to-date log that it can,
 //! because that is the log with which its leader is most easily elected.
 
-use glassraft_collections::DynSort as _;
-
 use crate::membership::Changes;
 use crate::rank::{length, rank, shared};
 use crate::row::Row;
@@ -43,7 +41,7 @@ pub(crate) fn fill(rows: &mut [Row], hidden: usize, changes: &Changes) -> Guess 
             points.push((count, term));
         }
     }
-    points.sort_dyn();
+    points.sort();
     let (mut guess, mut prefix) = (Guess::default(), Vec::new());
     for point @ (count, term) in points {
         // Each log that is complete by now, with the number of its entries that are committed or acknowledged.

@@ -1,7 +1,6 @@
 //! Short stories of elections and replication that real nodes can play.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 
 use crate::history_step::{Held, HistoryStep, Passage, Sentence};
 use crate::membership::{Membership, quorums};
@@ -121,9 +120,9 @@ impl Round {
             })
             .collect();
         // The story is easier to follow if the nodes that hear from the leader are those that elected it.
-        voters.sort_dyn_by_key(|&row| after[row] == logs[row]);
+        voters.sort_by_key(|&row| after[row] == logs[row]);
         let mut chosen = quorums(membership.of(&logs[leader]), &[leader], &voters).next()?;
-        chosen.sort_dyn();
+        chosen.sort();
         Some(Self {
             term,
             leader: node(leader),

@@ -7,8 +7,6 @@
 //!
 //! This holds only if all nodes are members. For other tables, see [`outlook`](crate::outlook).
 
-use glassraft_collections::DynSort as _;
-
 use crate::example::{Move, Round};
 use crate::membership::{Membership, is_quorum};
 use crate::rank::{length, rank, shared};
@@ -136,7 +134,7 @@ impl Electorate {
         let (keeper, rival) = (best(&old)?, best(&new)?);
         // With an entry of a new term each, the two can win whatever they do to the others.
         let mut pair = [keeper, rival];
-        pair.sort_dyn_by_key(|&row| rank(&logs[row]));
+        pair.sort_by_key(|&row| rank(&logs[row]));
         let [first, second] = pair.map(|leader| Move {
             leader,
             appends: 1,

@@ -1,7 +1,8 @@
 //! What holds for the logs in every run of Raft. A table that violates one of these is certainly impossible.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::{NodeId, wording};
-use glassraft_collections::{DynSort as _, SortedSet};
 
 use crate::membership::least_quorum;
 use crate::rank::{before, rank, shared};
@@ -32,7 +33,7 @@ pub(crate) fn check(state: &State<'_>) -> Result<(), Violation> {
                 .try_for_each(|&other| property(one, other))?;
         }
     }
-    let terms: SortedSet<u64> = logs
+    let terms: BTreeSet<u64> = logs
         .iter()
         .flat_map(|(_, log)| log.iter().copied())
         .collect();
@@ -101,14 +102,14 @@ fn refusals<'a>(logs: &Known<'a>, term: u64, base: &[u64]) -> Vec<(usize, &'a [u
         .iter()
         .map(|&(row, log)| (row, before(log, term)))
         .collect();
-    older.sort_dyn_by_key(|(_, log)| std::cmp::Reverse(log.len()));
+    older.sort_by_key(|(_, log)| std::cmp::Reverse(log.len()));
     let mut branches: Vec<(usize, &[u64])> = Vec::new();
     for (row, log) in older {
         if rank(log) > rank(base) && !branches.iter().any(|(_, branch)| branch.starts_with(log)) {
             branches.push((row, log));
         }
     }
-    branches.sort_dyn();
+    branches.sort();
     branches
 }
 

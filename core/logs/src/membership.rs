@@ -1,12 +1,13 @@
 //! Which configuration a log puts in force, and whose majorities it needs (§6).
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Configuration, NodeId, Wording, wording};
-use glassraft_collections::SortedMap;
 
 use crate::rank::{before, majority};
 
 /// The entries that hold a configuration, by term and index. By Log Matching, these identify an entry in all logs.
-pub(crate) type Changes = SortedMap<(u64, usize), Configuration>;
+pub(crate) type Changes = BTreeMap<(u64, usize), Configuration>;
 
 /// The first configuration of a cluster, and the later ones.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,8 @@
 //! Neither needs the new configuration that follows a joint one. A log with that entry continues the log of a leader
 //! that was elected without it, so it keeps and loses the same entries of the table.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
+
 use rand::{RngCore, SeedableRng};
 use rand_pcg::Pcg32;
 
@@ -26,7 +27,7 @@ pub(crate) fn common<'a>(logs: impl Iterator<Item = &'a [u64]>) -> &'a [u64] {
 
 /// Logs among which is that of every future leader, without its entries of future terms.
 pub(crate) fn conceivable(electorate: &Electorate, logs: &[Vec<u64>]) -> Vec<Vec<u64>> {
-    let mut winning: SortedSet<&[u64]> = SortedSet::new();
+    let mut winning: BTreeSet<&[u64]> = BTreeSet::new();
     loop {
         let safe = common(winning.iter().copied());
         // No leader conflicts with what a node has of the entries that all leaders share.
@@ -35,7 +36,7 @@ pub(crate) fn conceivable(electorate: &Electorate, logs: &[Vec<u64>]) -> Vec<Vec
             let sent = winning
                 .iter()
                 .flat_map(|&log| (kept + 1..=log.len()).map(move |end| &log[..end]));
-            SortedSet::from_iter(sent.chain([&own[..]]))
+            BTreeSet::from_iter(sent.chain([&own[..]]))
         }));
         let lowest = Vec::from_iter(
             options

@@ -1,7 +1,8 @@
 //! The logs of a table in the order of how up-to-date they are (§5.4.1).
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::SortedMap;
 
 use crate::membership::joined;
 use crate::rank::rank;
@@ -10,7 +11,7 @@ use crate::table::Table;
 impl Table {
     /// The nodes by the term and the index of their last entries, highest first.
     fn ranks(&self) -> Vec<((u64, usize), Vec<NodeId>)> {
-        let mut ranks: SortedMap<_, Vec<NodeId>> = SortedMap::new();
+        let mut ranks: BTreeMap<_, Vec<NodeId>> = BTreeMap::new();
         for (node, shown) in self.nodes().zip(self.whole_logs()) {
             if let Some(log) = shown {
                 ranks.entry(rank(&log)).or_default().push(node);

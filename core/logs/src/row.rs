@@ -1,7 +1,8 @@
 //! What a table says about one node.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 
 use crate::rank::{rank, shared};
 
@@ -14,8 +15,8 @@ pub struct Row {
     pub(crate) commit: Option<u64>,
     pub(crate) leads: bool,
     pub(crate) is_down: bool,
-    pub(crate) next_indexes: SortedMap<NodeId, u64>,
-    pub(crate) match_indexes: SortedMap<NodeId, u64>,
+    pub(crate) next_indexes: BTreeMap<NodeId, u64>,
+    pub(crate) match_indexes: BTreeMap<NodeId, u64>,
     pub(crate) applied: Option<u64>,
     pub(crate) is_candidate: bool,
     pub(crate) snapshot: u64,

@@ -1,7 +1,8 @@
 //! What real nodes start from.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Configuration, NodeId};
-use glassraft_collections::SortedMap;
 
 use crate::consistency;
 use crate::error::TableError;
@@ -20,8 +21,8 @@ pub struct NodeStart {
     commit: u64,
     leads: bool,
     is_down: bool,
-    next_indexes: SortedMap<NodeId, u64>,
-    match_indexes: SortedMap<NodeId, u64>,
+    next_indexes: BTreeMap<NodeId, u64>,
+    match_indexes: BTreeMap<NodeId, u64>,
     members: Option<Vec<NodeId>>,
     configurations: Vec<(u64, Configuration)>,
     snapshot: u64,

@@ -1,7 +1,6 @@
 //! A table of logs, its limits, and the ways to edit it.
 
 use glassraft_base::{Configuration, NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 
 use crate::covered::{self, Guess};
 use crate::error::TableError;
@@ -110,7 +109,7 @@ impl Table {
             .values_mut()
             .flat_map(|own| [&mut own.voters, &mut own.outgoing]);
         for list in lists.chain(&mut self.members) {
-            list.sort_dyn();
+            list.sort();
             list.dedup();
         }
         if let Some(problem) = self.exceeded_limit().or_else(|| self.unfit_members()) {

@@ -6,13 +6,13 @@
 //! What more than one right program can answer is left out: values that JSON libraries write in several ways, and
 //! everything after a request that only the program itself understands.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 
 use serde_json::{Deserializer, Value};
 
 use glassraft_base::text::tenths;
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{Event, EventId, EventKind, Exercise, NodeEvent, Outcome, Workload};
 
@@ -126,7 +126,7 @@ pub(super) struct AnswerChecker {
     crashed_at: Option<Micros>,
     /// How often a program was asked something that only it understands, and has not refused it.
     unclear: u64,
-    identifiers: SortedMap<String, EventId>,
+    identifiers: BTreeMap<String, EventId>,
     /// The confirmed numbers, in the order of time.
     numbers: Vec<(String, Micros, EventId)>,
     /// Whether they are elements of a set.
@@ -134,14 +134,14 @@ pub(super) struct AnswerChecker {
     /// Whether the clients make their final reads.
     is_final: bool,
     counter: Counter,
-    judged: SortedSet<Promise>,
+    judged: BTreeSet<Promise>,
     answers: u64,
     /// How many requests that were not refused have offered each number.
-    offered: SortedMap<String, u64>,
+    offered: BTreeMap<String, u64>,
     /// Whether a value was offered that is not among these.
     has_unknown_offers: bool,
     /// Why promises could not be checked completely.
-    pub(super) undecided: SortedMap<Promise, String>,
+    pub(super) undecided: BTreeMap<Promise, String>,
     /// Those of them for which the reason is that a node has answered no final read.
     pub(super) unread: Vec<Promise>,
     /// The first violation that consists only of an update that has not arrived yet.
@@ -382,7 +382,7 @@ impl AnswerChecker {
     /// A list holds only what clients have sent.
     fn check_origin(
         &mut self,
-        list: &SortedSet<String>,
+        list: &BTreeSet<String>,
         asked: &Asked,
         reporter: &mut Reporter<'_>,
     ) {
@@ -412,7 +412,7 @@ impl AnswerChecker {
     /// A list holds all that its node has had enough time to learn.
     fn check_numbers(
         &mut self,
-        list: &SortedSet<String>,
+        list: &BTreeSet<String>,
         asked: &Asked,
         reporter: &mut Reporter<'_>,
     ) {

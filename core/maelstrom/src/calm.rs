@@ -1,7 +1,8 @@
 //! Since when all programs run and hear each other, so that each node can know what the others know.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedSet;
 use glassraft_world::{Action, Event, EventId, EventKind, LinkChange, NodeEvent, share_group};
 
 /// How long a program may take to tell all nodes something. Maelstrom waits as long before its last reads
@@ -27,8 +28,8 @@ enum Fault {
 /// The present faults.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Calm {
-    nodes: SortedSet<NodeId>,
-    faults: SortedSet<Fault>,
+    nodes: BTreeSet<NodeId>,
+    faults: BTreeSet<Fault>,
     /// The time of the last disturbance.
     since: Micros,
 }
@@ -100,7 +101,7 @@ impl Calm {
     }
 }
 
-fn pairs(nodes: &SortedSet<NodeId>) -> impl Iterator<Item = (NodeId, NodeId)> {
+fn pairs(nodes: &BTreeSet<NodeId>) -> impl Iterator<Item = (NodeId, NodeId)> {
     let all = nodes
         .iter()
         .flat_map(|from| nodes.iter().map(|to| (*from, *to)));

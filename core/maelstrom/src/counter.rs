@@ -3,7 +3,6 @@
 use std::ops::RangeInclusive;
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 
 /// The most separate ranges of sums that additions with an open outcome can make.
 const MAX_RANGES: usize = 4_096;
@@ -85,7 +84,7 @@ impl Counter {
             .iter()
             .flat_map(|&(low, high)| [(low, high), (low + size, high + size)])
             .collect();
-        ranges.sort_dyn();
+        ranges.sort();
         ranges.dedup_by(|next, kept| {
             let touches = next.0 <= kept.1 + 1;
             if touches {

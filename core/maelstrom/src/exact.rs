@@ -1,5 +1,6 @@
 //! JSON values exactly as a program wrote them. A [`Value`] would round long integers, which Maelstrom does not.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
@@ -7,7 +8,6 @@ use serde_json::Value;
 use serde_json::value::RawValue;
 
 use glassraft_base::text::shorten;
-use glassraft_collections::SortedMap;
 
 /// Parts that are nested more deeply than this are compared letter by letter.
 const MAX_DEPTH: usize = 128;
@@ -29,7 +29,7 @@ impl fmt::Display for Exact {
 }
 
 /// The fields of an object.
-pub(super) struct Fields<'a>(SortedMap<String, &'a RawValue>);
+pub(super) struct Fields<'a>(BTreeMap<String, &'a RawValue>);
 
 impl<'a> Fields<'a> {
     /// Those in the body of a message. There are none if it is not an object.
@@ -63,7 +63,7 @@ fn respell(json: &str, depth: usize) -> Option<String> {
     let part = |raw: &RawValue| respell(raw.get(), deeper).unwrap_or_else(|| raw.get().to_owned());
     Some(match json.bytes().next()? {
         b'{' => {
-            let fields: SortedMap<String, &RawValue> = serde_json::from_str(json).ok()?;
+            let fields: BTreeMap<String, &RawValue> = serde_json::from_str(json).ok()?;
             let pairs = fields
                 .into_iter()
                 .map(|(name, raw)| format!("{}:{}", Value::from(name), part(raw)));

@@ -3,10 +3,9 @@
 //! The latency of a number is the time from its confirmation to the start of the last read that lacks it. That is less
 //! than the time until the last node has it, because a node is not read all the time.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome, Slot, Topology, Workload};
 
 use super::line::numbers_in;
@@ -134,13 +133,13 @@ pub struct Figures {
     /// In the order of their numbers.
     pub broadcasts: Vec<Broadcast>,
     /// The start and the node of each answered read.
-    reads: SortedSet<(Micros, NodeId)>,
+    reads: BTreeSet<(Micros, NodeId)>,
     /// How long broadcasts took to be confirmed, and reads to be answered.
     answers_us: [Vec<Micros>; 2],
     /// The mean time that a client waits between a response and its next request.
     think_us: Micros,
     /// The delay of the message in each slot.
-    delays_us: SortedMap<Slot, Micros>,
+    delays_us: BTreeMap<Slot, Micros>,
     /// The sender and the delay of the message that a program is about to hear.
     delivered: Option<(NodeId, Micros)>,
 }
@@ -365,7 +364,7 @@ impl Figures {
         }
         if is_read {
             self.reads.insert((asked.at, asked.node));
-            let numbers: SortedSet<u64> = numbers_in(answer.text).collect();
+            let numbers: BTreeSet<u64> = numbers_in(answer.text).collect();
             for one in &mut self.broadcasts {
                 if numbers.contains(&one.number) {
                     one.known_at.get_or_insert(answer.at);
@@ -388,6 +387,6 @@ fn latency(figure: Figure, all: impl Iterator<Item = Micros>) -> Option<Micros> 
 
 /// The value at ⌊n·q⌋ of the sorted ones.
 fn quantile(mut all: Vec<Micros>, percent: usize) -> Option<Micros> {
-    all.sort_dyn();
+    all.sort();
     all.get(all.len() * percent / 100).copied()
 }

@@ -1,8 +1,9 @@
 //! Lines that Glassraft adds to a program's standard error when it sees a usual mistake. Each appears once after a start.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::text::{shorten, tenths};
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedSet;
 
 use super::message::Envelope;
 
@@ -26,7 +27,7 @@ pub(super) enum Mistake {
 /// What is known of a program's habits.
 #[derive(Debug, Default)]
 pub(super) struct Hints {
-    told: SortedSet<Mistake>,
+    told: BTreeSet<Mistake>,
     has_asked_itself: bool,
     /// If its last message was a request: the receiver, the time, and how many messages it has got since.
     asked: Option<(String, Micros, u64)>,

@@ -7,7 +7,6 @@ use std::collections::{BTreeMap, VecDeque};
 use serde_json::Value;
 
 use glassraft_base::RequestId;
-use glassraft_collections::SortedMap;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{EventId, Exercise, Outcome, Workload};
 
@@ -48,12 +47,12 @@ pub struct Log {
     pub committed: Vec<(EventId, i64)>,
     /// The last offset that a client has got in each of the newest [`MAX_POSITIONS`] polls.
     pub positions: VecDeque<(EventId, RequestId, i64)>,
-    sends: SortedMap<String, Sends>,
+    sends: BTreeMap<String, Sends>,
     /// The offsets that polls have jumped over: the first of each gap, the one after it, and the answer.
-    gaps: SortedMap<i64, (i64, EventId)>,
+    gaps: BTreeMap<i64, (i64, EventId)>,
     /// The last offset that each client has polled, and the last that it got for a message of its own.
-    polled: SortedMap<RequestId, i64>,
-    sent: SortedMap<RequestId, (i64, EventId)>,
+    polled: BTreeMap<RequestId, i64>,
+    sent: BTreeMap<RequestId, (i64, EventId)>,
 }
 
 /// The requests to send one message. A user can type the same twice.

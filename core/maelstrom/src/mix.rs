@@ -1,9 +1,10 @@
 //! What the clients of each workload ask, in the mix of Maelstrom's own.
 
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 
 use glassraft_base::{Behaviour, Change, Micros};
-use glassraft_collections::SortedMap;
 use glassraft_world::{Exercise, Operation, RandomStream};
 
 use super::state::{Client, Consumer, Mix};
@@ -170,7 +171,7 @@ fn words(line: &str) -> Vec<String> {
     line.split(' ').map(str::to_owned).collect()
 }
 
-fn with_offsets(name: &str, offsets: &SortedMap<String, i64>) -> String {
+fn with_offsets(name: &str, offsets: &BTreeMap<String, i64>) -> String {
     let pairs = offsets
         .iter()
         .map(|(key, offset)| format!(" {key} {offset}"));

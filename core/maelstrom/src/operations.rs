@@ -1,12 +1,12 @@
 //! The requests of clients with their answers, the end of a test, and how many of its requests have succeeded.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use serde_json::Value;
 
 use glassraft_base::text::shorten;
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{Action, Event, EventId, EventKind, Outcome, ProgramEvent, Workload};
 
 use super::reply::MALFORMED;
@@ -91,17 +91,17 @@ struct Tally {
 /// Follows the clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Operations {
-    open: SortedMap<RequestId, Rc<Asked>>,
-    workers: SortedSet<RequestId>,
+    open: BTreeMap<RequestId, Rc<Asked>>,
+    workers: BTreeSet<RequestId>,
     /// The clients that make final reads, and how many of them have not ended. `None` outside of that time.
-    finishing: Option<(SortedSet<RequestId>, u32)>,
+    finishing: Option<(BTreeSet<RequestId>, u32)>,
     /// The requests of the present test, by whether they are final, and by type.
-    tallies: SortedMap<(bool, String), Tally>,
+    tallies: BTreeMap<(bool, String), Tally>,
     /// A final read that was answered without its content.
     empty_read: Option<Failure>,
     availability_ppm: u32,
     /// Whether each node that was asked for a final read has answered one.
-    final_reads: SortedMap<NodeId, bool>,
+    final_reads: BTreeMap<NodeId, bool>,
 }
 
 impl Operations {
@@ -169,7 +169,7 @@ impl Operations {
         self.final_reads.clear();
         self.finishing = options
             .is_final
-            .then(|| (SortedSet::new(), workload.clients));
+            .then(|| (BTreeSet::new(), workload.clients));
         if !options.is_final && workload.clients > 0 {
             (self.empty_read, self.availability_ppm) = (None, options.availability_ppm);
             self.tallies.clear();

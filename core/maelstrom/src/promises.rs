@@ -1,9 +1,8 @@
 //! What Raft promises, judged by what the programs report. A program that does not report something is not judged by it.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::promises::{Checker, FirstSeen, Promise, Reporter, Verdict, Verdicts};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, EventKind, NodeEvent, Outcome};
@@ -26,18 +25,18 @@ pub struct ProgramChecker {
     leaders: FirstSeen<u64, NodeId, MAX_REMEMBERED>,
     /// The committed entries, from the first one on.
     committed: Vec<Committed>,
-    logs: SortedMap<NodeId, ReportedLog>,
+    logs: BTreeMap<NodeId, ReportedLog>,
     answers: AnswerChecker,
     operations: Operations,
     is_store: bool,
     has_added: bool,
     /// The terms that have had a leader, up to [`MAX_REMEMBERED`].
-    led_terms: SortedSet<u64>,
+    led_terms: BTreeSet<u64>,
     /// The logs of the workload `kafka`.
     pub kafka: Logs,
     pub transactions: Transactions,
     pub figures: Figures,
-    judged: SortedSet<Promise>,
+    judged: BTreeSet<Promise>,
     /// The first violation of availability whose evidence is a malformed reply.
     malformed: Option<EventId>,
 }

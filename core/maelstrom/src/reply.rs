@@ -1,12 +1,13 @@
 //! What the reply of a program means to its client.
 
+use std::collections::BTreeSet;
+
 use serde::Deserialize;
 use serde_json::value::RawValue;
 use serde_json::{Value, json};
 
 use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_base::text::shorten;
-use glassraft_collections::SortedSet;
 use glassraft_world::{Exercise, Outcome};
 
 use super::exact::{Fields, canonical, needs_quotes};
@@ -62,7 +63,7 @@ pub(super) fn disambiguate(
     body: &mut Body,
     line: &str,
     client: &Client,
-    written: &SortedSet<String>,
+    written: &BTreeSet<String>,
 ) {
     let name = match &*client.asked {
         "echo" => "echo",

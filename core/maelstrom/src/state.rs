@@ -1,9 +1,9 @@
 //! What the world keeps of clients and services.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{
     EventId, Exercise, MaelstromOptions, RandomStream, ServiceMessage, Topology,
 };
@@ -19,17 +19,17 @@ pub(crate) struct Clients {
     /// The number of nodes.
     pub(super) nodes: u8,
     /// The clients of the workload, by their number.
-    pub(super) workers: SortedMap<u32, RequestId>,
+    pub(super) workers: BTreeMap<u32, RequestId>,
     pub(super) mix: Mix,
     /// The neighbours that each program has heard.
-    pub(super) topologies: SortedMap<NodeId, Topology>,
+    pub(super) topologies: BTreeMap<NodeId, Topology>,
     /// The programs that have not confirmed them, with the time at which they heard them.
-    pub(super) unconfirmed: SortedMap<NodeId, Micros>,
+    pub(super) unconfirmed: BTreeMap<NodeId, Micros>,
     /// The texts that users have written to keys although they look like other values, such as "5".
-    pub(super) odd_texts: SortedSet<String>,
+    pub(super) odd_texts: BTreeSet<String>,
     pub(super) stores: Stores,
     /// The messages to and from services, by the event that has sent them.
-    pub(super) under_way: SortedMap<EventId, (NodeId, Rc<ServiceMessage>)>,
+    pub(super) under_way: BTreeMap<EventId, (NodeId, Rc<ServiceMessage>)>,
     pub(super) random: RandomStream,
 }
 
@@ -42,13 +42,13 @@ impl Clients {
         };
         Self {
             nodes: 1,
-            workers: SortedMap::new(),
+            workers: BTreeMap::new(),
             mix,
-            topologies: SortedMap::new(),
-            unconfirmed: SortedMap::new(),
-            odd_texts: SortedSet::new(),
+            topologies: BTreeMap::new(),
+            unconfirmed: BTreeMap::new(),
+            odd_texts: BTreeSet::new(),
             stores: Stores::default(),
-            under_way: SortedMap::new(),
+            under_way: BTreeMap::new(),
             random,
         }
     }
@@ -63,7 +63,7 @@ pub(super) struct Mix {
     pub(super) active_keys: Vec<(u64, u64)>,
     pub(super) last_key: u64,
     /// The highest offset of each log that a client has heard of; -1 if there is none.
-    pub(super) highest: SortedMap<String, i64>,
+    pub(super) highest: BTreeMap<String, i64>,
 }
 
 /// What has to happen at some time.
@@ -81,9 +81,9 @@ pub(crate) enum ClientTimer {
 #[derive(Debug, Default)]
 pub(super) struct Consumer {
     /// The next offset that it wants of each log.
-    pub(super) positions: SortedMap<String, i64>,
+    pub(super) positions: BTreeMap<String, i64>,
     /// The highest offsets of its last poll, until it commits them.
-    pub(super) uncommitted: SortedMap<String, i64>,
+    pub(super) uncommitted: BTreeMap<String, i64>,
     /// When it began, or last forgot its positions.
     pub(super) since: Option<Micros>,
 }

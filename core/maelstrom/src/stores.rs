@@ -1,11 +1,10 @@
 //! What Maelstrom's services answer (`github.com/jepsen-io/maelstrom/blob/main/doc/services.md`).
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use serde_json::Value;
 
 use glassraft_base::NodeId;
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{RandomStream, Service, Staleness};
 
 use super::exact::{Exact, Fields};
@@ -45,7 +44,7 @@ impl Reply {
 /// The state of all services.
 #[derive(Debug, Default)]
 pub(super) struct Stores {
-    linearizable: SortedMap<String, Exact>,
+    linearizable: BTreeMap<String, Exact>,
     sequential: Sequential,
     /// Maelstrom has two.
     copies: [LastWrites; 2],
@@ -127,12 +126,12 @@ fn execute(
 /// A store in which all nodes see the changes in one order, each at its own pace.
 #[derive(Debug, Default)]
 struct Sequential {
-    values: SortedMap<String, Exact>,
+    values: BTreeMap<String, Exact>,
     /// The last changes, newest first: the key, and its value before.
     undo: VecDeque<(String, Option<Exact>)>,
     changes: usize,
     /// How many changes each node has seen.
-    seen: SortedMap<NodeId, usize>,
+    seen: BTreeMap<NodeId, usize>,
 }
 
 impl Sequential {
@@ -177,9 +176,9 @@ impl Sequential {
 #[derive(Debug, Default)]
 struct LastWrites {
     clock: u64,
-    values: SortedMap<String, (u64, Exact)>,
+    values: BTreeMap<String, (u64, Exact)>,
     /// The keys that were written here since the other copy last merged this one. No other key can change that copy.
-    unmerged: SortedSet<String>,
+    unmerged: BTreeSet<String>,
 }
 
 impl LastWrites {

@@ -3,7 +3,6 @@
 use std::fmt;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
 
 use crate::error::PracticeError;
@@ -64,7 +63,7 @@ impl Answer {
     pub fn new(mut values: Vec<Value>) -> Self {
         for value in &mut values {
             if let Value::Nodes(nodes) = value {
-                nodes.sort_dyn();
+                nodes.sort();
                 nodes.dedup();
             }
         }

@@ -1,6 +1,7 @@
 //! What a student has answered so far, and which question comes next.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
+
 use serde::{Deserialize, Serialize};
 
 use crate::dice::Dice;
@@ -20,7 +21,7 @@ const MAX_DRAWS: usize = 8;
 #[serde(default)]
 pub struct Record {
     /// By [`Topic::key`], so that the topics of a later release are kept.
-    topics: SortedMap<String, Tally>,
+    topics: BTreeMap<String, Tally>,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

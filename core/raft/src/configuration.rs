@@ -1,14 +1,13 @@
 //! Configurations as entries of the log, and their majorities (§6).
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_world::raft_log::LogEntry;
 
 const PREFIX: &str = "members ";
 
 /// The configuration with exactly these members.
 pub(crate) fn of_members(mut voters: Vec<NodeId>) -> Configuration {
-    voters.sort_dyn();
+    voters.sort();
     voters.dedup();
     Configuration {
         voters,

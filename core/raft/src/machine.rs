@@ -1,9 +1,9 @@
 //! The machine on which a node runs.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Clock, Configuration, Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_world::{DurationRange, RandomPurpose, RandomStream, Setup};
 
 use crate::deferral::Deferred;
@@ -26,7 +26,7 @@ pub(crate) struct Machine {
     /// The index up to which the node takes entries for executed when it starts. It is 0, unless a rule is changed.
     pub(crate) executed: u64,
     /// The peers to which the network holds the next message, each with the number of copies.
-    pub(crate) copies_to_hold: SortedMap<NodeId, u64>,
+    pub(crate) copies_to_hold: BTreeMap<NodeId, u64>,
     /// The configuration before the first entry.
     pub(crate) members: Rc<Configuration>,
     /// Whether the node will crash between saving its next snapshot and shortening its log.
@@ -54,7 +54,7 @@ impl Machine {
             random: RandomStream::new(seed, RandomPurpose::Program, node),
             store: RaftContents::default(),
             executed: 0,
-            copies_to_hold: SortedMap::new(),
+            copies_to_hold: BTreeMap::new(),
             members: Rc::new(Configuration::of_first(setup.nodes)),
             crashes_in_snapshot: false,
             timeouts: Vec::new(),

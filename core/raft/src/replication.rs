@@ -4,8 +4,9 @@
 //! Followers from which it awaits nothing get heartbeats. If a reply does not come, heartbeats resume, and the entries
 //! are sent again once the follower answers one. A follower that is down therefore costs no more than heartbeats.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 
 use crate::adjusted::Adjusted;
 use crate::rpc::Rpc;
@@ -34,9 +35,9 @@ pub(crate) struct Replication {
     /// For how many ticks a reply is awaited.
     patience: u32,
     /// The followers from which a reply is awaited, with the ticks that are left.
-    awaited: SortedMap<NodeId, u32>,
+    awaited: BTreeMap<NodeId, u32>,
     /// The last index that the user has asked to send to each follower.
-    ordered: SortedMap<NodeId, u64>,
+    ordered: BTreeMap<NodeId, u64>,
     /// The nodes outside the configuration that the user has asked to catch up (§6).
     pub(crate) non_voters: Vec<NodeId>,
 }
@@ -46,8 +47,8 @@ impl Replication {
         Self {
             // A follower whose request was lost must get a heartbeat before its election timer expires.
             patience: election_ticks / 2,
-            awaited: SortedMap::new(),
-            ordered: SortedMap::new(),
+            awaited: BTreeMap::new(),
+            ordered: BTreeMap::new(),
             non_voters: Vec::new(),
         }
     }

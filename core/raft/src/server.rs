@@ -5,12 +5,11 @@
 //!
 //! Whatever is called from [`changes`] is for rules that the user breaks on purpose, and can be skipped on a first reading.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Configuration, Contents, Micros, NodeId, RequestId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_world::raft_log::Entries;
 use glassraft_world::{
     DurableState, Message as _, NodeEvent, NodeHost, Note, PeerProgress, Ruling,
@@ -63,7 +62,7 @@ pub(crate) struct Timer {
     /// When it expires, if the user has given its duration. Ticks then do not count.
     pub(crate) deadline: Option<Micros>,
     /// When the node last heard from each peer in the term that it had then, or in a later one.
-    pub(crate) heard_at: SortedMap<NodeId, Micros>,
+    pub(crate) heard_at: BTreeMap<NodeId, Micros>,
 }
 
 /// A read-only query at a leader.
@@ -97,7 +96,7 @@ pub(crate) struct Server {
     pub(crate) has_crashed: bool,
     pub(crate) replication: Replication,
     /// For each client, the serial number and the program of the request that this leader has yet to answer.
-    pub(crate) callers: SortedMap<String, (u64, RequestId)>,
+    pub(crate) callers: BTreeMap<String, (u64, RequestId)>,
     waiting: VecDeque<Waiting>,
     started_writes: usize,
     synced_writes: usize,
@@ -126,7 +125,7 @@ impl Server {
             has_crashed: false,
             owes_commit: false,
             replication: Replication::new(machine.least_timeout_ticks()),
-            callers: SortedMap::new(),
+            callers: BTreeMap::new(),
             waiting: VecDeque::new(),
             started_writes: 0,
             synced_writes: 0,

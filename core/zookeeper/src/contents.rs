@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 
 use glassraft_base::text::tenths;
 use glassraft_base::{Fact, LocalTime, Micros, NodeContents, NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_world::{LazyContents, ListsDeadlines};
 
 use super::ids::SessionId;
@@ -96,7 +95,7 @@ impl NodeContents for ZooKeeperContents {
             })
             .collect();
         // Persistent ones first, and then those that end with a session.
-        facts.sort_dyn_by_key(|fact| Reverse(fact.group.to_string()));
+        facts.sort_by_key(|fact| Reverse(fact.group.to_string()));
         let sessions = self.tree.sessions().take(max);
         facts.extend(sessions.map(|(session, _)| {
             let expiry = self

@@ -1,7 +1,8 @@
 //! The promises of ZooKeeper.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_world::promises::{Checker, EqualStates, FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventKind, LazyContents, NodeEvent};
@@ -14,7 +15,7 @@ const MAX_REMEMBERED: usize = 1_000;
 /// Checks the promises of ZooKeeper at every event.
 #[derive(Clone, Debug, Default)]
 pub struct ZooKeeperChecker {
-    servers: SortedMap<NodeId, ServerHistory>,
+    servers: BTreeMap<NodeId, ServerHistory>,
     /// The committed changes by their place in the log.
     committed: FirstSeen<u64, LogEntry, MAX_REMEMBERED>,
     /// The nodes after a change.
@@ -24,7 +25,7 @@ pub struct ZooKeeperChecker {
 /// What a server has said of itself.
 #[derive(Clone, Debug, Default)]
 struct ServerHistory {
-    log: SortedMap<u64, LogEntry>,
+    log: BTreeMap<u64, LogEntry>,
     /// The place of the last committed change.
     commit: u64,
     /// The place up to which the log has been checked. Unlike `commit`, it survives a restart.

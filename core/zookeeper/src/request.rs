@@ -1,9 +1,10 @@
 //! What clients ask their server, and what they hear.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
 
 use glassraft_base::RequestId;
-use glassraft_collections::SortedSet;
 
 use super::ids::{SessionId, Zxid};
 use super::tree::{Path, Stat};
@@ -159,13 +160,13 @@ pub(crate) struct Socket {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WatchList {
     /// On the data of nodes.
-    pub(super) data: SortedSet<Path>,
+    pub(super) data: BTreeSet<Path>,
     /// On nodes that did not exist.
-    pub(super) exists: SortedSet<Path>,
+    pub(super) exists: BTreeSet<Path>,
     /// On lists of children.
-    pub(super) children: SortedSet<Path>,
+    pub(super) children: BTreeSet<Path>,
     /// Those of `addWatch`.
-    pub(super) lasting: SortedSet<(Path, WatchMode)>,
+    pub(super) lasting: BTreeSet<(Path, WatchMode)>,
 }
 
 /// What a client sends to a server.

@@ -1,6 +1,7 @@
 //! The watches of the clients that are connected to a server.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
+
 use imbl::OrdMap;
 
 use super::ids::SessionId;
@@ -78,9 +79,9 @@ impl Watches {
     }
 
     /// The sessions that hear of an event. Their usual watches are spent. Each hears of it once.
-    pub(super) fn fire(&mut self, (event, path): &Fired) -> SortedSet<SessionId> {
+    pub(super) fn fire(&mut self, (event, path): &Fired) -> BTreeSet<SessionId> {
         let is_about_children = *event == WatchEvent::NodeChildrenChanged;
-        let mut heard = SortedSet::new();
+        let mut heard = BTreeSet::new();
         if !is_about_children {
             heard.extend(take(&mut self.data, path, false));
         }
@@ -92,9 +93,8 @@ impl Watches {
 
     /// The number of sessions with watches on data, and the number of paths that they watch.
     pub(super) fn summary(&self) -> (usize, usize) {
-        let watched: SortedSet<&Path> = self.on_data().map(|(path, ..)| path).collect();
-        let sessions: SortedSet<SessionId> =
-            self.on_data().map(|(_, session, _)| session).collect();
+        let watched: BTreeSet<&Path> = self.on_data().map(|(path, ..)| path).collect();
+        let sessions: BTreeSet<SessionId> = self.on_data().map(|(_, session, _)| session).collect();
         (sessions.len(), watched.len())
     }
 }

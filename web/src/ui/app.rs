@@ -22,7 +22,6 @@ use crate::ui::drawer::Drawer;
 use crate::ui::exam::ExamPage;
 use crate::ui::experiment::{ExperimentPage, TrialBar};
 use crate::ui::explore::ExplorePage;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::learn::{LearnPage, StorageWarning};
 use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;

@@ -6,7 +6,6 @@ use crate::browser;
 use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::lessons::LessonPanel;
 use crate::ui::rules::{RuleLine, RulesPanel};
 use crate::ui::tasks::TaskPanel;

@@ -2,18 +2,17 @@
 
 use std::any::Any;
 use std::cell::RefCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use glassraft_collections::SortedMap;
 use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts;
-use crate::ui::hooks::{UseStateHandle, use_state_eq};
 use crate::ui::widgets::PtrEq;
 
 /// The context that holds these values by name.
-pub(super) type Kept = PtrEq<RefCell<SortedMap<&'static str, Box<dyn Any>>>>;
+pub(super) type Kept = PtrEq<RefCell<BTreeMap<&'static str, Box<dyn Any>>>>;
 
 /// Keeps a value, and returns the one that was kept under this name before.
 pub(super) fn exchange<T: 'static>(kept: &Kept, name: &'static str, value: T) -> Option<T> {

@@ -11,7 +11,6 @@ use crate::model::Prompt;
 use crate::session::{SessionCommand, Store, Turn, View, use_store, use_view};
 use crate::texts::{self, keys, lecture, quick_actions};
 use crate::ui::actions::{is_cut, paused_node};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{key_button, key_hint};
 use crate::words;
 

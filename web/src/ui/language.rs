@@ -1,6 +1,7 @@
 //! The choice of the language, and the parts of the page that follow it.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
+
 use wasm_bindgen_futures::spawn_local;
 use yew::html::ChildrenProps;
 use yew::prelude::*;
@@ -61,7 +62,7 @@ pub(super) fn LanguageField(props: &LanguageFieldProps) -> Html {
 #[component]
 pub(super) fn InLanguage(props: &ChildrenProps) -> Html {
     let language = use_view(|view| view.language);
-    let context: Kept = PtrEq(use_mut_ref(SortedMap::new));
+    let context: Kept = PtrEq(use_mut_ref(BTreeMap::new));
     html! {
         <ContextProvider<Kept> {context}><Keyed key={language}>{ props.children.clone() }</Keyed></ContextProvider<Kept>>
     }

@@ -32,7 +32,6 @@ mod form;
 mod futures;
 mod header;
 mod help;
-mod hooks;
 mod inspected;
 mod kept;
 mod key_line;

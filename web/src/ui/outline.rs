@@ -6,7 +6,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::video::LectureHandout;
 use crate::ui::widgets::{Button, CopyButton, DialogContentProps, phrase_html};
 use crate::words;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::rules::RulesPanel;
 
 /// One line that opens the rules. They are drawn only while it is open. The panel keeps this state, so that they stay

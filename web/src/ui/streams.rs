@@ -1,10 +1,10 @@
 //! The tables of leases and watches.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::{WatchCreateRequest, prefix_range_end};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_run::{Frame, LeaseTimer};
 use yew::prelude::*;
 
@@ -32,8 +32,8 @@ struct Lease {
     kept_alive_at: Vec<String>,
 }
 
-fn leases(frame: &Frame) -> SortedMap<i64, Lease> {
-    let mut leases: SortedMap<i64, Lease> = SortedMap::new();
+fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
+    let mut leases: BTreeMap<i64, Lease> = BTreeMap::new();
     if let Some(leader) = frame.leader() {
         for (id, timer) in leader.lease_timers.iter() {
             leases.entry(id).or_default().timer = Some(*timer);

@@ -1,6 +1,7 @@
 //! The columns and arrows of the sequence diagram around a line.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
+
 use glassraft_diagnosis::{Event, Request, Test, What};
 
 use crate::moment::{Arrow, Column, Role, Sign, Tone};
@@ -87,7 +88,7 @@ fn arrows(test: &Test, steps: &Steps, events: &[&Event]) -> Vec<Arrow> {
             previous,
         })
     };
-    let calls: SortedSet<usize> = events.iter().copied().filter_map(call_of).collect();
+    let calls: BTreeSet<usize> = events.iter().copied().filter_map(call_of).collect();
     let mut all = Vec::new();
     for position in calls {
         let (call, fate) = (&test.calls[position], steps.fates[position]);

@@ -1,6 +1,5 @@
 //! The findings of a test, in the order of the panel.
 
-use glassraft_collections::DynSort as _;
 use glassraft_diagnosis::{self as diagnosis, Verdict};
 
 use crate::moment::{Finding, Section};
@@ -12,7 +11,7 @@ pub(crate) fn findings(verdict: &Verdict) -> Vec<Finding> {
         _ => None,
     };
     let mut observed: Vec<_> = verdict.observations.iter().collect();
-    observed.sort_dyn_by_key(|it| !likeliest.is_some_and(|first| std::ptr::eq(first, *it)));
+    observed.sort_by_key(|it| !likeliest.is_some_and(|first| std::ptr::eq(first, *it)));
     let observations = observed.iter().enumerate().map(|(place, it)| Finding {
         line: it.line,
         section: if place == 0 {

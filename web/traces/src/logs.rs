@@ -1,6 +1,7 @@
 //! The table of logs at a line. Of long logs, it keeps the columns that matter most.
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
+
 use glassraft_diagnosis::{EntryId, Event, Index, NodeState, Request, Test, What};
 
 use crate::moment::{Cell, Role, Row};
@@ -18,7 +19,7 @@ pub(crate) fn logs(test: &Test, line: u32, room: usize) -> (Vec<Option<Index>>, 
         _ => None,
     });
     let mut ends: Vec<Index> = nodes.iter().map(last_index).collect();
-    ends.sort_dyn_by(|one, other| other.cmp(one));
+    ends.sort_by(|one, other| other.cmp(one));
     let of_event = named
         .into_iter()
         .chain(previous)
@@ -75,7 +76,7 @@ fn first_conflict(nodes: &[NodeState]) -> Option<Index> {
 
 /// The columns for the indexes up to `last`: the wanted ones in their order, and then their neighbours while there is room.
 fn chosen(wanted: &[Index], last: Index, room: usize) -> Vec<Option<Index>> {
-    let mut kept = SortedSet::new();
+    let mut kept = BTreeSet::new();
     for distance in 0..=room as Index {
         let near = wanted
             .iter()
@@ -90,7 +91,7 @@ fn chosen(wanted: &[Index], last: Index, room: usize) -> Vec<Option<Index>> {
 }
 
 /// One column for each stretch between the kept indexes. A stretch of one index needs no folding.
-fn folded(kept: &SortedSet<Index>, last: Index) -> Vec<Option<Index>> {
+fn folded(kept: &BTreeSet<Index>, last: Index) -> Vec<Option<Index>> {
     let (mut columns, mut next) = (Vec::new(), 1);
     for index in kept.iter().copied().chain([last + 1]) {
         if index > next {

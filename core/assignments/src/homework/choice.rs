@@ -1,8 +1,8 @@
 //! Finds the task of a class in its links.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_lessons::task::{Task, TaskSource};
 
 use super::Student;
@@ -22,7 +22,7 @@ pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), S
     if 2 * links.clone().filter(|link| is_of_assignment(link)).count() > total {
         return Err(ASSIGNMENT.to_owned());
     }
-    let mut counts = SortedMap::<&str, usize>::new();
+    let mut counts = BTreeMap::<&str, usize>::new();
     for link in links {
         *counts
             .entry(link.split('&').next().unwrap_or_default())
@@ -30,7 +30,7 @@ pub(super) fn most_named(students: &[Student]) -> Result<(TaskSource, String), S
     }
     let mut groups: Vec<(TaskSource, u32, usize)> = Vec::new();
     let mut named: Vec<(&str, usize)> = counts.into_iter().collect();
-    named.sort_dyn_by_key(|(_, count)| Reverse(*count));
+    named.sort_by_key(|(_, count)| Reverse(*count));
     for (fragment, count) in named {
         if let Some(Ok((source, _))) = TaskSource::from_fragment(fragment)
             && let Ok(rules) = Task::parse(source.text()).map(|task| task.rules_digest())

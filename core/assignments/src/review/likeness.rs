@@ -1,10 +1,10 @@
 //! Finds runs that are equal or begin alike, to the microsecond.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
 
 use glassraft_base::{Behaviour, Micros};
-use glassraft_collections::SortedMap;
 use glassraft_lessons::task::Judge;
 use glassraft_run::Recording;
 use glassraft_share::link;
@@ -66,9 +66,9 @@ type Step = (u64, usize, Micros, String);
 #[derive(Debug, Default)]
 pub struct SeenRuns {
     model: Option<String>,
-    whole: SortedMap<String, Rc<Person>>,
+    whole: BTreeMap<String, Rc<Person>>,
     /// Each step has a number, from 1.
-    beginnings: SortedMap<Step, (usize, Rc<Person>)>,
+    beginnings: BTreeMap<Step, (usize, Rc<Person>)>,
 }
 
 impl SeenRuns {

@@ -1,7 +1,5 @@
 //! Compares the names and numbers by which students are known.
 
-use glassraft_collections::DynSort as _;
-
 use super::accents::{transliterated, without_accents};
 
 /// The longest name or number of a student. A student cannot type more, and a longer one in a teacher's table is
@@ -50,7 +48,7 @@ impl Name {
     #[must_use]
     pub fn key(&self) -> String {
         let mut sorted = self.words.clone();
-        sorted.sort_dyn();
+        sorted.sort();
         sorted.join(" ")
     }
 

@@ -4,7 +4,6 @@
 use std::cmp::Ordering;
 
 use glassraft_base::etcd_api::{Permission, PermissionType};
-use glassraft_collections::DynSort as _;
 
 use super::{AuthStore, User};
 
@@ -68,7 +67,7 @@ impl AuthStore {
         if range_end.is_empty() {
             return !granted.is_empty();
         }
-        granted.sort_dyn_by(|a, b| compare(&a.begin, &b.begin));
+        granted.sort_by(|a, b| compare(&a.begin, &b.begin));
         covers(&granted, &requested)
     }
 }

@@ -1,9 +1,9 @@
 //! Reads the buckets of a file, which may be damaged. Keys and values share the memory of the file.
 
+use std::collections::BTreeSet;
 use std::fmt;
 
 use bytes::Bytes;
-use glassraft_collections::SortedSet;
 use sha2::{Digest as _, Sha256};
 
 use super::layout::{
@@ -240,7 +240,7 @@ impl Database {
         mut waiting: Vec<usize>,
         mut visit: impl FnMut(Vec<Pair>),
     ) -> Result<usize, FileError> {
-        let (order, mut seen) = (self.order, SortedSet::new());
+        let (order, mut seen) = (self.order, BTreeSet::new());
         while let Some(id) = waiting.pop() {
             let damaged = FileError::Page(id);
             let page = self.page(id).ok_or(damaged)?;

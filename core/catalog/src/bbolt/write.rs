@@ -1,7 +1,6 @@
 //! Writes a new file, with full pages and no free ones.
 
 use bytes::{BufMut as _, Bytes};
-use glassraft_collections::DynSort as _;
 use sha2::{Digest as _, Sha256};
 
 use super::layout::{
@@ -69,7 +68,7 @@ fn add_page(file: &mut Vec<u8>, kind: u16, elements: usize, content: &[u8]) -> u
 
 /// Adds the leaves, and then each level of branches. Returns the page of the root.
 fn add_tree(file: &mut Vec<u8>, mut pairs: Vec<Pair>, flags: u32) -> u64 {
-    pairs.sort_dyn();
+    pairs.sort();
     let mut level = add_level(file, LEAF, &pairs, |element, place, distance| {
         let (key, value) = &pairs[place];
         for field in [flags, distance, size(key.len()), size(value.len())] {

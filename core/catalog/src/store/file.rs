@@ -1,11 +1,12 @@
 //! A store in the buckets of etcd's database file (`server/storage/schema/`, `server/storage/mvcc/revision.go`).
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use bytes::{Buf as _, Bytes};
 use prost::Message;
 
 use crate::bbolt::{self, Database, FileError, Pair};
 use glassraft_base::etcd_api::{CLUSTER_VERSION, KeyValue, Permission, Revision};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 use super::super::auth::{FIRST_REVISION, Role, User};
 use super::snapshot::{CatalogSnapshot, LeaseRecord, MAX_REVISION, VersionRecord};
@@ -151,7 +152,7 @@ impl Catalog {
     pub fn from_file(file: Bytes) -> Result<StoredCatalog, FileError> {
         let database = Database::open(file)?;
         let pairs = |name| database.bucket(name).map(Option::unwrap_or_default);
-        let meta = SortedMap::from_iter(pairs(META)?);
+        let meta = BTreeMap::from_iter(pairs(META)?);
         let compactions = COMPACTIONS
             .iter()
             .filter_map(|name| revision_of(meta.get(name.as_bytes())?));
@@ -162,9 +163,9 @@ impl Catalog {
         let versions = database.bucket(KEYS)?.ok_or(FileError::Bucket(KEYS))?;
         let newest = versions.last().and_then(|(key, _)| revision_of(key));
         let mut leases: Vec<LeaseRecord> = records(LEASES, pairs(LEASES)?)?;
-        leases.sort_dyn_by_key(|lease| lease.id);
+        leases.sort_by_key(|lease| lease.id);
         let alarms = pairs(ALARMS)?.into_iter().map(|(key, value)| (value, key));
-        let auth = SortedMap::from_iter(pairs(AUTH)?);
+        let auth = BTreeMap::from_iter(pairs(AUTH)?);
         let users = by_name(records(USERS, pairs(USERS)?)?, user, |it| &it.name);
         let had_auth = auth
             .get(AUTH_ENABLED.as_bytes())
@@ -232,7 +233,7 @@ fn changes(
     compacted: i64,
     leases: &[LeaseRecord],
 ) -> Option<Vec<VersionRecord>> {
-    let (mut kept, mut replaced) = (Vec::new(), SortedSet::new());
+    let (mut kept, mut replaced) = (Vec::new(), BTreeSet::new());
     for (key, value) in versions.into_iter().rev() {
         let (revision, deleted) = (
             revision_of(&key)?,
@@ -282,7 +283,7 @@ fn role(record: RoleRecord) -> Role {
 
 /// Converts records, and sorts them again, because escaping a name can change its place.
 fn by_name<R, T>(stored: Vec<R>, convert: fn(R) -> T, name: fn(&T) -> &String) -> Vec<T> {
-    let mut sorted = SortedMap::new();
+    let mut sorted = BTreeMap::new();
     for item in stored.into_iter().map(convert) {
         sorted.insert(name(&item).clone(), item);
     }

@@ -1,11 +1,11 @@
 //! A store as the bytes of a snapshot.
 
+use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use prost::Message;
 
 use glassraft_base::etcd_api::{AlarmMember, KeyValue, Revision, Version};
-use glassraft_collections::{DynSort as _, SortedSet};
 
 use super::super::auth::{AuthStore, FIRST_REVISION, Role, User};
 use super::super::lease::MAX_LEASE_TTL_S;
@@ -73,9 +73,9 @@ impl Catalog {
     /// Encodes the store as if it was compacted, and had only these of its keys. It keeps the leases that they need.
     #[doc(hidden)]
     pub fn encode_with(&self, mut newest: Vec<Version>) -> Vec<u8> {
-        newest.sort_dyn_by_key(Version::revision);
+        newest.sort_by_key(Version::revision);
         let mut image = self.image_of(newest.iter());
-        let needed: SortedSet<i64> = newest.iter().map(|version| version.kv.lease).collect();
+        let needed: BTreeSet<i64> = newest.iter().map(|version| version.kv.lease).collect();
         image.leases.retain(|lease| needed.contains(&lease.id));
         image.after_compacted = self.revision() - NEVER_COMPACTED;
         image.encode_to_vec()

@@ -1,10 +1,11 @@
 //! The flags of `etcd`, which `ETCD_*` variables can set too (`etcdmain/config.go`).
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeOptions;
 use glassraft_base::etcd_api::parse_urls;
 use glassraft_base::go::{Flag, read_flag};
 use glassraft_base::stdio::displayed;
-use glassraft_collections::SortedMap;
 use glassraft_world::validate_options;
 
 use crate::etcdctl::{named_members, parse_bool, parse_duration_us};
@@ -89,7 +90,7 @@ pub(super) fn help() -> String {
 /// The flags of one start. A service has none, and starts as it did before.
 #[derive(Debug, Default)]
 pub(super) struct Flags {
-    values: SortedMap<&'static str, String>,
+    values: BTreeMap<&'static str, String>,
     /// The members in `--initial-cluster`.
     pub(super) cluster: Vec<NamedMember>,
 }

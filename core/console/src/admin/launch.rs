@@ -5,7 +5,6 @@
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, member_id_with_token, parse_urls};
-use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::Member;
 use glassraft_world::NewCluster;
 
@@ -168,7 +167,7 @@ impl Launch<'_, '_> {
             return Ok(flags.get("name").is_some());
         }
         let mut listed = machines.founders(&flags.cluster)?;
-        listed.sort_dyn();
+        listed.sort();
         Ok(machines
             .run
             .member(node)
@@ -287,7 +286,7 @@ impl Launch<'_, '_> {
         for (other, member) in members.iter().zip(&flags.cluster) {
             machines.show_peer_urls(*other, &member.urls);
         }
-        members.sort_dyn();
+        members.sort();
         Ok((members, token))
     }
 

@@ -3,7 +3,6 @@
 use std::fmt::Display;
 
 use glassraft_base::stdio::CommandOutput;
-use glassraft_collections::DynSort as _;
 
 use super::commands::{CommandSpec, Tool};
 use super::exit::{BAD_ARGS, ERROR};
@@ -204,7 +203,7 @@ fn unknown_command(tool: Tool, name: &str) -> CommandOutput {
     let tool_name = tool.name();
     let mut error = format!("Error: unknown command {shown} for \"{tool_name}\"\n");
     let mut similar = similar_commands(tool, name);
-    similar.sort_dyn_by_key(|command| {
+    similar.sort_by_key(|command| {
         let place = SUGGESTION_ORDER.iter().position(|known| known == command);
         place.unwrap_or(SUGGESTION_ORDER.len())
     });

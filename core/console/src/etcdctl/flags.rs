@@ -1,11 +1,11 @@
 //! Flags, parsed as by the `pflag` package that etcdctl uses.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use crate::shell::variables::Variables;
 use glassraft_base::Micros;
 use glassraft_base::stdio::CommandOutput;
-use glassraft_collections::SortedMap;
 
 use super::exit::ERROR;
 use super::go::strconv::{parse_bool, parse_int, quote};
@@ -165,7 +165,7 @@ impl fmt::Display for FlagError {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FlagSet {
     /// Each value has passed `Flag::check`.
-    values: SortedMap<&'static str, String>,
+    values: BTreeMap<&'static str, String>,
     pub(crate) arguments: Vec<String>,
 }
 

@@ -2,8 +2,6 @@
 
 use std::fmt::Write as _;
 
-use glassraft_collections::DynSort as _;
-
 use super::commands::{CommandSpec, Tool};
 use super::flags::{Flag, HELP, Kind};
 
@@ -172,7 +170,7 @@ fn flags(flags: impl Iterator<Item = &'static Flag>, help: Option<&str>) -> Stri
         .map(|flag| (flag, flag.usage))
         .chain(help.map(|help| (&HELP, help)))
         .collect();
-    flags.sort_dyn_by_key(|(flag, _)| flag.name);
+    flags.sort_by_key(|(flag, _)| flag.name);
     let width = flags
         .iter()
         .map(|(flag, _)| spelled(flag).len())

@@ -11,7 +11,6 @@ use glassraft_base::etcd_api::{
 };
 use glassraft_base::stdio::{CommandOutput, OutputLine};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::HEALTH_INTERVAL_US;
 use glassraft_run::Run;
 use glassraft_world::Action;
@@ -180,7 +179,7 @@ pub(crate) fn unhealthy_reason(run: &Run, on: NodeId) -> String {
             None => missing.push(*voter),
         }
     }
-    connected.sort_dyn();
+    connected.sort();
     // With this node, they are a majority even after one more has joined.
     let needed = voters.len().div_ceil(2);
     let Some(since) = connected.get(needed.saturating_sub(1)) else {

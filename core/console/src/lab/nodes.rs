@@ -2,7 +2,6 @@
 
 use crate::notation;
 use glassraft_base::{BrokenRule, NodeId, NodeOptions, ReadMode};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::RuleChange;
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
 use glassraft_world::{Action, ClockChange, DiskChange, LinkChange, ProgramAction, TimeoutRange};
@@ -210,7 +209,7 @@ pub(crate) fn restore(args: &mut Arguments<'_>) -> LabResult {
         let message = "no node is down; only stopped nodes can be restored";
         return Err(LabError::failed(message));
     }
-    nodes.sort_dyn();
+    nodes.sort();
     Ok(LabCommand::Restore { file, nodes })
 }
 

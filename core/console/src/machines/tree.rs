@@ -3,10 +3,11 @@
 //! All machines share the console's files, so a snapshot never has to be copied. The rest belongs to one machine, but a
 //! data directory whose path no other machine uses can be reached from every prompt.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
 
 use glassraft_base::NodeId;
-use glassraft_collections::SortedSet;
 use glassraft_world::MAX_NODES;
 
 use super::directories::USUAL;
@@ -130,7 +131,7 @@ impl Machines<'_> {
     }
 
     /// The names in a folder; `None` if nothing is at that path.
-    pub(crate) fn children(&self, folder: &str) -> Option<SortedSet<String>> {
+    pub(crate) fn children(&self, folder: &str) -> Option<BTreeSet<String>> {
         let mut paths = Vec::from(FOLDERS.map(str::to_owned));
         for item in self.items("") {
             if item.is_data() {

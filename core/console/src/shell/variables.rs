@@ -3,10 +3,10 @@
 //! `$NAME` and `${NAME}` stand for their values. A `$` before anything else stays as it is, so that a value may contain
 //! one without quotes.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::stdio::CommandOutput;
-use glassraft_collections::SortedMap;
 
 /// The maximum number of variables of a shell.
 const MAX_VARIABLES: usize = 1_000;
@@ -16,7 +16,7 @@ const MAX_VALUE_BYTES: usize = 64 * 1024;
 
 /// The variables, which the prompts of all nodes share.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Variables(SortedMap<String, Variable>);
+pub(crate) struct Variables(BTreeMap<String, Variable>);
 
 #[derive(Clone, Debug)]
 struct Variable {

@@ -1,11 +1,12 @@
 //! The commands about services, nodes, members and servers.
 
+use std::collections::BTreeMap;
+
 use serde::Deserialize;
 
 use crate::http::{NodeHealth, Peers, Request, to_json};
 use crate::state::{NodeEntry, Service};
 use glassraft_base::NodeId;
-use glassraft_collections::{DynSort as _, SortedMap};
 
 use super::command::{Command, Printed};
 use super::flags::Flags;
@@ -164,13 +165,13 @@ fn list_services(words: &[String], beside: NodeId) -> Result<Command, String> {
 }
 
 /// The tags of each service.
-type Tags = SortedMap<String, Vec<String>>;
+type Tags = BTreeMap<String, Vec<String>>;
 
 /// The services of a node (`/v1/catalog/node/NAME`).
 #[derive(Deserialize)]
 #[serde(rename_all = "PascalCase")]
 struct NodeServices {
-    services: SortedMap<String, Service>,
+    services: BTreeMap<String, Service>,
 }
 
 impl NodeServices {
@@ -191,7 +192,7 @@ fn services_text(services: Tags, shows_tags: bool) -> String {
     }
     let width = services.keys().map(String::len).max().unwrap_or(0) + 6;
     let lines = services.into_iter().map(|(name, mut tags)| {
-        tags.sort_dyn();
+        tags.sort();
         if shows_tags {
             format!("{name:width$}{}", tags.join(","))
                 .trim_end()

@@ -1,9 +1,10 @@
 //! Options in the notation of Go's `flag` package: `-name`, `-name=value` or `-name value`.
 
+use std::collections::BTreeMap;
+
 use crate::address;
 use glassraft_base::NodeId;
 use glassraft_base::go::{Flag, read_flag};
-use glassraft_collections::SortedMap;
 
 /// The options of all commands that have a value.
 const COMMON: [&str; 3] = ["http-addr", "token", "datacenter"];
@@ -11,7 +12,7 @@ const COMMON: [&str; 3] = ["http-addr", "token", "datacenter"];
 /// A command line: options, then arguments.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flags {
-    values: SortedMap<String, Vec<String>>,
+    values: BTreeMap<String, Vec<String>>,
     pub(super) arguments: Vec<String>,
 }
 

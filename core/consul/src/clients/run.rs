@@ -1,13 +1,12 @@
 //! Running programs: their requests, responses and ends.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::Consul;
 use crate::INFO;
 use crate::call::CallId;
 use crate::http::{Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_world::{
     Environment, EventId, Node, Outcome, ProgramEvent, ProgramHandler, ScheduledEvent, World,
 };
@@ -78,7 +77,7 @@ pub(super) fn launch(
     };
     let process = Process {
         client,
-        calls: SortedMap::new(),
+        calls: BTreeMap::new(),
         calls_made: 0,
         responses: VecDeque::new(),
         task,

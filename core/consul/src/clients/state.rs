@@ -1,11 +1,10 @@
 //! The state of all clients.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::call::CallId;
 use crate::http::Request;
 use glassraft_base::RequestId;
-use glassraft_collections::SortedMap;
 use glassraft_world::EventId;
 
 use super::task::{CallResult, Purpose, Task};
@@ -16,7 +15,7 @@ pub(crate) struct Process {
     /// The number of the workload's client that runs it.
     pub(super) client: Option<u32>,
     /// The requests without a response, by number.
-    pub(super) calls: SortedMap<u32, Purpose>,
+    pub(super) calls: BTreeMap<u32, Purpose>,
     pub(super) calls_made: u32,
     /// The responses that it has not read, with the events that brought them.
     pub(super) responses: VecDeque<(Purpose, CallResult, Option<EventId>)>,

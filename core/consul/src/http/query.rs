@@ -1,8 +1,8 @@
 //! The responses to reads, from one state.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use glassraft_collections::{DynSort as _, SortedMap};
 use serde::Serialize;
 
 use crate::call::Query;
@@ -16,7 +16,7 @@ use super::response::Response;
 #[serde(rename_all = "PascalCase")]
 struct NodeServices<'a> {
     node: &'a NodeEntry,
-    services: SortedMap<&'a str, &'a Service>,
+    services: BTreeMap<&'a str, &'a Service>,
 }
 
 /// Answers a query from a state, with the index for the next blocking query.
@@ -117,11 +117,11 @@ fn catalog_response(query: &Query, state: &State) -> String {
             to_json(&node)
         }
         Query::Services => {
-            let mut services: SortedMap<&str, Vec<&str>> = SortedMap::new();
+            let mut services: BTreeMap<&str, Vec<&str>> = BTreeMap::new();
             for service in catalog.services.values() {
                 let tags = services.entry(&service.service).or_default();
                 tags.extend(service.tags.iter().map(String::as_str));
-                tags.sort_dyn();
+                tags.sort();
                 tags.dedup();
             }
             to_json(&services)

@@ -128,7 +128,9 @@ impl Server {
         let reads: Vec<ForwardedCall> = self
             .calls
             .forwarded
-            .take_values_if(|call| there(call) && is_read(call));
+            .extract_if(.., |_, call| there(call) && is_read(call))
+            .map(|(_, call)| call)
+            .collect();
         for forwarded in reads {
             self.hold(forwarded, effects);
         }
@@ -277,7 +279,9 @@ impl Server {
         let lost: Vec<ForwardedCall> = self
             .calls
             .forwarded
-            .take_values_if(|call| call.until_ms <= now_ms);
+            .extract_if(.., |_, call| call.until_ms <= now_ms)
+            .map(|(_, call)| call)
+            .collect();
         for call in lost {
             let problem = if call.is_closed {
                 "rpc error making call: EOF"

@@ -7,7 +7,7 @@
 //! without contact to a majority. A server that was cut off returns with a newer term, which ends the
 //! leadership of another once more: there is no pre-vote in this version.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use raft::eraftpb::{Message, MessageType};
@@ -21,7 +21,6 @@ use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::etcd_api::Changes;
 use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role, TimerKind};
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_world::raft_log::{Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot};
 use glassraft_world::{DurableState, NodeEvent, notes_of_outgoing};
 
@@ -92,7 +91,7 @@ impl Server {
             writes: VecDeque::new(),
             last_update: 0,
             received: None,
-            lock_delays: SortedMap::new(),
+            lock_delays: BTreeMap::new(),
             leadership: None,
             unreachable: None,
             calls: Calls {
@@ -155,7 +154,7 @@ impl Server {
             .flat_map(|leadership| leadership.contacts.values())
             .copied()
             .collect();
-        contacts.sort_dyn_by(|one, other| other.cmp(one));
+        contacts.sort_by(|one, other| other.cmp(one));
         // With the leader itself, these are a majority.
         let needed = usize::from(self.nodes) / 2;
         let oldest = needed.checked_sub(1).and_then(|last| contacts.get(last));
@@ -369,7 +368,7 @@ impl Server {
     /// Sends messages by ascending receiver. The library visits its peers in hash order, which differs
     /// between 32 and 64 bits.
     fn send_all(&mut self, mut messages: Vec<Message>, effects: &mut Effects<'_>) {
-        messages.sort_dyn_by_key(|message| message.to);
+        messages.sort_by_key(|message| message.to);
         for mut message in messages {
             self.make_vote_plain(&mut message);
             let is_snapshot = message.get_msg_type() == MessageType::MsgSnapshot;

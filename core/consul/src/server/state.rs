@@ -1,6 +1,6 @@
 //! The state of a running server. A crash loses all of it but the log and the agent's files.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use crate::agent::Agent;
@@ -10,7 +10,6 @@ use crate::message::Body;
 use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::{Behaviour, NodeId, Role};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::Deadlines;
 
 use super::raft_node::RaftNode;
@@ -39,7 +38,7 @@ pub(crate) struct Server {
     /// The last index of the newest snapshot, durable or not.
     pub(crate) snapshot_index: u64,
     /// The keys that cannot be locked yet, and until when.
-    pub(crate) lock_delays: SortedMap<Rc<str>, u64>,
+    pub(crate) lock_delays: BTreeMap<Rc<str>, u64>,
     /// `None` unless the server leads.
     pub(crate) leadership: Option<Leadership>,
     /// A server that has refused a connection and has not been heard since.
@@ -70,11 +69,11 @@ pub(crate) struct Calls {
     /// Those that wait for a leader.
     pub(crate) held: Vec<HeldCall>,
     /// Those that another server has, by number.
-    pub(crate) forwarded: SortedMap<u64, ForwardedCall>,
+    pub(crate) forwarded: BTreeMap<u64, ForwardedCall>,
     /// The number of the last call that was passed on.
     pub(crate) sent: u64,
     /// The last calls of other servers. A connection delivers nothing twice, but a user can.
-    pub(crate) received: SortedSet<(u64, NodeId)>,
+    pub(crate) received: BTreeSet<(u64, NodeId)>,
     /// The blocking queries that wait for a change.
     pub(crate) blocked: Vec<OpenRead>,
 }
@@ -86,15 +85,15 @@ pub(crate) struct Leadership {
     pub(crate) is_ready: bool,
     pub(crate) heartbeat_at_ms: u64,
     /// When each follower last answered.
-    pub(crate) contacts: SortedMap<NodeId, u64>,
+    pub(crate) contacts: BTreeMap<NodeId, u64>,
     /// When each session with a TTL ends, unless it is renewed.
     pub(crate) sessions: Deadlines<Rc<str>>,
     /// The writes that are not committed, by index.
-    pub(crate) writes: SortedMap<u64, Caller>,
+    pub(crate) writes: BTreeMap<u64, Caller>,
     /// The number of checks whether it still leads.
     pub(crate) checks: u64,
     /// The reads that wait for such a check.
-    pub(crate) unchecked: SortedMap<u64, OpenRead>,
+    pub(crate) unchecked: BTreeMap<u64, OpenRead>,
 }
 
 /// Who gets the response to a call.

@@ -1,6 +1,6 @@
 //! Checks what leaders commit and what nodes apply.
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
 
 use super::state::{Acknowledged, Answer, Claim, Judge, nodes_text};
 use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
@@ -41,7 +41,7 @@ impl Judge<'_> {
                 .map(|(_, acknowledged)| acknowledged)
         };
         let reached = |mut indexes: Vec<Index>, holders: usize| {
-            indexes.sort_dyn_by(|a, b| b.cmp(a));
+            indexes.sort_by(|a, b| b.cmp(a));
             holders
                 .checked_sub(2)
                 .and_then(|at| indexes.get(at).copied())
@@ -138,7 +138,7 @@ impl Judge<'_> {
             .get(&(term, node))
             .into_iter()
             .flat_map(|of| &of.arrived);
-        let holders: SortedSet<_> = arrived
+        let holders: BTreeSet<_> = arrived
             .filter(|(other, of)| **other != node && of.any >= index)
             .map(|(other, _)| *other)
             .collect();

@@ -1,6 +1,6 @@
 //! Checks candidacies, votes and the majorities of leaders.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use super::node::{Handler, Vote};
 use super::state::{Answer, Judge, nodes_text};
@@ -217,7 +217,7 @@ impl Judge<'_> {
     }
 
     /// The candidate, and the nodes whose votes have reached it.
-    pub(super) fn voters(&self, node: usize, term: Term) -> SortedSet<usize> {
+    pub(super) fn voters(&self, node: usize, term: Term) -> BTreeSet<usize> {
         let votes = self
             .reigns
             .get(&term)

@@ -1,6 +1,6 @@
 //! What the events so far prove about one node, and what they leave possible.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::entries::{CommandId, EntryId, Index, Term};
 use crate::saved::SavedLog;
@@ -57,14 +57,14 @@ pub(super) struct VoteDoubt {
 pub(super) struct LogDoubt {
     pub(super) line: u32,
     /// The entries that it has removed, and the one before them.
-    pub(super) old: SortedMap<Index, Term>,
+    pub(super) old: BTreeMap<Index, Term>,
     pub(super) first_lost: Option<Index>,
     /// The first entry that it has put where no leader has it.
     pub(super) misplaced: Option<EntryId>,
     /// The requests that may justify it.
     pub(super) calls: Vec<Option<usize>>,
     /// Requests that were handled earlier, but whose effect may not have been saved until now.
-    pub(super) earlier_calls: SortedSet<usize>,
+    pub(super) earlier_calls: BTreeSet<usize>,
     pub(super) covered_before: Index,
     pub(super) is_first_save: bool,
 }
@@ -81,21 +81,21 @@ pub(crate) struct Node {
     /// The value of `durable` at the last crash.
     pub(super) before_crash: Option<Stated>,
     /// Its first vote in each term.
-    pub(super) votes: SortedMap<Term, Vote>,
+    pub(super) votes: BTreeMap<Term, Vote>,
     /// The term and the candidate of its latest vote, which may be a second one.
     pub(crate) last_vote: Option<(Term, usize)>,
     /// The term in which it last stood or led in this life, unless it has since followed another node.
     pub(crate) active_in: Option<Term>,
 
     /// For each term, the highest index with it that the node may have stored.
-    pub(super) may_have: SortedMap<Term, Index>,
-    pub(super) stood_in: SortedSet<Term>,
+    pub(super) may_have: BTreeMap<Term, Index>,
+    pub(super) stood_in: BTreeSet<Term>,
     /// A log that it certainly has, with the term of the leader that it came from.
     pub(crate) has: Option<(EntryId, Term)>,
     /// The highest term of a leader whose request it has received, and the latest sent of these requests.
     pub(super) latest_request: Option<(Term, usize)>,
     /// The end of the latest snapshot that it has received, and that request.
-    pub(super) snapshots: SortedMap<Index, usize>,
+    pub(super) snapshots: BTreeMap<Index, usize>,
     /// The highest index that it has been told is committed.
     pub(super) told_commit: Index,
     /// Whether a request that was not recorded may have changed its log.
@@ -109,7 +109,7 @@ pub(crate) struct Node {
     pub(super) vote_doubt: Option<VoteDoubt>,
     pub(super) log_doubts: Vec<LogDoubt>,
     /// The requests since its last save that do not match the saved log. It may have deleted entries for them.
-    pub(super) mismatches: SortedSet<usize>,
+    pub(super) mismatches: BTreeSet<usize>,
 
     /// The last index that it has applied in this life.
     pub(crate) applied: Option<Index>,

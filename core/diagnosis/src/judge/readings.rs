@@ -1,6 +1,6 @@
 //! Keeps the findings on which all readings of a lab's values agree.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use super::state::Judge;
 use crate::saved::{Interpretation, VotePlace};
@@ -12,7 +12,7 @@ impl Judge<'_> {
         let readings = &self.test.layout.readings;
         let key = |of: &Departure| (of.line, of.node, of.rule);
         let findings = |of: &Verdict| {
-            let departures: SortedSet<_> = of.departures.iter().map(key).collect();
+            let departures: BTreeSet<_> = of.departures.iter().map(key).collect();
             (departures, of.violation.as_ref().map(|first| first.line))
         };
         let (own, mut common) = (findings(&self.verdict), self.reading);
@@ -53,7 +53,7 @@ impl Judge<'_> {
     fn explain_doubts(&mut self, common: Interpretation) {
         let layout = &self.test.layout;
         let flags = |field: &str, value: &dyn Fn(&Interpretation) -> Option<String>| {
-            let values: SortedSet<_> = layout.readings.iter().filter_map(value).collect();
+            let values: BTreeSet<_> = layout.readings.iter().filter_map(value).collect();
             Vec::from_iter(values.iter().map(|of| format!("`--field {field}={of}'"))).join(" or ")
         };
         let doubt = |name: &str, choices: String| {

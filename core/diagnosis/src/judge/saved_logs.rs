@@ -3,7 +3,7 @@
 //! A handler may save several times, for example after deleting and again after appending. Damage therefore counts only
 //! if it is still there when the handlers that were open at the time have ended.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use super::node::{LogDoubt, Node};
 use super::state::Judge;
@@ -67,7 +67,7 @@ impl Judge<'_> {
             .iter()
             .chain(&dropped);
         let numbered = (old_first + same.saturating_sub(1) as Index..).zip(former);
-        let old: SortedMap<Index, Term> = numbered
+        let old: BTreeMap<Index, Term> = numbered
             .filter(|(index, _)| was_known && *index > old_covered)
             .filter_map(|(index, id)| Some((index, items[*id as usize].term?)))
             .collect();
@@ -97,7 +97,7 @@ impl Judge<'_> {
         }
     }
 
-    fn first_lost(&self, node: usize, old: &SortedMap<Index, Term>) -> Option<EntryId> {
+    fn first_lost(&self, node: usize, old: &BTreeMap<Index, Term>) -> Option<EntryId> {
         let mut entries = old.iter().map(|(&index, &term)| EntryId { term, index });
         entries.find(|entry| !self.nodes[node].log.may_hold(*entry, &self.test.items))
     }

@@ -1,6 +1,6 @@
 //! What is known of the whole cluster, and the findings so far.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::node::Node;
 use crate::entries::{CommandId, EntryId, Index, Term, Tree};
@@ -38,9 +38,9 @@ pub(crate) struct Reign {
     /// The first node to act as its leader, and the line.
     pub(crate) leader: Option<(usize, u32)>,
     /// The log with which each candidate stood.
-    pub(super) logs: SortedMap<usize, EntryId>,
+    pub(super) logs: BTreeMap<usize, EntryId>,
     /// The candidates and the voters whose votes have reached them.
-    pub(super) votes: SortedSet<(usize, usize)>,
+    pub(super) votes: BTreeSet<(usize, usize)>,
 }
 
 /// What one node has done as the leader of a term. A faulty lab can have several in the same term.
@@ -54,8 +54,8 @@ pub(super) struct Leadership {
     pub(super) entitled: Index,
     pub(super) announced: Index,
     /// What each follower has acknowledged, and what of that the leader can know.
-    pub(super) sent_back: SortedMap<usize, Acknowledged>,
-    pub(super) arrived: SortedMap<usize, Acknowledged>,
+    pub(super) sent_back: BTreeMap<usize, Acknowledged>,
+    pub(super) arrived: BTreeMap<usize, Acknowledged>,
 }
 
 /// An entry that a leader has declared committed.
@@ -82,20 +82,20 @@ pub(crate) struct Judge<'a> {
     pub(super) line: u32,
     pub(super) at_us: u64,
     pub(crate) nodes: Vec<Node>,
-    pub(crate) reigns: SortedMap<Term, Reign>,
-    pub(super) leaderships: SortedMap<(Term, usize), Leadership>,
-    pub(super) answers: SortedMap<usize, Answer>,
+    pub(crate) reigns: BTreeMap<Term, Reign>,
+    pub(super) leaderships: BTreeMap<(Term, usize), Leadership>,
+    pub(super) answers: BTreeMap<usize, Answer>,
     /// The highest index that any leader has been entitled to commit.
     pub(super) committable: Index,
     /// The latest term whose leader has been entitled to commit, and how far.
     pub(super) entitled: (Term, Index),
     /// The known entries up to there, and the highest index of each command among them.
-    pub(super) committed: SortedMap<Index, (Term, CommandId)>,
-    pub(super) committed_commands: SortedMap<CommandId, Index>,
+    pub(super) committed: BTreeMap<Index, (Term, CommandId)>,
+    pub(super) committed_commands: BTreeMap<CommandId, Index>,
     /// The highest index at which any request has carried each command.
-    pub(super) sent_commands: SortedMap<CommandId, Index>,
+    pub(super) sent_commands: BTreeMap<CommandId, Index>,
     /// The commands that any node applies at any time in the test.
-    pub(super) applied_commands: SortedSet<CommandId>,
+    pub(super) applied_commands: BTreeSet<CommandId>,
     /// Whether a node has applied a command in the form in which it was sent.
     pub(super) has_plain_apply: bool,
     /// The first line in which a node has left out an index that may be that of a no-op entry.
@@ -105,14 +105,14 @@ pub(crate) struct Judge<'a> {
     /// The claim with the highest index.
     pub(super) claim: Option<Claim>,
     /// The first command applied at each index, with the node and the line.
-    pub(super) applied: SortedMap<Index, (CommandId, usize, u32)>,
+    pub(super) applied: BTreeMap<Index, (CommandId, usize, u32)>,
     pub(super) verdict: Verdict,
 }
 
 impl<'a> Judge<'a> {
     pub(super) fn new(test: &'a Test, reading: Interpretation) -> Self {
         let (habits, mut sent_commands, mut places) =
-            (&test.habits, SortedMap::new(), SortedSet::new());
+            (&test.habits, BTreeMap::new(), BTreeSet::new());
         for (id, known) in test.entries.all() {
             let highest: &mut Index = sent_commands.entry(known.command).or_default();
             *highest = id.index.max(*highest);
@@ -146,13 +146,13 @@ impl<'a> Judge<'a> {
             line: test.line,
             at_us: 0,
             nodes: vec![Node::default(); test.nodes],
-            reigns: SortedMap::new(),
-            leaderships: SortedMap::new(),
-            answers: SortedMap::new(),
+            reigns: BTreeMap::new(),
+            leaderships: BTreeMap::new(),
+            answers: BTreeMap::new(),
             committable: 0,
             entitled: (Term::MIN, 0),
-            committed: SortedMap::new(),
-            committed_commands: SortedMap::new(),
+            committed: BTreeMap::new(),
+            committed_commands: BTreeMap::new(),
             sent_commands,
             applied_commands: test
                 .events
@@ -166,7 +166,7 @@ impl<'a> Judge<'a> {
             skipped_no_op: None,
             leaves_vote_unset: false,
             claim: None,
-            applied: SortedMap::new(),
+            applied: BTreeMap::new(),
             verdict: Verdict::default(),
         }
     }
@@ -265,7 +265,7 @@ impl<'a> Judge<'a> {
 }
 
 /// Names the nodes that are too few: "only node 0", or "only nodes 0, 2 and 3".
-pub(super) fn nodes_text(nodes: &SortedSet<usize>) -> String {
+pub(super) fn nodes_text(nodes: &BTreeSet<usize>) -> String {
     let names: Vec<_> = nodes.iter().map(ToString::to_string).collect();
     match names.as_slice() {
         [] => "no other node".to_owned(),

@@ -1,6 +1,6 @@
 //! What the messages prove about the nodes, for comparison with their saves.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use crate::entries::Term;
 use crate::saved::Save;
@@ -34,7 +34,7 @@ pub(super) fn saves(test: &Test) -> impl Iterator<Item = (usize, &Save)> {
 pub(super) fn acts(tests: &[Test]) -> Vec<Act<'_>> {
     let mut acts = Vec::new();
     for (number, test) in tests.iter().enumerate() {
-        let (mut latest, mut seen) = (vec![None; test.nodes], SortedSet::new());
+        let (mut latest, mut seen) = (vec![None; test.nodes], BTreeSet::new());
         for event in &test.events {
             let call = match event.what {
                 What::Save { number: save } => {

@@ -1,6 +1,6 @@
 //! Finds out whether a lab's lastLogIndex is an index or the length of a list.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use super::acts::is_nearly_all;
 use crate::entries::{Index, Term};
@@ -13,7 +13,7 @@ pub(super) fn last_index_offsets(test: &Test) -> Vec<Index> {
         return vec![0];
     }
     // For each node and term, the highest index that it has accepted.
-    let mut ends = SortedMap::<(usize, Term), Index>::new();
+    let mut ends = BTreeMap::<(usize, Term), Index>::new();
     let mut scores = [(0, suggested), (0, 0)];
     for event in &test.events {
         let (call, is_sender) = match event.what {

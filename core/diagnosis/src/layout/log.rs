@@ -1,6 +1,6 @@
 //! Finds the saved log, and the index at which it begins.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use super::acts::{is_nearly_all, saves};
 use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
@@ -53,7 +53,7 @@ struct Front<'a> {
 }
 
 fn fronts(test: &Test, place: usize) -> Vec<Option<Front<'_>>> {
-    let sent: SortedSet<_> = test
+    let sent: BTreeSet<_> = test
         .entries
         .all()
         .map(|(id, known)| (id.term, known.command))

@@ -2,8 +2,6 @@
 
 use std::cmp::Reverse;
 
-use glassraft_collections::DynSort as _;
-
 use super::acts::{Act, is_nearly_all, saves};
 use crate::trace::{Test, What};
 
@@ -50,7 +48,7 @@ pub(super) fn term_places(tests: &[Test], acts: &[Act<'_>], places: usize) -> Ve
         .filter(is_plausible)
         .map(|place| (Reverse(fits(place)), falls(place), place))
         .collect();
-    scored.sort_dyn();
+    scored.sort();
     let Some(&(Reverse(most), fewest, best)) = scored.first() else {
         return Vec::new();
     };

@@ -1,8 +1,7 @@
 //! Finds the saved values that may be votedFor.
 
 use std::cmp::Reverse;
-
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::acts::{Act, is_nearly_all, saves};
 use crate::entries::Term;
@@ -13,12 +12,12 @@ use crate::trace::{Test, What};
 #[derive(Default)]
 struct Column {
     /// Each test, node and term with the values that were saved in it.
-    held: SortedSet<(usize, usize, Term, i64)>,
-    values: SortedSet<i64>,
+    held: BTreeSet<(usize, usize, Term, i64)>,
+    values: BTreeSet<i64>,
     /// The values from before a test's first apply, which cannot describe a snapshot.
-    early: SortedSet<i64>,
+    early: BTreeSet<i64>,
     /// The test, the term and the new value of each change.
-    changes: SortedSet<(usize, Term, i64)>,
+    changes: BTreeSet<(usize, Term, i64)>,
     has_gaps: bool,
 }
 
@@ -40,7 +39,7 @@ pub(super) struct Votes<'a> {
     of_term: usize,
     /// Each announced vote with its candidate.
     votes: Vec<(&'a Act<'a>, i64)>,
-    columns: SortedMap<usize, Column>,
+    columns: BTreeMap<usize, Column>,
 }
 
 impl Column {
@@ -110,7 +109,7 @@ impl<'a> Votes<'a> {
                 }
             })
             .collect();
-        fits.sort_dyn_by_key(|fit| {
+        fits.sort_by_key(|fit| {
             (
                 Reverse((fit.timely, fit.ever, fit.names_nodes)),
                 self.columns[&fit.place].values.len(),
@@ -161,7 +160,7 @@ impl<'a> Votes<'a> {
                 .held
                 .contains(&(act.test, act.node, act.term, vote + offset))
         };
-        let candidates: SortedSet<_> = self
+        let candidates: BTreeSet<_> = self
             .votes
             .iter()
             .filter(is_held)
@@ -211,7 +210,7 @@ impl<'a> Votes<'a> {
         }
         // A lab may save few of its votes, but then each node that it does save has stood in that term.
         let names_candidates = || {
-            let stood: SortedSet<_> = self
+            let stood: BTreeSet<_> = self
                 .votes
                 .iter()
                 .map(|(act, vote)| (act.test, act.term, *vote))
@@ -234,7 +233,7 @@ impl<'a> Votes<'a> {
     fn may_hide_vote(&self, best: Option<Fit>) -> bool {
         let all = self.tests.iter().flat_map(|test| &test.saves);
         let lists = all.flat_map(|save| save.lists.iter().enumerate());
-        let used: SortedSet<_> = lists
+        let used: BTreeSet<_> = lists
             .filter(|(_, list)| list.as_ref().is_some_and(|of| !of.add.is_empty()))
             .map(|(place, _)| place)
             .collect();
@@ -245,7 +244,7 @@ impl<'a> Votes<'a> {
         };
         let has_rival = best.is_some_and(|fit| fit.names_nodes);
         let may_encode = |(&place, column): (&usize, &Column)| {
-            let mut codes = SortedMap::new();
+            let mut codes = BTreeMap::new();
             let (mut count, mut by_candidate, mut by_term) = (0, 0, 0);
             for (vote, term, value) in self.announced(place) {
                 let code = *codes.entry(vote).or_insert(value);

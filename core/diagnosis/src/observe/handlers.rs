@@ -1,6 +1,6 @@
 //! Handlers that end late or never.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use super::causes::{self, Causes};
 use super::notes::Strength::{Moderate, Strong, Weak};
@@ -24,7 +24,7 @@ const SNAPSHOT_INTERVAL: Index = 10;
 /// One life of a node.
 #[derive(Clone, Default)]
 struct Life {
-    open: SortedMap<usize, Event>,
+    open: BTreeMap<usize, Event>,
     /// The requests that have arrived since its last reply.
     unanswered: Option<Streak>,
     replied: Option<Event>,

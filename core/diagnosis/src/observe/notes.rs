@@ -1,6 +1,6 @@
 //! Collects observations, and decides which are shown in what order.
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
 
 use super::causes::Causes;
 use crate::observation::{Observation, Sign};
@@ -62,8 +62,8 @@ impl Notes {
     pub(super) fn ranked(mut self, has_failed: bool) -> Vec<Observation> {
         let wants_weak = has_failed && self.0.iter().all(|(_, of)| of.is_possibility);
         self.0
-            .sort_dyn_by_key(|(strength, of)| (*strength, of.kind, of.line));
-        let mut seen = SortedSet::new();
+            .sort_by_key(|(strength, of)| (*strength, of.kind, of.line));
+        let mut seen = BTreeSet::new();
         self.0.retain(|(strength, of)| {
             (wants_weak || *strength != Strength::Weak) && seen.insert((of.kind, of.node))
         });

@@ -1,6 +1,6 @@
 //! Recognises the fields of Figure 2 under the names that labs give them.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 /// A field, a saved value or a convention that the checks need.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -254,14 +254,14 @@ const MAX_NAMES: usize = 256;
 #[derive(Debug, Default)]
 pub(super) struct Vocabulary {
     pub(super) given: FieldNames,
-    seen: SortedMap<Shape, Seen>,
+    seen: BTreeMap<Shape, Seen>,
 }
 
 #[derive(Debug, Default)]
 struct Seen {
     /// The line of the first such object.
     line: u32,
-    names: SortedMap<String, Option<(Field, u8)>>,
+    names: BTreeMap<String, Option<(Field, u8)>>,
 }
 
 impl Vocabulary {
@@ -284,8 +284,8 @@ impl Vocabulary {
     ///
     /// # Errors
     /// Another field may be one of them. The error has the line and the reason.
-    pub(super) fn missing(&self) -> Result<SortedSet<&'static str>, (u32, String)> {
-        let (mut missing, mut doubts, mut line) = (SortedSet::new(), Vec::new(), None);
+    pub(super) fn missing(&self) -> Result<BTreeSet<&'static str>, (u32, String)> {
+        let (mut missing, mut doubts, mut line) = (BTreeSet::new(), Vec::new(), None);
         for (shape, seen) in &self.seen {
             let (fields, needed) = shape.fields();
             let is_unclear = |(name, meaning): &(&String, &Option<_>)| {
@@ -326,7 +326,7 @@ impl Vocabulary {
 
 /// Says which fields of an object were not found, and which flags may name them.
 fn doubt(shape: Shape, absent: &[Field], unclear: &[&str]) -> String {
-    let (mut free, mut guesses) = (unclear.to_vec(), SortedMap::new());
+    let (mut free, mut guesses) = (unclear.to_vec(), BTreeMap::new());
     // Each round may leave a single candidate for a field that had several.
     for &field in absent.iter().cycle().take(absent.len().pow(2)) {
         let is_only_choice = absent.len() == 1 && unclear.len() == 1;

@@ -1,6 +1,7 @@
 //! Gives numbers to the commands and the elements of lists, so that each is read and kept only once.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
+
 use serde_json::Value;
 use serde_json::value::RawValue;
 
@@ -18,8 +19,8 @@ pub(super) struct Items {
     pub(super) commands: Vec<String>,
     /// Whether an entry has several fields that may be its command.
     pub(super) has_unclear_commands: bool,
-    by_text: SortedMap<Box<str>, ItemId>,
-    commands_by_text: SortedMap<Box<str>, CommandId>,
+    by_text: BTreeMap<Box<str>, ItemId>,
+    commands_by_text: BTreeMap<Box<str>, CommandId>,
 }
 
 impl Default for Items {
@@ -28,8 +29,8 @@ impl Default for Items {
             all: Vec::new(),
             commands: vec!["null".to_owned()],
             has_unclear_commands: false,
-            by_text: SortedMap::new(),
-            commands_by_text: SortedMap::from([("null".into(), NULL_COMMAND)]),
+            by_text: BTreeMap::new(),
+            commands_by_text: BTreeMap::from([("null".into(), NULL_COMMAND)]),
         }
     }
 }

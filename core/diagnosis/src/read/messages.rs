@@ -1,6 +1,7 @@
 //! Reads requests and replies.
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use serde_json::value::RawValue;
 
 use super::fields::{Field, Shape, Vocabulary, is_ignored, simplified};
@@ -20,7 +21,7 @@ const KINDS: [&str; 5] = ["type", "kind", "phase", "stage", "mode"];
 /// The recognised fields of an object, and the others.
 #[derive(Default)]
 struct Fields<'a> {
-    known: SortedMap<Field, (u8, &'a RawValue)>,
+    known: BTreeMap<Field, (u8, &'a RawValue)>,
     others: Vec<(String, &'a RawValue)>,
     /// Whether the result is named as an error, so that `true` need not mean success.
     is_error: bool,
@@ -135,7 +136,7 @@ pub(super) struct Messages {
     sent: Sent,
     numbering: Numbering,
     /// The values of the fields of RequestVote that may mark a pre-vote.
-    markers: SortedMap<String, SortedSet<CommandId>>,
+    markers: BTreeMap<String, BTreeSet<CommandId>>,
     /// The replies whose result is a value of an enumeration, by the positions of their events.
     codes: Vec<(usize, CommandId)>,
 }
@@ -216,7 +217,7 @@ impl Messages {
                 .or(fields.get(Field::Entries))
                 .map(|value| (value, Some(line))),
         );
-        lists.sort_dyn_by_key(|(value, _)| value.get().as_ptr());
+        lists.sort_by_key(|(value, _)| value.get().as_ptr());
         let mut entries = Parts::new();
         for (value, sent_in) in lists {
             let parts = self.sent.read(value, &mut self.items, names, sent_in)?;
@@ -363,8 +364,8 @@ impl Messages {
     /// stay unknown, because they may mean yes too.
     pub(super) fn decode_results(&self, test: &mut Test) {
         for name in ["RequestVote", "AppendEntries"] {
-            let (mut counts, mut latest) = (SortedMap::<CommandId, usize>::new(), Term::MIN);
-            let (mut replies, mut voters) = (Vec::new(), SortedSet::new());
+            let (mut counts, mut latest) = (BTreeMap::<CommandId, usize>::new(), Term::MIN);
+            let (mut replies, mut voters) = (Vec::new(), BTreeSet::new());
             for &(position, code) in &self.codes {
                 let event = test.events[position];
                 let What::Reply {

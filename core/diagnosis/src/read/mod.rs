@@ -10,9 +10,9 @@ mod saves;
 mod sent;
 
 use std::borrow::Cow;
+use std::collections::BTreeMap;
 use std::fmt;
 
-use glassraft_collections::{DynSort as _, SortedMap};
 use serde::Deserialize;
 use serde_json::value::RawValue;
 
@@ -111,7 +111,7 @@ pub fn is_trace(start: &[u8]) -> bool {
 struct Draft {
     test: Test,
     messages: Messages,
-    calls_by_id: SortedMap<u64, usize>,
+    calls_by_id: BTreeMap<u64, usize>,
 }
 
 /// Reads a trace piece by piece, so that its text is never in memory as a whole.
@@ -175,7 +175,7 @@ impl Reader {
             self.draft = Some(draft);
             self.end_test();
         }
-        self.tests.sort_dyn_by_key(|test| test.line);
+        self.tests.sort_by_key(|test| test.line);
         if self.tests.is_empty() {
             let reason =
                 "the trace contains no test; was RAFT_TRACE set while the test ran?".to_owned();

@@ -1,6 +1,6 @@
 //! Tells apart the tests that have written to one trace at the same time.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 /// The recorder begins each line like this. It cannot occur within one, since Go sends only capitalised fields.
 const LINE_START: &[u8] = br#"{"t":"#;
@@ -10,7 +10,7 @@ const LINE_START: &[u8] = br#"{"t":"#;
 pub(super) struct Runs<T> {
     /// The field `run` of the latest line.
     current: Option<u64>,
-    waiting: SortedMap<Option<u64>, T>,
+    waiting: BTreeMap<Option<u64>, T>,
     is_shared: bool,
 }
 

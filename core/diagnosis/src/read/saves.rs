@@ -1,6 +1,7 @@
 //! Reads the values of a save, also from within structs.
 
-use glassraft_collections::{DynSort as _, SortedMap};
+use std::collections::BTreeMap;
+
 use serde_json::value::RawValue;
 
 use super::fields::{Field, FieldNames, Vocabulary, simplified};
@@ -17,12 +18,12 @@ const MAX_DEPTH: usize = 4;
 /// The places of the values that a trace has saved so far, by their paths, such as `2` or `1.VotedFor`.
 #[derive(Debug, Default)]
 pub(super) struct Places {
-    numbers: SortedMap<String, usize>,
-    lists: SortedMap<String, usize>,
+    numbers: BTreeMap<String, usize>,
+    lists: BTreeMap<String, usize>,
 }
 
 fn put<T: Clone>(
-    places: &mut SortedMap<String, usize>,
+    places: &mut BTreeMap<String, usize>,
     path: &str,
     values: &mut Vec<Option<T>>,
     value: T,
@@ -36,9 +37,9 @@ fn put<T: Clone>(
     }
 }
 
-fn paths(places: &SortedMap<String, usize>) -> Vec<String> {
+fn paths(places: &BTreeMap<String, usize>) -> Vec<String> {
     let mut all: Vec<_> = places.keys().cloned().collect();
-    all.sort_dyn_by_key(|path| places[path]);
+    all.sort_by_key(|path| places[path]);
     all
 }
 

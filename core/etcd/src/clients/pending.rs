@@ -1,10 +1,10 @@
 //! The requests that have not ended.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::{Code, Error, Request};
 use glassraft_base::{Behaviour, Change, Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_world::EventId;
 
 /// The limit of requests that have not ended.
@@ -136,7 +136,7 @@ pub(crate) enum RetryDecision {
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientRequests {
-    pending: SortedMap<RequestId, PendingRequest>,
+    pending: BTreeMap<RequestId, PendingRequest>,
     last_id: u64,
 }
 

@@ -10,7 +10,6 @@ use raft::eraftpb::{ConfChangeSingle, ConfChangeType, ConfState};
 
 use glassraft_base::etcd_api::{self, ClusterMemberAttrSetRequest, Error, MemberInfo};
 use glassraft_base::{Behaviour, Change, MAX_NODES, Micros};
-use glassraft_collections::DynSort as _;
 
 use super::identity::InitialCluster;
 
@@ -131,7 +130,7 @@ impl Membership {
     /// All members, by identifier (`membership/cluster.go`, `Members`).
     pub(crate) fn list(&self) -> Vec<MemberInfo> {
         let mut list: Vec<MemberInfo> = self.members.values().cloned().collect();
-        list.sort_dyn_by_key(|member| member.id);
+        list.sort_by_key(|member| member.id);
         list
     }
 
@@ -246,7 +245,7 @@ impl Membership {
         let nodes = conf_state_nodes(conf_state);
         let gone = self.members.extract_if(.., |node, _| !nodes.contains(node));
         self.removed.extend(gone.map(|(_, member)| member.id));
-        self.removed.sort_dyn();
+        self.removed.sort();
         self.removed.dedup();
         let seconds = self.changed_at / 1_000_000;
         let removed = &self.removed;

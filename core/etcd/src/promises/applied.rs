@@ -1,8 +1,9 @@
 //! The applied entries of a cluster, for State Machine Safety.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, Version};
-use glassraft_collections::SortedMap;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, RestoredState};
 
@@ -130,7 +131,7 @@ impl AppliedEntries {
 #[derive(Clone, Debug)]
 struct KeyspaceDigest {
     /// The digest of each key, and that of its newest version.
-    versions: SortedMap<u64, u64>,
+    versions: BTreeMap<u64, u64>,
     /// The wrapping sum of the digests of the versions, which does not depend on their order.
     sum: u64,
     revision: i64,
@@ -142,7 +143,7 @@ struct KeyspaceDigest {
 impl Default for KeyspaceDigest {
     fn default() -> Self {
         Self {
-            versions: SortedMap::new(),
+            versions: BTreeMap::new(),
             sum: 0,
             revision: 1,
             is_unknown: false,

@@ -5,9 +5,10 @@
 //! long after it. Leaders whose clocks were changed are not judged, nor is a run after an
 //! election timeout above etcd's default was set.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::etcd_api::{Operation, Request, Response, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, text};
-use glassraft_collections::SortedMap;
 use glassraft_world::StreamEvent;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::raft_log::LogEntry;
@@ -65,7 +66,7 @@ pub(super) struct LeaderClock {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct LeaseChecker {
-    leases: SortedMap<i64, ObservedLease>,
+    leases: BTreeMap<i64, ObservedLease>,
     /// No lease can be overdue before this time.
     next_check: Micros,
     /// Whether there have been more than [`MAX_LEASES`].

@@ -1,12 +1,11 @@
 //! The revisions of a cluster's store: what each changed, and what clients were told.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Changes, HashKvResponse, KeyValue, Request, Response, Version};
-use glassraft_collections::SortedMap;
 use glassraft_world::EventId;
 use glassraft_world::promises::{Promise, Reporter};
 
@@ -51,13 +50,13 @@ pub(super) struct RevisionLog {
     forgotten: i64,
     revisions: VecDeque<Revision>,
     bytes: usize,
-    acknowledged: SortedMap<i64, AcknowledgedPut>,
+    acknowledged: BTreeMap<i64, AcknowledgedPut>,
     /// The highest revision in a response to a client, and the event of the response.
     newest_told: Option<(i64, EventId)>,
     /// The last revision that a client has compacted. Its deletions, and older ones, may be gone.
     compacted: i64,
     /// The first hash of each pair of a revision and the compacted revision.
-    hashes: SortedMap<(i64, i64), (u32, NodeId)>,
+    hashes: BTreeMap<(i64, i64), (u32, NodeId)>,
 }
 
 impl RevisionLog {

@@ -7,12 +7,13 @@
 //! A watcher is judged from the response that creates it to the end of its connection. The client
 //! then creates it again, with the revision after the last one that it has received, and it is judged from there.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::etcd_api::{
     ALL_WATCHERS, Event, EventType, FilterType, KeyRange, KeyValue, StreamRequest, StreamResponse,
     Version, WatchCreateRequest, WatchRequestUnion, WatchResponse,
 };
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_world::StreamEvent;
 use glassraft_world::promises::{Promise, Reporter};
 
@@ -35,13 +36,13 @@ struct Stream {
     /// and the client repeats them.
     requested: Vec<(Micros, WatchCreateRequest)>,
     /// By watch ID.
-    watchers: SortedMap<i64, Watcher>,
+    watchers: BTreeMap<i64, Watcher>,
 }
 
 /// The watchers of all clients.
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
-    streams: SortedMap<RequestId, Stream>,
+    streams: BTreeMap<RequestId, Stream>,
 }
 
 impl WatchChecker {

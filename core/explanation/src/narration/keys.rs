@@ -6,7 +6,6 @@ use bytes::Bytes;
 
 use glassraft_base::etcd_api::KeyValue;
 use glassraft_base::kubernetes::{self, Head};
-use glassraft_collections::DynSort as _;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
@@ -97,7 +96,7 @@ fn newest_keys(node: &NodeFrame, by_name: bool) -> Vec<Bytes> {
     let versions = node.keyspace.iter().take(MAX_SEARCHED_KEYS);
     let mut kvs: Vec<_> = versions.map(|(_, version)| &version.kv).collect();
     if !by_name {
-        kvs.sort_dyn_by_key(|kv| Reverse(kv.mod_revision));
+        kvs.sort_by_key(|kv| Reverse(kv.mod_revision));
     }
     if node.has_kubernetes() {
         // What Kubernetes writes for itself is worth showing only while there is nothing else.
@@ -106,7 +105,7 @@ fn newest_keys(node: &NodeFrame, by_name: bool) -> Vec<Bytes> {
         kvs = if users.is_empty() { background } else { users };
         let is_owned =
             |kv: &&KeyValue| Head::read(&kv.key, &kv.value).is_some_and(|head| head.is_owned);
-        kvs.sort_dyn_by_cached_key(is_owned);
+        kvs.sort_by_cached_key(is_owned);
     }
     kvs.into_iter().map(|kv| kv.key.clone()).collect()
 }

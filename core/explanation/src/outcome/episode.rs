@@ -1,9 +1,9 @@
 //! What has happened since an action, and the findings that sum it up.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId, Role};
-use glassraft_collections::SortedSet;
 use glassraft_raft::Order;
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
 use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, TimeoutRange};
@@ -52,15 +52,15 @@ pub(super) struct Episode {
     elections: u64,
     winning_round: u64,
     /// The nodes that have installed a leader's snapshot.
-    restored: SortedSet<NodeId>,
+    restored: BTreeSet<NodeId>,
     /// The nodes that have been down, paused or cut off.
-    absent: SortedSet<NodeId>,
+    absent: BTreeSet<NodeId>,
     /// The last message that the user has duplicated, while the copy is under way.
     duplicated: Option<Packet>,
     /// The last thing that has become of a message because of the user.
     message: Option<Finding>,
     /// The nodes to which entries were dropped.
-    deprived: SortedSet<NodeId>,
+    deprived: BTreeSet<NodeId>,
 }
 
 impl Episode {
@@ -296,7 +296,7 @@ impl Episode {
 }
 
 /// Those of some nodes that a leader reaches and has brought up to date, if there are any.
-fn level(nodes: &SortedSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
+fn level(nodes: &BTreeSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
     let found = nodes
         .iter()
         .copied()

@@ -1,8 +1,9 @@
 //! The fate of each write, and the answers to other requests.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::etcd_api::Error;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_collections::SortedSet;
 use glassraft_run::{Frame, NodeFrame, NodeState, Trace};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, MessageKind};
@@ -30,7 +31,7 @@ struct Write {
     open: Vec<LogEntry>,
     overruled: Vec<LogEntry>,
     /// The nodes that have deleted one since the last outcome.
-    discarded: SortedSet<NodeId>,
+    discarded: BTreeSet<NodeId>,
     holders: Vec<NodeId>,
     committed: Option<Fate>,
     /// The node at which it was requested, unless it has since been proposed there.
@@ -49,7 +50,7 @@ impl Write {
             is_untold: false,
             open: Vec::new(),
             overruled: Vec::new(),
-            discarded: SortedSet::new(),
+            discarded: BTreeSet::new(),
             holders: Vec::new(),
             committed: None,
             waits_at: None,
@@ -454,7 +455,7 @@ impl Requests {
                     .iter_mut()
                     .filter(|write| subjects.contains(&write.subject))
                 {
-                    (write.known, write.discarded) = (Some(fate.clone()), SortedSet::new());
+                    (write.known, write.discarded) = (Some(fate.clone()), BTreeSet::new());
                 }
             }
         }

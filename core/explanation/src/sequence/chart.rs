@@ -1,10 +1,10 @@
 //! The items of a sequence diagram, by event.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_world::Setup;
 
 use super::axis::Axis;
@@ -20,14 +20,14 @@ pub struct Chart {
     /// The number of changes so far.
     pub revision: u64,
     /// By the event that sends them.
-    pub(super) arrows: SortedMap<u64, Arrow>,
+    pub(super) arrows: BTreeMap<u64, Arrow>,
     /// The messages that were under way before some of the events, so that long arrows are found without a search.
-    pub(super) under_way: SortedMap<u64, Vec<u64>>,
-    pub(super) notes: SortedMap<u64, Note>,
+    pub(super) under_way: BTreeMap<u64, Vec<u64>>,
+    pub(super) notes: BTreeMap<u64, Note>,
     /// By [`NodeId::index`], each by ascending event.
     pub(super) lanes: Vec<Vec<Span>>,
     /// The clients and services, each with the first event in which it takes part.
-    pub(super) guests: SortedMap<Party, u64>,
+    pub(super) guests: BTreeMap<Party, u64>,
 }
 
 impl Chart {
@@ -36,11 +36,11 @@ impl Chart {
             axis: Axis::new(setup),
             identity: Rc::default(),
             revision: 0,
-            arrows: SortedMap::new(),
-            under_way: SortedMap::new(),
-            notes: SortedMap::new(),
+            arrows: BTreeMap::new(),
+            under_way: BTreeMap::new(),
+            notes: BTreeMap::new(),
             lanes: Vec::new(),
-            guests: SortedMap::new(),
+            guests: BTreeMap::new(),
         }
     }
 
@@ -70,7 +70,7 @@ impl Chart {
         let guests = self.guests.iter().filter(|(_, first)| **first < events);
         let mut parties: Vec<Party> = guests.map(|(party, _)| *party).collect();
         parties.extend(nodes.map(Party::Node));
-        parties.sort_dyn();
+        parties.sort();
         parties
     }
 
@@ -91,7 +91,9 @@ impl Chart {
 
     /// The notes of these events, each with its event.
     pub fn notes(&self, events: Range<u64>) -> impl DoubleEndedIterator<Item = (u64, &Note)> {
-        self.notes.range(events).map(|(event, note)| (*event, note))
+        self.notes
+            .range(events.start..events.end.max(events.start))
+            .map(|(event, note)| (*event, note))
     }
 
     /// The spans of a node that last into these events.

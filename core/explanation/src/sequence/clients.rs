@@ -1,9 +1,10 @@
 //! What clients ask and hear.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_base::markers::WORKER;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
@@ -22,8 +23,8 @@ pub(super) struct Exchange {
 /// The requests that wait for their responses. The world limits their number.
 #[derive(Default)]
 pub(super) struct Clients {
-    requests: SortedMap<RequestId, Party>,
-    programs: SortedSet<RequestId>,
+    requests: BTreeMap<RequestId, Party>,
+    programs: BTreeSet<RequestId>,
 }
 
 impl Clients {

@@ -1,10 +1,9 @@
 //! How the events of a run become a chart.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::{BranchId, Frame, NodeFrame, NodeState, Run, Trace};
 use glassraft_world::{
@@ -61,19 +60,19 @@ pub struct Recorder {
     forgotten: u64,
     /// The step of the newest event, and the event that set it off.
     step: Option<(Step, EventId)>,
-    in_flight: SortedMap<u64, Message>,
+    in_flight: BTreeMap<u64, Message>,
     /// The hidden message that has set off this step.
     hidden_trigger: Option<Message>,
     /// For each link, whether the last request that has arrived on it was hidden.
-    was_hidden: SortedMap<(NodeId, NodeId), bool>,
+    was_hidden: BTreeMap<(NodeId, NodeId), bool>,
     /// The messages to and from services, by ascending arrival. No event reports that.
     calls: VecDeque<(Micros, u64)>,
     /// For each node, the term in which it ran last.
-    terms: SortedMap<NodeId, u64>,
+    terms: BTreeMap<NodeId, u64>,
     /// For each node, the event of its last chip or bar.
-    signs: SortedMap<NodeId, u64>,
+    signs: BTreeMap<NodeId, u64>,
     /// For each candidate, the event of its last count of votes.
-    counts: SortedMap<NodeId, u64>,
+    counts: BTreeMap<NodeId, u64>,
     routine: Routine,
     clients: Clients,
 }
@@ -90,13 +89,13 @@ impl Recorder {
             forgotten: frame.events,
             frame,
             step: None,
-            in_flight: SortedMap::new(),
+            in_flight: BTreeMap::new(),
             hidden_trigger: None,
-            was_hidden: SortedMap::new(),
+            was_hidden: BTreeMap::new(),
             calls: VecDeque::new(),
-            terms: SortedMap::new(),
-            signs: SortedMap::new(),
-            counts: SortedMap::new(),
+            terms: BTreeMap::new(),
+            signs: BTreeMap::new(),
+            counts: BTreeMap::new(),
             routine: Routine::default(),
             clients: Clients::default(),
         };

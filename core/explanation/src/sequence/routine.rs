@@ -1,7 +1,8 @@
 //! Which messages are only signs of life. The diagram hides them, unless they turn out to change something.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_run::systems::is_of_program;
 use glassraft_run::{Frame, News, NodeState, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Note, Packet};
@@ -11,9 +12,9 @@ use serde_json::Value;
 #[derive(Default)]
 pub(super) struct Routine {
     /// The term and the index of the last acknowledgement.
-    acknowledged: SortedMap<(NodeId, NodeId), (u32, u32)>,
+    acknowledged: BTreeMap<(NodeId, NodeId), (u32, u32)>,
     /// The body of the last request of a student's program, if it had an empty list of entries.
-    empty_appends: SortedMap<(NodeId, NodeId), Value>,
+    empty_appends: BTreeMap<(NodeId, NodeId), Value>,
 }
 
 impl Routine {

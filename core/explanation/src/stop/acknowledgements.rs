@@ -3,7 +3,6 @@
 use std::ops::{Range, RangeInclusive};
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Note, PeerProgress};
 
@@ -88,6 +87,6 @@ pub fn acknowledged(
             || step_of(progress.peer()).is_some_and(|step| frame.events < step.end)
     });
     let mut nodes: Vec<NodeId> = known.map(PeerProgress::peer).collect();
-    nodes.sort_dyn_by_key(|node| step_of(*node).map_or(u64::MAX, |step| step.start));
+    nodes.sort_by_key(|node| step_of(*node).map_or(u64::MAX, |step| step.start));
     nodes
 }

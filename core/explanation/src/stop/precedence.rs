@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
@@ -248,9 +247,7 @@ impl Change<'_> {
                 )
             });
         }
-        all.sort_dyn_by_key(|part| {
-            matches!(part, Highlight::Narrated(Sentence::Program { .. }, _))
-        });
+        all.sort_by_key(|part| matches!(part, Highlight::Narrated(Sentence::Program { .. }, _)));
         all
     }
 

@@ -3,7 +3,6 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use glassraft_collections::DynSort as _;
 use glassraft_world::{Action, Event, EventKind, ProgramEvent, SystemKind};
 
 use super::recorded::{RecordedStory, Story};
@@ -61,7 +60,7 @@ pub(super) fn choose<'a>(
             recorded_story.start,
         )
     };
-    recent.sort_dyn_by_key(|(news, recorded_story)| Reverse((*news, rank(recorded_story))));
+    recent.sort_by_key(|(news, recorded_story)| Reverse((*news, rank(recorded_story))));
     recent.truncate(MAX_CANDIDATES);
     let mut stories = Vec::from_iter(
         recent
@@ -78,7 +77,7 @@ pub(super) fn choose<'a>(
         .map(|_| 0);
     let told = own.or(latest).map(|place| stories.remove(place));
     // Those that were interrupted come first, and one of each topic is enough.
-    stories.sort_dyn_by_key(|story| story.ahead.is_empty() || story.topic == Topic::Election);
+    stories.sort_by_key(|story| story.ahead.is_empty() || story.topic == Topic::Election);
     let mut others: Vec<Story> = Vec::new();
     for story in stories {
         if others.len() < MAX_OTHERS

@@ -1,8 +1,9 @@
 //! Follows one write or membership change from its request until every node has applied it or none has it any more.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::etcd_api::Response;
 use glassraft_base::{HaltReason, NodeId, RequestId, Role, kubernetes};
-use glassraft_collections::SortedSet;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Action, Event, EventKind, MessageKind, SystemKind};
@@ -21,11 +22,11 @@ pub(super) struct Write {
     /// The entry, and the leader that has appended it.
     appended: Option<(LogEntry, NodeId)>,
     /// The nodes that have the entry in their logs.
-    holders: SortedSet<NodeId>,
+    holders: BTreeSet<NodeId>,
     /// The nodes from which its leader has been cut off since.
-    cut: SortedSet<NodeId>,
-    stored: SortedSet<NodeId>,
-    applied: SortedSet<NodeId>,
+    cut: BTreeSet<NodeId>,
+    stored: BTreeSet<NodeId>,
+    applied: BTreeSet<NodeId>,
     /// The latest acknowledgement that its own leader has counted.
     counted: Option<Acknowledgement>,
     has_successor: bool,
@@ -47,10 +48,10 @@ impl Write {
             system,
             client: None,
             appended: None,
-            holders: SortedSet::new(),
-            cut: SortedSet::new(),
-            stored: SortedSet::new(),
-            applied: SortedSet::new(),
+            holders: BTreeSet::new(),
+            cut: BTreeSet::new(),
+            stored: BTreeSet::new(),
+            applied: BTreeSet::new(),
             counted: None,
             has_successor: false,
             is_superseded: false,

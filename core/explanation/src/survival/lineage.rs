@@ -1,9 +1,9 @@
 //! By Log Matching, the logs of a run form a tree, in which the last entry of a log determines all others.
 
+use std::collections::BTreeMap;
 use std::iter::successors;
 
 use glassraft_base::Configuration;
-use glassraft_collections::SortedMap;
 
 /// An entry, or the log that ends with it. The more up-to-date of two logs is the greater.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -34,9 +34,9 @@ impl Tip {
 #[derive(Debug, Default)]
 pub(super) struct Lineage {
     /// [`Tip::base`] for each term that has had a leader.
-    bases: SortedMap<u64, (u64, u64)>,
+    bases: BTreeMap<u64, (u64, u64)>,
     /// The configuration entries. The empty log stands for the initial configuration.
-    pub(super) configurations: SortedMap<Tip, Configuration>,
+    pub(super) configurations: BTreeMap<Tip, Configuration>,
 }
 
 impl Lineage {

@@ -1,10 +1,9 @@
 //! Follows the entries of a run until they are certain to survive.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeSet, VecDeque};
 use std::mem::take;
 
 use glassraft_base::{Configuration, Micros, NodeId, Role};
-use glassraft_collections::{DynSort as _, SortedSet};
 use glassraft_raft::{LoadedNode, Order, RaftContents, configuration_of};
 use glassraft_run::{Frame, NodeFrame, Run, Trace};
 use glassraft_world::raft_log::Subject;
@@ -74,7 +73,7 @@ impl Survival {
         let around =
             points.range(middle.saturating_sub(MAX_NEAR)..points.len().min(middle + MAX_NEAR));
         let mut near: Vec<NoReturn> = around.rev().copied().collect();
-        near.sort_dyn_by_key(|point| point.events.abs_diff(events));
+        near.sort_by_key(|point| point.events.abs_diff(events));
         near
     }
 }
@@ -117,7 +116,7 @@ struct Watch {
     lineage: Lineage,
     disks: Vec<Disk>,
     /// The entries that can still be both lost and committed.
-    open: SortedSet<Tip>,
+    open: BTreeSet<Tip>,
     /// The last entry that has been committed since the start.
     committed: Tip,
     /// Whether the disks alone put all open entries at risk, so that messages make no difference.

@@ -1,6 +1,5 @@
 //! Where the logs have the named values and indexes.
 
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
@@ -33,7 +32,7 @@ impl NamedEntries {
                 found.extend(value_of(named, entry).map(|value| (entry.index(), value)));
             }
         }
-        found.sort_dyn_by(|a, b| b.cmp(a));
+        found.sort_by(|a, b| b.cmp(a));
         found.dedup();
         let newest_of = |value: &String| found.iter().find(|(_, written)| *written == value);
         let newest: Vec<_> = named.values.iter().filter_map(newest_of).collect();

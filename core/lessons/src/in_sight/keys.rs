@@ -1,8 +1,8 @@
 //! Which keys the catalogs show.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use glassraft_collections::{DynSort as _, SortedSet};
 use glassraft_explanation::narration::{Subject, recent_keys};
 use glassraft_run::{Frame, NodeFrame};
 
@@ -66,7 +66,7 @@ impl WantedKeys {
         }));
         // From the next write on, a deleted key gives way to those that exist.
         if let [_, older @ ..] = &mut by_age[..] {
-            older.sort_dyn_by_cached_key(|key| {
+            older.sort_by_cached_key(|key| {
                 writes
                     .iter()
                     .rfind(|write| write.key == *key)
@@ -144,7 +144,7 @@ impl WantedKeys {
             .iter()
             .map(|row| key_in(row).filter(|key| chosen.contains(key)))
             .collect();
-        let mut others: SortedSet<_> = chosen
+        let mut others: BTreeSet<_> = chosen
             .iter()
             .filter(|key| !placed.contains(&Some(key)))
             .collect();

@@ -1,8 +1,8 @@
 //! Which log indexes have a row of their own in the Cluster view, and which are folded together.
 
+use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 
-use glassraft_collections::{DynSort as _, SortedSet};
 use glassraft_run::{Frame, NodeFrame};
 
 use super::difference::{first_conflict, first_difference};
@@ -14,7 +14,7 @@ const MAX_COMPARED: u64 = 16;
 #[derive(Clone, Debug)]
 pub struct Folding {
     /// The last index of each row.
-    ends: SortedSet<u64>,
+    ends: BTreeSet<u64>,
     last: u64,
 }
 
@@ -23,7 +23,7 @@ impl Folding {
     #[must_use]
     pub fn around(frame: &Frame, kept: &[u64]) -> Self {
         let mut folding = Self {
-            ends: SortedSet::new(),
+            ends: BTreeSet::new(),
             last: newest_index(frame),
         };
         folding.split_after(&[folding.last], usize::MAX);
@@ -102,7 +102,7 @@ pub fn conflicts(frame: &Frame) -> Vec<u64> {
                 .filter_map(|other| conflict(one, other)),
         );
     }
-    found.sort_dyn();
+    found.sort();
     found.dedup();
     found
 }

@@ -1,7 +1,6 @@
 //! Changes of etcd's members that wait until etcd accepts them.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::HEALTH_INTERVAL_US;
 use glassraft_run::Run;
 
@@ -54,7 +53,7 @@ impl MembershipChange {
         }
         let peers = voters.iter().filter(|voter| **voter != leader.node);
         let mut times: Vec<Micros> = peers.filter_map(since).collect();
-        times.sort_dyn();
+        times.sort();
         let (connected, needed) = (times.len() + 1, needed_for_change(voters.len()));
         let last = times
             .get(needed - 2)

@@ -4,13 +4,13 @@
 //! the leader before: `let old = {leader}`. Each name takes one word, and the last one the rest:
 //! `let near far = {followers}`. In a console line, each `{random}` is another number that depends on the seed.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
 use glassraft_base::NodeId;
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_console::notation;
 use glassraft_run::{Frame, NodeFrame};
 
@@ -56,7 +56,7 @@ fn nodes(frame: &Frame, is_wanted: impl Fn(&NodeFrame) -> bool) -> Option<String
 /// The names that a scene has defined so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Names {
-    defined: SortedMap<String, String>,
+    defined: BTreeMap<String, String>,
     renaming: Rc<Renaming>,
 }
 
@@ -64,7 +64,7 @@ impl Names {
     /// No names yet, in a variant of a task.
     pub(crate) fn with(renaming: Rc<Renaming>) -> Self {
         Self {
-            defined: SortedMap::new(),
+            defined: BTreeMap::new(),
             renaming,
         }
     }
@@ -88,7 +88,7 @@ impl Names {
         by_role.nodes.clone_from(&frame.nodes);
         by_role
             .nodes
-            .sort_dyn_by_key(|node| self.renaming.role_index(node.node));
+            .sort_by_key(|node| self.renaming.role_index(node.node));
         glassraft_console::prompt_node(&by_role)
     }
 
@@ -122,7 +122,7 @@ impl Names {
         located: &LocatedText,
         frame: &Frame,
     ) -> Result<Text, SceneError> {
-        let (written, mut facts) = (located.text.spans.clone(), SortedMap::new());
+        let (written, mut facts) = (located.text.spans.clone(), BTreeMap::new());
         let filled = fill_spans::<String>(&written, &self.renaming, |name| {
             let words = self.value(name, frame)?;
             facts.insert(name.to_owned(), words.clone());
@@ -155,8 +155,7 @@ impl Names {
         let found = fact(frame).ok_or_else(|| format!("there is no {name} at this point"))?;
         // In the order of their roles, `let near far = {followers}` means the same roles in every variant of a task.
         let mut words: Vec<&str> = found.split(' ').collect();
-        words
-            .sort_dyn_by_key(|word| NodeId::parse(word).map(|node| self.renaming.role_index(node)));
+        words.sort_by_key(|word| NodeId::parse(word).map(|node| self.renaming.role_index(node)));
         Ok(words.join(" "))
     }
 

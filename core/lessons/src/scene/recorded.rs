@@ -3,8 +3,9 @@
 //! Such a program never does the same twice. So the scene names nodes by their part: the one that crashed as the leader is
 //! the leader again. And it waits for an election where the run had one.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::{Micros, NodeId, RequestId, Role};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_console::notation;
 use glassraft_maelstrom::{ENDED, RECOVERY_US, is_request, is_worker};
 use glassraft_run::Run;
@@ -51,17 +52,17 @@ pub struct FaultRecorder {
     /// When the leader was elected, if no line has waited for that.
     elected_at: Option<Micros>,
     /// The names of the nodes, and how many leaders had one.
-    names: SortedMap<NodeId, String>,
+    names: BTreeMap<NodeId, String>,
     named: u32,
     /// How often the followers got names.
     followers: u32,
-    down: SortedSet<NodeId>,
+    down: BTreeSet<NodeId>,
     /// The nodes whose programs have ended by themselves. Their crashes are not repeated.
-    ended: SortedSet<NodeId>,
+    ended: BTreeSet<NodeId>,
     /// Whether the present leader has a name.
     is_named: bool,
     /// The faults that have not ended.
-    open: SortedSet<&'static str>,
+    open: BTreeSet<&'static str>,
     /// The last changes of links, in their order. One line can name all links with the same change.
     changed: Vec<(LinkChange, Vec<(NodeId, NodeId)>)>,
     changed_at: Micros,
@@ -70,7 +71,7 @@ pub struct FaultRecorder {
     /// The latency with which the run began, as it is typed.
     latency: Option<String>,
     /// The clients of the workload, whose requests are not repeated one by one.
-    workers: SortedSet<RequestId>,
+    workers: BTreeSet<RequestId>,
     /// The typed request that has no answer yet, which is in the last line.
     asked: Option<(RequestId, Vec<String>)>,
     /// Whether the next request asks for what others were told, or clients do so all the time.
@@ -250,7 +251,7 @@ impl FaultRecorder {
 
     /// The largest group is the rest: its nodes have other names when another node leads.
     fn partition(&mut self, groups: &[Vec<NodeId>]) -> String {
-        let named: SortedSet<&NodeId> = groups.iter().flatten().collect();
+        let named: BTreeSet<&NodeId> = groups.iter().flatten().collect();
         let largest = (0..groups.len()).max_by_key(|place| groups[*place].len());
         let rest = largest.filter(|_| named.len() == usize::from(self.nodes));
         let groups = groups.iter().enumerate().map(|(place, group)| {

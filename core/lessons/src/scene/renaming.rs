@@ -1,7 +1,6 @@
 //! The nodes, keys and values that a variant of a task has in place of those in its file.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 
 /// Replaces whole words, all at once, so that two words can swap places. The default changes nothing.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -23,7 +22,7 @@ impl Renaming {
                 ));
             }
         }
-        words.sort_dyn_by_key(|(word, _)| std::cmp::Reverse(word.len()));
+        words.sort_by_key(|(word, _)| std::cmp::Reverse(word.len()));
         Self { cast, words }
     }
 

@@ -1,7 +1,6 @@
 //! Reads the settings at the start of a lesson, and those after `again`.
 
 use glassraft_base::MAX_PROGRAM_NODES;
-use glassraft_collections::DynSort as _;
 use glassraft_console::{notation, parse_settings_of};
 use glassraft_run::systems;
 use glassraft_world::{DurationRange, MAX_NODES, Setup, SystemKind};
@@ -42,7 +41,7 @@ impl Header {
         };
         let mut named = named_values(first, settings, &NAMES);
         // The table and the systems decide what the others may say.
-        named.sort_dyn_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
+        named.sort_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
         for NamedValue { line, name, value } in named {
             header.set(line, name, &value)?;
         }

@@ -6,7 +6,6 @@
 use std::ops::Range;
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
 use glassraft_logs::{Example, HistoryStep, Passage, Round, Row, Sentence, Table};
 
@@ -344,7 +343,7 @@ fn receivers(round: &Round, through: u64) -> Vec<NodeId> {
 /// One line for each index up to which the leader replicates.
 fn replication(round: &Round) -> String {
     let mut ends: Vec<u64> = round.copies().iter().map(|(_, through)| *through).collect();
-    ends.sort_dyn();
+    ends.sort();
     ends.dedup();
     let lines = ends.iter().map(|&through| {
         let nodes = notation::nodes(&receivers(round, through));

@@ -1,9 +1,8 @@
 //! A text of a scene or task, with its styles.
 
+use std::collections::BTreeMap;
 use std::fmt;
 use std::rc::Rc;
-
-use glassraft_collections::SortedMap;
 
 use super::renaming::Renaming;
 
@@ -41,7 +40,7 @@ pub struct Text {
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Origin {
     pub(super) written: Vec<Span>,
-    pub(super) facts: SortedMap<String, String>,
+    pub(super) facts: BTreeMap<String, String>,
     pub(super) renaming: Rc<Renaming>,
 }
 
@@ -62,7 +61,7 @@ impl Text {
     pub(crate) fn renamed(text: &str, renaming: &Rc<Renaming>) -> Self {
         let origin = Origin {
             written: Self::plain(text).spans,
-            facts: SortedMap::new(),
+            facts: BTreeMap::new(),
             renaming: Rc::clone(renaming),
         };
         Self {

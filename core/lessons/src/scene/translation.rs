@@ -3,10 +3,9 @@
 //! A translation has only texts, and is applied to what has been played. So a run is the same in every language, and
 //! the language can change at any pause.
 
+use std::collections::BTreeMap;
 use std::convert::Infallible;
 use std::rc::Rc;
-
-use glassraft_collections::SortedMap;
 
 use super::markdown::line_of_text;
 use super::names::fill_spans;
@@ -17,7 +16,7 @@ use super::text::{Origin, Span, Text};
 /// What stands in place of the texts of one file.
 #[derive(Debug)]
 pub struct Translation {
-    texts: SortedMap<Vec<Span>, Vec<Span>>,
+    texts: BTreeMap<Vec<Span>, Vec<Span>>,
     list: fn(&[&str]) -> String,
 }
 

@@ -1,7 +1,8 @@
 //! What a student may do in a task.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::etcd_api::{Request, StreamRequest};
-use glassraft_collections::SortedSet;
 use glassraft_raft::{Order, Setting};
 use glassraft_run::systems;
 use glassraft_world::{
@@ -56,7 +57,7 @@ const ACTION_KINDS: [(&str, ActionKind, bool); 18] = [
 
 /// The kinds of actions that a task allows.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct Allowed(SortedSet<ActionKind>);
+pub(super) struct Allowed(BTreeSet<ActionKind>);
 
 impl Default for Allowed {
     fn default() -> Self {

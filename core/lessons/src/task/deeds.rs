@@ -1,9 +1,10 @@
 //! What a student has done, in a few words for each deed.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::etcd_api::{Error, Request, Response, StreamRequest};
 use glassraft_base::markers::CONSUL_SUCCESS;
 use glassraft_base::{MAX_NODES, NodeId, RequestId, shorten};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_console::notation;
 use glassraft_raft::Order;
 use glassraft_run::{Memo, systems};
@@ -65,7 +66,7 @@ pub(super) struct Teller {
     /// The number of the last client program; `None` once simulated clients have taken numbers, too.
     last_program: Option<u64>,
     /// The sessions that talk to the node beside which they run.
-    sessions: SortedMap<RequestId, NodeId>,
+    sessions: BTreeMap<RequestId, NodeId>,
     /// The actions of the last deed.
     group: Vec<RecordedAction>,
 }
@@ -75,7 +76,7 @@ impl Teller {
         Self {
             system,
             last_program: Some(0),
-            sessions: SortedMap::new(),
+            sessions: BTreeMap::new(),
             group: Vec::new(),
         }
     }
@@ -287,9 +288,9 @@ fn links(group: &[RecordedAction]) -> String {
         Action::Link { from, to, .. } => Some((from, to)),
         _ => None,
     });
-    let all: SortedSet<(NodeId, NodeId)> = changed.collect();
-    let names = |nodes: &SortedSet<NodeId>| notation::nodes(&Vec::from_iter(nodes.iter().copied()));
-    let (senders, receivers): (SortedSet<NodeId>, SortedSet<NodeId>) = all.iter().copied().unzip();
+    let all: BTreeSet<(NodeId, NodeId)> = changed.collect();
+    let names = |nodes: &BTreeSet<NodeId>| notation::nodes(&Vec::from_iter(nodes.iter().copied()));
+    let (senders, receivers): (BTreeSet<NodeId>, BTreeSet<NodeId>) = all.iter().copied().unzip();
     if all.len() == senders.len() * receivers.len() {
         return format!("{} → {}", names(&senders), names(&receivers));
     }

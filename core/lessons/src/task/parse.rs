@@ -9,7 +9,6 @@ use crate::scene::{
     NamedValue, Opening, Picture, Renaming, Scene, SceneError, Text,
 };
 use glassraft_base::stdio::clean_text;
-use glassraft_collections::DynSort as _;
 use glassraft_run::systems;
 use glassraft_world::{Setup, SystemKind};
 
@@ -212,7 +211,7 @@ impl Task {
     fn with_settings(first: usize, settings: &str) -> Result<Self, SceneError> {
         let mut named = scene::named_values(first, settings, &NAMES);
         // The table and the system bring the defaults for the others.
-        named.sort_dyn_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
+        named.sort_by_key(|setting| (setting.name != LOGS, setting.name != "system"));
         let mut task = Self {
             seed: 1,
             ..Self::default()

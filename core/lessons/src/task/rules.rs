@@ -1,7 +1,6 @@
 //! The parts of a task's file that decide a verdict: its settings, its preparation and the conditions of its goals.
 
 use crc::{CRC_32_ISCSI, Crc};
-use glassraft_collections::DynSort as _;
 
 use super::parse::Task;
 
@@ -28,7 +27,7 @@ impl Task {
         let mut settings = Vec::from_iter(&self.settings);
         settings.retain(|(name, _)| !["", "title", "picture"].contains(&&**name));
         // The order matters only between `allow` and `forbid`, and between lines with the same name.
-        settings.sort_dyn_by_key(|(name, _)| name.replace("forbid", "allow"));
+        settings.sort_by_key(|(name, _)| name.replace("forbid", "allow"));
         let mut rules = Vec::new();
         for (name, value) in settings {
             let rows = value.lines().map(bare).filter(|row| !row.is_empty());

@@ -13,7 +13,6 @@ use rand_pcg::Pcg32;
 
 use crate::scene::{Names, Renaming, Text};
 use glassraft_base::{Behaviour, Micros, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_run::Run;
 
 use super::attempt::Attempt;
@@ -173,7 +172,7 @@ fn shuffled(count: u8, random: &mut Pcg32) -> Vec<NodeId> {
     let mut lots: Vec<_> = NodeId::first(count)
         .map(|node| (random.next_u32(), node))
         .collect();
-    lots.sort_dyn();
+    lots.sort();
     lots.into_iter().map(|(_, node)| node).collect()
 }
 

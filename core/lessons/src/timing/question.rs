@@ -1,9 +1,9 @@
 //! The numbers of a question, its line and its address, and the run that starts from it.
 
+use std::collections::BTreeMap;
 use std::fmt;
 
 use glassraft_base::{Micros, NodeId, Wording, wording};
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_experiments::ms;
 use glassraft_logs::{MAX_ROWS, Row, Table};
 use glassraft_raft::{Order, Setting};
@@ -39,11 +39,11 @@ pub struct Timing {
     /// For each node, the successive election timeouts, of which the last repeats. Only a node that leads or is down can have none.
     pub(super) timeouts: Vec<Vec<Micros>>,
     /// When nodes that are up at the start crash, after all else that happens at that time.
-    pub(super) crashes: SortedMap<NodeId, Micros>,
+    pub(super) crashes: BTreeMap<NodeId, Micros>,
     /// The delay of all links that have none of their own.
     pub(super) delay_us: Micros,
     /// The other delays, by sender and receiver; `None` if the link is cut.
-    pub(super) links: SortedMap<(NodeId, NodeId), Option<Micros>>,
+    pub(super) links: BTreeMap<(NodeId, NodeId), Option<Micros>>,
     pub(super) heartbeat_us: Option<Micros>,
 }
 
@@ -155,7 +155,7 @@ impl Timing {
     /// The crashes that have a time, in their order.
     pub(super) fn schedule(&self) -> Vec<(Micros, NodeId)> {
         let mut all = Vec::from_iter(self.crashes.iter().map(|(node, us)| (*us, *node)));
-        all.sort_dyn();
+        all.sort();
         all
     }
 

@@ -1,9 +1,9 @@
 //! Runs the nodes of a question, and notes what they do until the future is certain.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, TimerKind, Wording};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::{
     Action, Event, EventId, EventKind, MessageKind, NodeEvent, Note, Packet, Ruling,
@@ -30,17 +30,17 @@ pub(super) struct Watch {
     pub(super) ties: Vec<Tie>,
     pub(super) now: Micros,
     /// By the event that sends them, with its time.
-    under_way: SortedMap<u64, (Micros, Packet)>,
+    under_way: BTreeMap<u64, (Micros, Packet)>,
     /// The kind, sender, receiver and term of each flight.
-    drawn: SortedSet<(MessageKind, NodeId, NodeId, u32)>,
+    drawn: BTreeSet<(MessageKind, NodeId, NodeId, u32)>,
     /// The inputs at the current time.
     inputs: Vec<Input>,
     /// How often each node has timed out.
-    elections: SortedMap<NodeId, usize>,
+    elections: BTreeMap<NodeId, usize>,
     /// When the cluster was last unstable, or a log or a commit index changed.
     unsettled_us: Micros,
     /// The states in which elections have begun since a log last changed, with their times.
-    states: SortedMap<Vec<u64>, Micros>,
+    states: BTreeMap<Vec<u64>, Micros>,
 }
 
 impl Watch {

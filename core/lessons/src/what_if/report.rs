@@ -1,9 +1,9 @@
 //! The findings about a table, with their reasons and caveats.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, Wording};
-use glassraft_collections::SortedMap;
 use glassraft_logs::{
     Answers, Candidate, Cell, Committable, Fate, Majority, Possibility, Row, Survival, Table,
     Verdict, Violation,
@@ -174,8 +174,8 @@ impl Survivors {
 }
 
 /// The cells of each entry, by its term and index.
-fn entries(table: &Table) -> SortedMap<(u64, u64), Vec<Cell>> {
-    let mut entries: SortedMap<_, Vec<Cell>> = SortedMap::new();
+fn entries(table: &Table) -> BTreeMap<(u64, u64), Vec<Cell>> {
+    let mut entries: BTreeMap<_, Vec<Cell>> = BTreeMap::new();
     for (node, row) in table.nodes().zip(table.rows()) {
         for (index, term) in (table.first_index()..).zip(row.log().unwrap_or_default()) {
             let cell = Cell { node, index };

@@ -1,7 +1,7 @@
 //! Plays a term in which a leader may have to commit between its changes of the members, and to end with a given
 //! matchIndex.
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
 
 use super::planned::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
@@ -30,7 +30,7 @@ impl Performance<'_> {
         let (leader, tip) = (reign.leader, self.tree.logs[reign.tip]);
         let base = self.tree.logs[reign.base].len();
         let mut waiting = copies.to_vec();
-        waiting.sort_dyn_by_key(|&(row, _)| (is_careful && plan.parts[row].acknowledges, row));
+        waiting.sort_by_key(|&(row, _)| (is_careful && plan.parts[row].acknowledges, row));
         for milestone in &plan.milestones {
             let log = &tip[..milestone.length];
             self.append(leader, log)?;
@@ -39,7 +39,7 @@ impl Performance<'_> {
                 .iter()
                 .map(|part| part.end.commit)
                 .filter(|&index| is_careful && base < index && index < milestone.index);
-            for level in SortedSet::from_iter(demanded.chain([milestone.index])) {
+            for level in BTreeSet::from_iter(demanded.chain([milestone.index])) {
                 let resigns = !self.state.membership.may_stand(leader, log, level);
                 let is_due = |copy: &mut (usize, usize)| {
                     is_careful && (resigns || plan.parts[copy.0].end.most_commit() < level)

@@ -20,7 +20,7 @@ mod sequel;
 mod stage;
 mod tree;
 
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::BTreeSet;
 
 use self::cluster::Cluster;
 use self::plan::Planner;
@@ -141,7 +141,7 @@ struct Tier<'a> {
 
 struct Finder<'a> {
     state: &'a State<'a>,
-    shown: SortedSet<u64>,
+    shown: BTreeSet<u64>,
     /// The logs that the table shows, has committed, or hides before its first index.
     ends: Vec<&'a [u64]>,
     budget: usize,
@@ -321,7 +321,7 @@ impl<'a> Finder<'a> {
         let mut terms = [self.gaps(), state.terms.clone()].concat();
         terms.extend(&self.shown);
         terms.retain(|&term| term > 0);
-        terms.sort_dyn();
+        terms.sort();
         terms.dedup();
         let demand = |row| Demand {
             logs: self.final_logs(&tree, row),
@@ -358,7 +358,7 @@ impl<'a> Finder<'a> {
         for commit in self.commits(&tree) {
             let mut events = common.clone();
             events.extend(commit);
-            events.sort_dyn();
+            events.sort();
             let mut search = Search::new(state, &tree, &events, self.budget);
             if tier
                 .spare_leaders

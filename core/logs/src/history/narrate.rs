@@ -1,7 +1,8 @@
 //! Tells the steps of a history. Each sentence comes from the states before and after, and not from the plan.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::SortedSet;
 
 use super::cluster::Cluster;
 use crate::history_step::{Duty, Held, HistoryStep, Passage, Sentence};
@@ -245,7 +246,7 @@ impl Change<'_> {
     }
 
     fn commits(&self) -> impl Iterator<Item = Wording> {
-        let indexes: SortedSet<usize> = self.after.iter().map(|own| own.commit).collect();
+        let indexes: BTreeSet<usize> = self.after.iter().map(|own| own.commit).collect();
         indexes.into_iter().filter_map(|index| {
             let nodes = self.nodes(|before, after| after.commit == index && before.commit != index);
             (!nodes.is_empty()).then(|| {

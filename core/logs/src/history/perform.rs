@@ -2,8 +2,6 @@
 
 use std::cmp::Reverse;
 
-use glassraft_collections::DynSort as _;
-
 use super::cluster::Cluster;
 use super::planned::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
@@ -125,7 +123,7 @@ impl Performance<'_> {
             });
             candidates.extend(others.first());
         }
-        candidates.sort_dyn_by_key(|&row| Some(row) == leader);
+        candidates.sort_by_key(|&row| Some(row) == leader);
         for &candidate in &candidates {
             let is_leader = Some(candidate) == leader;
             let is_bound =
@@ -212,7 +210,7 @@ impl Performance<'_> {
             }
         }
         // The leader's commit index only rises, so those who are to know least of it come first.
-        copies.sort_dyn_by_key(|&(row, _)| match plan.parts[row].end.commit {
+        copies.sort_by_key(|&(row, _)| match plan.parts[row].end.commit {
             0 if self.state.commit(row) != Some(0) => reign.commits,
             index => index,
         });
@@ -237,7 +235,7 @@ impl Performance<'_> {
         ) {
             self.replicate_in_stages(plan, reign, &copies)?;
         }
-        copies.sort_dyn();
+        copies.sort();
         let planned = Move {
             leader,
             appends,

@@ -4,7 +4,7 @@
 //! It also keeps what else the later terms demand of the node. Each term is a series of [`Choice`]s, which either meet a
 //! demand or pass it on to the term before. A new kind of setting needs a field in [`Demand`], and a choice that meets it.
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::planned::{Ballot, Demand, Learning, Milestone, Part, Plan, Reign};
 use super::tree::{Set, Tree, members, up_to};
@@ -39,7 +39,7 @@ pub(super) struct Planner<'a> {
     /// Equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
     /// For each dead end, how many spare leaders were not enough.
-    failed: SortedMap<Position, usize>,
+    failed: BTreeMap<Position, usize>,
     /// The terms that are planned, latest first.
     plans: Vec<Plan>,
     /// How many more steps the search may take.
@@ -107,7 +107,7 @@ impl<'a> Planner<'a> {
             rules,
             choices,
             kinds: rows.clone().map(kind).collect(),
-            failed: SortedMap::new(),
+            failed: BTreeMap::new(),
             plans: Vec::new(),
             budget,
         }
@@ -133,7 +133,7 @@ impl<'a> Planner<'a> {
                 .zip(demands.iter().copied())
                 .collect(),
         );
-        key.1.sort_dyn();
+        key.1.sort();
         if self.failed.get(&key).is_some_and(|&tried| tried >= spare) {
             return None;
         }
@@ -249,7 +249,7 @@ impl<'a> Planner<'a> {
                     || resigns
                     || self.rules.may_keep_commit())
         });
-        rows.sort_dyn_by_key(|&row| plan.parts[row].end.logs.count_ones());
+        rows.sort_by_key(|&row| plan.parts[row].end.logs.count_ones());
         for leader in rows {
             let end = plan.parts[leader].end;
             let may_lose = self.rules.may_send_early() && named.is_none() && end.commit == 0;
@@ -290,7 +290,7 @@ impl<'a> Planner<'a> {
         let learners =
             plan.rows(|row, part| part.end.commit > 0 && self.state.has_reached(row, plan.term));
         let demanded = || learners.iter().map(|&row| plan.parts[row].end.commit);
-        let mut inherited: SortedSet<usize> = demanded()
+        let mut inherited: BTreeSet<usize> = demanded()
             .filter(|&index| index <= base)
             .chain([0])
             .collect();
@@ -309,7 +309,7 @@ impl<'a> Planner<'a> {
                 .map(|change| change.1)
                 .filter(|&index| index <= base),
         );
-        let mut reached: SortedSet<usize> = demanded()
+        let mut reached: BTreeSet<usize> = demanded()
             .map(|index| index.max(base + 1))
             .chain([0])
             .collect();

@@ -1,7 +1,6 @@
 //! What the planner decides about one term of a history.
 
 use glassraft_base::Configuration;
-use glassraft_collections::DynSort as _;
 
 use super::tree::Set;
 use crate::membership::quorums;
@@ -127,7 +126,7 @@ impl Plan {
         cost: impl Fn(&Part) -> u32,
         enlist: impl Fn(&mut Self, usize),
     ) -> Vec<Self> {
-        rows.sort_dyn_by_key(|&row| cost(&self.parts[row]));
+        rows.sort_by_key(|&row| cost(&self.parts[row]));
         let (free, costly) =
             rows.split_at(rows.partition_point(|&row| cost(&self.parts[row]) == 0));
         let ways =

@@ -3,7 +3,7 @@
 //! The search keeps for each node the set of logs from which it can still end as the table says. So it only chooses
 //! who leads and who votes in a term, and what is replicated follows from the sets.
 
-use glassraft_collections::{DynSort as _, SortedMap};
+use std::collections::BTreeMap;
 
 use super::tree::{Set, Tree, members, up_to};
 use crate::rank::{before, majority};
@@ -39,7 +39,7 @@ pub(super) struct Search<'a> {
     /// Equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
     /// For each dead end, how many leaders in gaps were not enough.
-    failed: SortedMap<(usize, Vec<(usize, Set)>), usize>,
+    failed: BTreeMap<(usize, Vec<(usize, Set)>), usize>,
     /// How many more steps the search may take.
     pub budget: usize,
     /// Earliest first.
@@ -70,7 +70,7 @@ impl<'a> Search<'a> {
             kinds: (0..state.size())
                 .map(|row| if is_named(row) { row + 1 } else { 0 })
                 .collect(),
-            failed: SortedMap::new(),
+            failed: BTreeMap::new(),
             budget,
             elections: Vec::new(),
         }
@@ -97,7 +97,7 @@ impl<'a> Search<'a> {
                 .zip(sets.iter().copied())
                 .collect::<Vec<_>>(),
         );
-        key.1.sort_dyn();
+        key.1.sort();
         if !self.spend() || self.failed.get(&key).is_some_and(|&tried| tried >= spare) {
             return false;
         }
@@ -162,7 +162,7 @@ impl<'a> Search<'a> {
             })
             .collect();
         // The story is plainest if the leader keeps what it wrote, and it is found soonest if it has no other use.
-        leaders.sort_dyn_by_key(|&row| (sets[row].count_ones(), sets[row], self.kinds[row]));
+        leaders.sort_by_key(|&row| (sets[row].count_ones(), sets[row], self.kinds[row]));
         leaders.dedup_by_key(|row| (sets[*row], self.kinds[*row]));
         let leader = leaders.into_iter().find(|&leader| {
             let mut narrowed = earlier.clone();
@@ -203,7 +203,7 @@ impl<'a> Search<'a> {
             .copied()
             .filter(|&row| sets[row] & wanted != 0 && sets[row] & !wanted != 0)
             .collect();
-        open.sort_dyn_by_key(|&row| {
+        open.sort_by_key(|&row| {
             (
                 sets[row] & 1 == 0,
                 (sets[row] & !wanted).count_ones(),

@@ -1,7 +1,5 @@
 //! The logs that matter in a history, as a tree of prefixes, and sets of them as bits.
 
-use glassraft_collections::DynSort as _;
-
 use crate::rank::rank;
 
 /// Logs by their numbers in a [`Tree`].
@@ -43,7 +41,7 @@ impl<'a> Tree<'a> {
                 (1..=log.len()).filter(|&length| begins_term(length - 1) || begins_term(length));
             logs.extend(lengths.map(|length| &log[..length]));
         }
-        logs.sort_dyn_by_key(|log| rank(log));
+        logs.sort_by_key(|log| rank(log));
         logs.dedup_by_key(|log| rank(log));
         if logs.len() > Set::BITS as usize {
             return None;

@@ -3,8 +3,9 @@
 //! The terms are visited from the latest back. A log that no leader of those terms can have sent is *settled*: the node
 //! already had it when they began.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::SortedMap;
 
 use crate::rank::before;
 use crate::state::{Rules, State};
@@ -12,7 +13,7 @@ use crate::table::node;
 use crate::violation::{Property, Violation};
 
 /// For each term, the rows that may have led it. It is empty if the table names no terms.
-pub(super) type Leaders = SortedMap<u64, Vec<usize>>;
+pub(super) type Leaders = BTreeMap<u64, Vec<usize>>;
 
 struct Term<'a> {
     state: &'a State<'a>,

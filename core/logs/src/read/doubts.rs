@@ -1,8 +1,7 @@
 //! The points at which a text has two readings. The reader takes the documented one, and then tries each of the others.
 
 use std::cell::RefCell;
-
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 /// A question that a text leaves open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -33,7 +32,7 @@ pub(super) enum Doubt {
 pub(super) struct Doubts {
     /// The one that gets the other answer in this attempt.
     reversed: Option<Doubt>,
-    met: RefCell<SortedSet<Doubt>>,
+    met: RefCell<BTreeSet<Doubt>>,
 }
 
 impl Doubts {

@@ -1,7 +1,8 @@
 //! Gives a table the configurations that its text describes.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::{Configuration, NodeId, Wording, wording};
-use glassraft_collections::{DynSort as _, SortedSet};
 
 use super::phrases::{Change, Members, Names};
 use super::settings::Draft;
@@ -13,7 +14,7 @@ use crate::violation::Cell;
 
 pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableError> {
     let nodes = |names: &Names| -> Result<Vec<NodeId>, TableError> {
-        let rows: SortedSet<usize> = names
+        let rows: BTreeSet<usize> = names
             .iter()
             .map(|name| draft.find(name))
             .collect::<Result<_, _>>()?;
@@ -41,7 +42,7 @@ pub(super) fn apply(draft: &Draft<'_>, mut table: Table) -> Result<Table, TableE
     if let Some((place, _)) = target.as_ref().filter(|_| entries.is_empty()) {
         return Err(incomplete(*place));
     }
-    entries.sort_dyn_by_key(|entry| entry.0);
+    entries.sort_by_key(|entry| entry.0);
     if table.members.is_none() && !entries.is_empty() {
         // Undoing the changes, latest first, leaves the first members.
         let mut first: Vec<NodeId> = table.nodes().collect();
@@ -154,7 +155,7 @@ fn locate(
         .min()
         .unwrap_or(0);
     let index = stated.unwrap_or(table.first_index + common.saturating_sub(1) as u64);
-    let terms = SortedSet::from_iter(
+    let terms = BTreeSet::from_iter(
         meant().filter_map(|node| term.or(table.term_at(Cell { node, index }))),
     );
     match terms.last() {

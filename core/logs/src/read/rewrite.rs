@@ -1,6 +1,6 @@
 //! Rewrites the tokens that have two meanings, so that the clauses see only one.
 
-use glassraft_collections::SortedSet;
+use std::collections::BTreeSet;
 
 use super::clauses::DOWN;
 use super::doubts::{Doubt, Doubts};
@@ -33,7 +33,7 @@ fn set_sign(token: &mut Token, sign: char) {
 
 /// Whether the rows look like `1 {1,2}`, each with another number in front.
 fn are_numbered_lists(lines: &[Vec<Token>]) -> bool {
-    let mut seen = SortedSet::new();
+    let mut seen = BTreeSet::new();
     let mut rows = lines.iter().filter(|line| line[0].kind != Kind::Word);
     rows.all(|line| match &line[..] {
         [number, open, inner @ .., close] => {

@@ -1,7 +1,6 @@
 //! Tells the rows of a table from its headings and settings, and finds their labels.
 
 use glassraft_base::{Wording, shorten, wording};
-use glassraft_collections::DynSort as _;
 
 use super::clauses::{self, Clause, DOWN, Fact, is_cell, not_understood};
 use super::columns::{Columns, check_numbers};
@@ -307,7 +306,7 @@ pub(super) fn labels(
     let is_numbered =
         (1..=strips.len()).all(|wanted| strips.iter().any(|strip| number(strip) == Some(wanted)));
     if is_numbered {
-        strips.sort_dyn_by_key(number);
+        strips.sort_by_key(number);
     } else if !seen.is_empty() {
         let pairs = strips
             .iter()

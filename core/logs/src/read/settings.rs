@@ -1,7 +1,6 @@
 //! Finds the nodes that a setting names, and applies it to their rows.
 
 use glassraft_base::{Role, Wording, shorten, wording};
-use glassraft_collections::DynSort as _;
 
 use super::clauses::{Clause, Fact, Mark, not_understood};
 use super::doubts::{Doubt, Doubts};
@@ -174,7 +173,7 @@ impl Draft<'_> {
         if steps.len() > 1 && !self.doubts.decide(Doubt::LastSetting, true) {
             steps.reverse();
         }
-        steps.sort_dyn_by_key(|step| step.0);
+        steps.sort_by_key(|step| step.0);
         let (early, late) = steps.split_at(steps.partition_point(|step| step.0.0 == 0));
         early.iter().try_for_each(|&(_, _, clause, fact)| {
             clause.names.iter().try_for_each(|name| {

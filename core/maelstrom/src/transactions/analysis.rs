@@ -1,6 +1,7 @@
 //! The reads and writes of all transactions, by key.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_world::{ConsistencyModel, Outcome};
 
 use super::history::{Access, Transaction};
@@ -22,7 +23,7 @@ pub(super) struct Read<'a> {
 pub(super) struct Key<'a> {
     pub(super) is_list: bool,
     /// The transaction that writes each value, and the step in which it does.
-    pub(super) writers: SortedMap<i64, (usize, usize)>,
+    pub(super) writers: BTreeMap<i64, (usize, usize)>,
     /// Whether a value was written twice, or in both ways. Then its reads name no writer.
     pub(super) is_unclear: bool,
     pub(super) reads: Vec<Read<'a>>,
@@ -43,8 +44,8 @@ pub(super) struct Analysis<'a> {
     pub(super) all: &'a [Transaction],
     pub(super) model: ConsistencyModel,
     /// The keys and values that were written under another model.
-    pub(super) inherited: &'a SortedSet<(i64, i64)>,
-    pub(super) keys: SortedMap<i64, Key<'a>>,
+    pub(super) inherited: &'a BTreeSet<(i64, i64)>,
+    pub(super) keys: BTreeMap<i64, Key<'a>>,
     /// Whether each transaction is known to have committed, because it was acknowledged or its writes were read.
     pub(super) committed: Vec<bool>,
 }
@@ -52,10 +53,10 @@ pub(super) struct Analysis<'a> {
 impl<'a> Analysis<'a> {
     pub(super) fn new(
         all: &'a [Transaction],
-        inherited: &'a SortedSet<(i64, i64)>,
+        inherited: &'a BTreeSet<(i64, i64)>,
         model: ConsistencyModel,
     ) -> Self {
-        let mut keys = SortedMap::<i64, Key<'a>>::new();
+        let mut keys = BTreeMap::<i64, Key<'a>>::new();
         for (place, transaction) in all.iter().enumerate() {
             for (step, access) in transaction.accesses.iter().enumerate() {
                 let key = keys.entry(access.key()).or_default();

@@ -4,9 +4,7 @@
 //! orders of a pair close a cycle, the search therefore reverses the latest guess on which these cycles depend, and
 //! keeps every choice that does not follow from that guess (*dynamic backtracking*).
 
-use std::collections::VecDeque;
-
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// How many steps the search may take: a fixed number, and more for each point of the graph.
 const MAX_STEPS: usize = 5_000_000;
@@ -21,7 +19,7 @@ pub(super) struct OpenPair {
 /// Why no choice was found.
 pub(super) enum Failure {
     /// Every order of the writes to these keys closes a cycle.
-    Impossible(SortedSet<i64>),
+    Impossible(BTreeSet<i64>),
     OutOfSteps,
 }
 
@@ -29,8 +27,8 @@ pub(super) enum Failure {
 #[derive(Clone, Default)]
 struct Grounds {
     /// The steps at which the guesses were made.
-    guesses: SortedSet<usize>,
-    keys: SortedSet<i64>,
+    guesses: BTreeSet<usize>,
+    keys: BTreeSet<i64>,
 }
 
 impl Grounds {
@@ -48,7 +46,7 @@ pub(super) struct Search<'a> {
     points: Vec<usize>,
     ranks: Vec<usize>,
     /// The pairs that have an order, with that order, by the step at which it was chosen.
-    chosen: SortedMap<usize, (usize, usize)>,
+    chosen: BTreeMap<usize, (usize, usize)>,
     /// The grounds of each pair's current order.
     grounds: Vec<Grounds>,
     /// The other pairs, the next one last.
@@ -71,7 +69,7 @@ impl<'a> Search<'a> {
                 .collect(),
             points,
             ranks,
-            chosen: SortedMap::new(),
+            chosen: BTreeMap::new(),
             grounds: vec![Grounds::default(); pairs.len()],
             pending: (0..pairs.len()).rev().collect(),
             steps: 0,
@@ -83,8 +81,8 @@ impl<'a> Search<'a> {
             self.step()?;
             let order = self.likelier_order(pair);
             let guess = Grounds {
-                guesses: SortedSet::from([self.steps]),
-                keys: SortedSet::new(),
+                guesses: BTreeSet::from([self.steps]),
+                keys: BTreeSet::new(),
             };
             if let Err(cycle) = self.choose(pair, order, guess) {
                 self.reverse(pair, order, cycle)?;
@@ -194,7 +192,7 @@ impl<'a> Search<'a> {
             return Err(grounds);
         }
         self.steps += high - low;
-        self.points[low..=high].sort_dyn_by_cached_key(|point| reached.contains_key(point));
+        self.points[low..=high].sort_by_cached_key(|point| reached.contains_key(point));
         for (rank, point) in (low..).zip(&self.points[low..=high]) {
             self.ranks[*point] = rank;
         }
@@ -202,8 +200,8 @@ impl<'a> Search<'a> {
     }
 
     /// The points up to `goal` that `start` leads to, each with the last edge of a path that uses the fewest choices.
-    fn explore(&mut self, start: usize, goal: usize) -> SortedMap<usize, (usize, Option<usize>)> {
-        let mut reached = SortedMap::new();
+    fn explore(&mut self, start: usize, goal: usize) -> BTreeMap<usize, (usize, Option<usize>)> {
+        let mut reached = BTreeMap::new();
         let mut queue = VecDeque::from([(start, (start, None))]);
         while let Some((point, edge)) = queue.pop_front() {
             if reached.contains_key(&point) {

@@ -1,8 +1,6 @@
 //! The graph of dependencies between transactions, and its shortest cycles.
 
-use std::collections::VecDeque;
-
-use glassraft_collections::SortedMap;
+use std::collections::{BTreeMap, VecDeque};
 
 use super::components::components;
 
@@ -50,7 +48,7 @@ pub(super) fn shortest(
     let pairs = usable.clone().map(|link| (link.from, link.to));
     let component = components(&Vec::from_iter(pairs));
     let inner = usable.filter(|link| component[link.from] == component[link.to]);
-    let mut onward = SortedMap::<usize, Vec<Link>>::new();
+    let mut onward = BTreeMap::<usize, Vec<Link>>::new();
     for link in inner.clone().filter(|link| continues(link.why)) {
         onward.entry(link.from).or_default().push(*link);
     }
@@ -96,8 +94,8 @@ pub(super) fn shortest_nonadjacent(links: &[Link]) -> Option<Vec<Link>> {
 }
 
 /// Searches breadth-first for the way back to the start of a link.
-fn close(first: Link, onward: &SortedMap<usize, Vec<Link>>) -> Option<Vec<Link>> {
-    let mut reached = SortedMap::from([(first.to, first)]);
+fn close(first: Link, onward: &BTreeMap<usize, Vec<Link>>) -> Option<Vec<Link>> {
+    let mut reached = BTreeMap::from([(first.to, first)]);
     let mut queue = VecDeque::from([first]);
     while !reached.contains_key(&first.from) {
         let last = queue.pop_front()?;

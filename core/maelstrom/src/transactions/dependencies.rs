@@ -1,6 +1,7 @@
 //! The links of the graph: which transaction has to precede which.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_world::{ConsistencyModel, Outcome};
 
 use super::analysis::{Analysis, Key};
@@ -85,7 +86,7 @@ impl Analysis<'_> {
             found.crowded = Some(number);
             open.truncate(MAX_UNORDERED);
         }
-        let mut readers = SortedMap::<i64, Vec<usize>>::new();
+        let mut readers = BTreeMap::<i64, Vec<usize>>::new();
         for read in &key.reads {
             let Some(values) = read.foreign else { continue };
             if let Some(&value) = values.last() {
@@ -126,7 +127,7 @@ impl Analysis<'_> {
 
     /// The last write of each committed transaction to a key, unless it is in this list.
     fn final_writes(&self, number: i64, key: &Key<'_>, list: &[i64]) -> Vec<Write> {
-        let listed = SortedSet::from_iter(list);
+        let listed = BTreeSet::from_iter(list);
         let writes = key.writers.iter().filter(|(value, (writer, _))| {
             self.committed[*writer]
                 && !listed.contains(value)
@@ -152,9 +153,9 @@ impl Analysis<'_> {
                 [(transaction.began, place)].into_iter().chain(end)
             });
         let mut links = Vec::new();
-        let mut latest = SortedSet::new();
-        let mut before = vec![SortedSet::new(); self.all.len()];
-        for (event, to) in moments.collect::<SortedSet<_>>() {
+        let mut latest = BTreeSet::new();
+        let mut before = vec![BTreeSet::new(); self.all.len()];
+        for (event, to) in moments.collect::<BTreeSet<_>>() {
             if event == self.all[to].began {
                 links.extend(latest.iter().map(|from| Link {
                     from: *from,

@@ -1,8 +1,9 @@
 //! What each consistency model forbids.
 
+use std::collections::BTreeSet;
+
 use crate::operations::{Answer, Asked};
 use glassraft_base::NodeId;
-use glassraft_collections::SortedSet;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{ConsistencyModel, EventId, Exercise, Outcome, Workload};
 
@@ -45,7 +46,7 @@ pub struct Transactions {
     /// How many were typed.
     typed: u64,
     /// The keys and values that were written under earlier models.
-    inherited: SortedSet<(i64, i64)>,
+    inherited: BTreeSet<(i64, i64)>,
     has_anomaly: bool,
     /// Whether a transaction has ended since the last search.
     has_news: bool,
@@ -217,7 +218,7 @@ enum Anomaly {
     /// The shortest cycle of the worst kind, with the name of that kind.
     Cycle(String, Vec<Link>),
     /// Every order of the writes to these keys closes some cycle.
-    NoOrder(SortedSet<i64>),
+    NoOrder(BTreeSet<i64>),
 }
 
 /// Searches the graph. `left_out` is set if a limit is reached.
@@ -259,7 +260,7 @@ fn anomaly(analysis: &Analysis<'_>, left_out: &mut Option<String>) -> Option<Ano
         .or(Some(in_real_time))
 }
 
-fn no_order(keys: &SortedSet<i64>) -> String {
+fn no_order(keys: &BTreeSet<i64>) -> String {
     let names: Vec<String> = keys.iter().map(|key| format!("key {key}")).collect();
     format!(
         "no-write-order: every order of the writes to {} creates a forbidden cycle",

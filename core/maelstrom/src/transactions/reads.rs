@@ -1,6 +1,7 @@
 //! The anomalies that one or two reads reveal, without a graph.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_world::ConsistencyModel::{ReadCommitted, SnapshotIsolation};
 use glassraft_world::Outcome;
 
@@ -64,7 +65,7 @@ impl Analysis<'_> {
                 reader()
             ));
         }
-        (SortedSet::from_iter(read.values).len() < read.values.len()).then(|| {
+        (BTreeSet::from_iter(read.values).len() < read.values.len()).then(|| {
             format!(
                 "duplicate-elements: {} reads the same value twice from key {number}",
                 reader()
@@ -115,7 +116,7 @@ impl Analysis<'_> {
                 "incompatible-order: {one} and {other} read lists from key {number} of which neither begins with the other"
             ));
         }
-        let mut seen = SortedSet::new();
+        let mut seen = BTreeSet::new();
         longest.values.iter().find_map(|value| {
             seen.insert(*value);
             let (writer, step) = *key.writers.get(value)?;
@@ -133,7 +134,7 @@ impl Analysis<'_> {
 
     /// Two transactions that build on the same version of a key.
     fn lost_update(&self, number: i64, key: &Key<'_>) -> Option<String> {
-        let mut updates = SortedMap::new();
+        let mut updates = BTreeMap::new();
         key.reads.iter().find_map(|read| {
             self.all[read.reader].final_write(number)?;
             let values = read.foreign?;
@@ -154,7 +155,7 @@ impl Analysis<'_> {
         let transaction = &self.all[place];
         transaction.ended?;
         // What each key ends with, and whether that is all of it.
-        let mut known = SortedMap::<i64, (Vec<i64>, bool)>::new();
+        let mut known = BTreeMap::<i64, (Vec<i64>, bool)>::new();
         for access in &transaction.accesses {
             let (end, is_whole) = known.entry(access.key()).or_default();
             match access {

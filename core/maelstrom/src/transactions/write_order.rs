@@ -8,9 +8,7 @@
 //! except that under snapshot isolation a reader only has to start before the write that it misses commits.
 
 use std::cmp::Reverse;
-use std::collections::BinaryHeap;
-
-use glassraft_collections::{DynSort as _, SortedSet};
+use std::collections::{BTreeSet, BinaryHeap};
 
 use super::choices::{Failure, OpenPair, Search};
 use super::cycles::{Dependency, Link};
@@ -40,7 +38,7 @@ pub(super) enum Conclusion {
     /// The links have a cycle.
     Cycle,
     /// The links have no cycle, but every order of the writes to these keys adds one.
-    NoOrder(SortedSet<i64>),
+    NoOrder(BTreeSet<i64>),
     Undecided,
 }
 
@@ -51,7 +49,7 @@ pub(super) fn complete(
     count: usize,
     has_snapshots: bool,
 ) -> Conclusion {
-    let mut decided = vec![SortedSet::new(); keys.len()];
+    let mut decided = vec![BTreeSet::new(); keys.len()];
     for _ in 0..MAX_ROUNDS {
         let Some(graph) = Graph::sorted(links, count, has_snapshots) else {
             return Conclusion::Cycle;
@@ -184,7 +182,7 @@ impl Graph {
                 }
             }
         }
-        pairs.sort_dyn_by_cached_key(|pair| {
+        pairs.sort_by_cached_key(|pair| {
             pair.orders
                 .iter()
                 .flatten()

@@ -1,7 +1,8 @@
 //! Answer this AppendEntries, and edit your log.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::{Wording, wording};
-use glassraft_collections::SortedSet;
 use glassraft_raft::{Request, RuleChange};
 
 use super::delivery::Delivery;
@@ -174,7 +175,7 @@ impl Append {
 
     fn parts(&self) -> Vec<Part> {
         let (own, fields) = (self.delivery.own(), self.fields());
-        let terms: SortedSet<u64> = own.log.iter().chain(fields.entries).copied().collect();
+        let terms: BTreeSet<u64> = own.log.iter().chain(fields.entries).copied().collect();
         let log = Input::Log {
             start: own.log.clone(),
             terms: terms.into_iter().collect(),

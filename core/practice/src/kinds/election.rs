@@ -4,7 +4,6 @@ use std::cmp::Reverse;
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_logs::{Answers, Candidate, Row, Table, Verdict};
 use glassraft_raft::{LoadedNode, RuleChange};
 
@@ -75,7 +74,7 @@ impl Winners {
         let votes = |own| logs.clone().filter(|log| rank(log) <= rank(own)).count();
         let judged = logs.clone().map(|log| (log, votes(log) > ties.len() / 2));
         let mut order: Vec<(&[u64], bool)> = judged.collect();
-        order.sort_dyn_by_key(|(log, _)| Reverse(log.len()));
+        order.sort_by_key(|(log, _)| Reverse(log.len()));
         let bits = order.iter().map(|(_, can_win)| u8::from(*can_win));
         let logs_that = |can_win| {
             order
@@ -146,7 +145,7 @@ impl Election {
             for &(winner, loser) in swaps {
                 nodes[winner] = losers[loser];
             }
-            nodes.sort_dyn();
+            nodes.sort();
             nodes
         };
         let swaps: [&[(usize, usize)]; 4] = match losers.len() {
@@ -161,7 +160,7 @@ impl Election {
         let up = named(&self.state).filter(|(_, own)| !own.is_down);
         let ranked = up.map(|(node, own)| (Reverse(rank(&own.log)), node));
         let mut order: Vec<_> = ranked.collect();
-        order.sort_dyn();
+        order.sort();
         let later = order.windows(2).map(|pair| {
             let relation = sign(pair[1].0, pair[0].0);
             format!(" {relation} {}", pair[1].1)
@@ -215,7 +214,7 @@ impl Subject for Election {
         let acts = self.candidates.iter().enumerate().map(|(position, it)| {
             let node = it.node();
             let mut voters = [&[node], it.voters()].concat();
-            voters.sort_dyn();
+            voters.sort();
             let (text, result) = match (it.can_win(), Wording::Nodes(voters)) {
                 (Verdict::Yes, all) => (
                     wording!(

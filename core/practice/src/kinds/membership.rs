@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 
 use super::subject::{Case, Subject};
 use crate::answer::{Answer, Value, joined};
@@ -58,7 +57,7 @@ impl Case for Stage {
 
 fn sorted(nodes: &[NodeId]) -> Vec<NodeId> {
     let mut ordered = nodes.to_vec();
-    ordered.sort_dyn();
+    ordered.sort();
     ordered
 }
 

@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::RuleChange;
 
 use super::misconception;
@@ -173,7 +172,7 @@ impl Race {
     /// The places of n1, n2 and n3.
     fn places(&self) -> [usize; 3] {
         let mut places = [0, 1, 2];
-        places.sort_dyn_by_key(|place| self.nodes[*place]);
+        places.sort_by_key(|place| self.nodes[*place]);
         places
     }
 

@@ -1,7 +1,6 @@
 //! The changes of what a leader sends, believes and commits.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::DynSort as _;
 
 use super::RuleChange::{
     AcknowledgeWholeLog, AnswerByIndex, AnswerEarly, BackUpAgain, CommitByCounting,
@@ -245,7 +244,7 @@ pub(crate) fn commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
             .chain(&outsider)
             .filter_map(|node| raft.progress(*node));
         let mut matched: Vec<u64> = all.map(|progress| progress.match_index()).collect();
-        matched.sort_dyn();
+        matched.sort();
         let replicas = if breaks(CommitWithFewerReplicas) {
             (voters.len() / 2).max(1)
         } else if breaks(WaitForAllReplicas) {

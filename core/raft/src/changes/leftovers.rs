@@ -1,7 +1,6 @@
 //! What elections and terms of office leave behind in a node with changed rules.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 
 /// State that a correct node does not have, and that a search must tell apart. A crash erases it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -22,7 +21,7 @@ impl Leftovers {
             for (follower, _) in &mut *indexes {
                 *follower = names[follower.index()];
             }
-            indexes.sort_dyn();
+            indexes.sort();
         }
         renamed
     }

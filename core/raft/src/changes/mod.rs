@@ -42,7 +42,7 @@ pub(crate) use messages::passes_for_current;
 pub use reports::Report;
 pub use set::RuleChanges;
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use crate::client::ClientRequest;
 
@@ -54,11 +54,11 @@ pub(crate) struct Memory {
     /// Whether a snapshot has taken its log backwards.
     has_rewound: bool,
     /// The request for which it has appended an entry at each index that it has not applied yet.
-    requests: SortedMap<u64, ClientRequest>,
+    requests: BTreeMap<u64, ClientRequest>,
     /// Whether it has ever cleared votedFor within a term.
     pub(crate) has_cleared_vote: bool,
     /// The numbers that it has given to requests, by its term, their client and their serial number. Each has an entry.
-    numbers: SortedMap<(u64, String, u64), u64>,
+    numbers: BTreeMap<(u64, String, u64), u64>,
     /// The requests of these numbers that it has yet to answer, by the index and the term of their entry.
-    numbered: SortedMap<(u64, u64), ClientRequest>,
+    numbered: BTreeMap<(u64, u64), ClientRequest>,
 }

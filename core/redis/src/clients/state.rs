@@ -1,20 +1,19 @@
 //! The state of all clients.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use bytes::Bytes;
 
 use crate::address::Process;
 use crate::reply::Reply;
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 
 use super::options::Options;
 
 /// The clients of the workload, by the number of their connection.
 #[derive(Debug, Default)]
 pub(crate) struct Clients {
-    pub(super) workers: SortedMap<RequestId, Worker>,
+    pub(super) workers: BTreeMap<RequestId, Worker>,
 }
 
 /// What a client does at a later time.

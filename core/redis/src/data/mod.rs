@@ -21,7 +21,6 @@ use std::sync::{Arc, OnceLock};
 use bytes::Bytes;
 use imbl::{OrdMap, OrdSet};
 
-use glassraft_collections::DynSort as _;
 use glassraft_world::promises::{Replicated, changed_keys};
 
 /// The keys of a server. Copies share what does not change.
@@ -171,7 +170,7 @@ impl Keyspace {
     pub(super) fn expired(&self, now_ms: u64) -> Vec<Bytes> {
         let due = self.expiries.iter().take_while(|(at, _)| *at <= now_ms);
         let mut keys: Vec<Bytes> = due.map(|(_, key)| key.clone()).collect();
-        keys.sort_dyn();
+        keys.sort();
         keys
     }
 

@@ -1,10 +1,11 @@
 //! The agreement that the primary is down, and the votes for the sentinel that replaces it.
 
+use std::collections::BTreeMap;
+
 use crate::address::Process;
 use crate::effects::Effects;
 use crate::message::{Body, Vote};
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_world::RandomStream;
 
 use super::state::{Sentinel, id};
@@ -126,7 +127,7 @@ impl Sentinel {
         random: &mut RandomStream,
         effects: &mut Effects,
     ) -> Option<NodeId> {
-        let mut votes: SortedMap<NodeId, usize> = SortedMap::new();
+        let mut votes: BTreeMap<NodeId, usize> = BTreeMap::new();
         for peer in self.peers.values() {
             if let Some(candidate) = peer.vote.filter(|_| peer.vote_epoch == epoch) {
                 *votes.entry(candidate).or_default() += 1;

@@ -1,11 +1,12 @@
 //! A running sentinel.
 
+use std::collections::BTreeMap;
+
 use crate::address::{self, HOST, Process};
 use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, Message};
 use glassraft_base::{Behaviour, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_world::RandomStream;
 
 use super::instance::{Failover, Peer, Watched};
@@ -66,8 +67,8 @@ pub(crate) struct Sentinel {
     pub(crate) node: NodeId,
     pub(super) behaviour: Behaviour,
     pub(crate) memory: Memory,
-    pub(super) servers: SortedMap<NodeId, Watched>,
-    pub(super) peers: SortedMap<NodeId, Peer>,
+    pub(super) servers: BTreeMap<NodeId, Watched>,
+    pub(super) peers: BTreeMap<NodeId, Peer>,
     /// Since when enough sentinels agree that the primary is down.
     pub(crate) agreed_down_since_ms: Option<u64>,
     pub(crate) failover: Option<Failover>,

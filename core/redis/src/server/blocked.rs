@@ -4,7 +4,6 @@ use crate::effects::Effects;
 use crate::message::CommandLine;
 use crate::reply::Reply;
 use glassraft_base::RequestId;
-use glassraft_collections::DynSort as _;
 
 use super::commands::Call;
 use super::state::Server;
@@ -30,7 +29,7 @@ impl Server {
                 Some((blocked.since, *id, CommandLine::clone(&blocked.command)))
             })
             .collect();
-        blocked.sort_dyn_by_key(|(since, ..)| *since);
+        blocked.sort_by_key(|(since, ..)| *since);
         for (_, id, command) in blocked {
             let mut call = Call {
                 server: self,

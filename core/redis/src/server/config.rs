@@ -1,6 +1,6 @@
 //! The settings of a server.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 /// The settings that `CONFIG` knows, with the defaults of Redis 7.0.
 const DEFAULTS: &[(&str, &str)] = &[
@@ -75,7 +75,7 @@ const LACKING: &str = "\
 
 /// The settings of a server, as far as they differ from the defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(crate) struct Config(SortedMap<&'static str, String>);
+pub(crate) struct Config(BTreeMap<&'static str, String>);
 
 impl Config {
     /// The value of a setting.

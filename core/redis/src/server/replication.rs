@@ -4,12 +4,11 @@
 //! promoted replica starts a new history and remembers up to which offset the old one is a part of
 //! it. So other replicas of the old primary can continue, and a primary that has gone on alone cannot.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::long_id::LongId;
 use crate::message::{CommandLine, encoded_len};
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 
 use super::saved::Saved;
 
@@ -40,7 +39,7 @@ pub(crate) struct Replication {
     pub(super) last_ping_ms: u64,
     /// The primary; `None` if this server is one.
     pub(crate) primary: Option<Primary>,
-    pub(crate) replicas: SortedMap<NodeId, Replica>,
+    pub(crate) replicas: BTreeMap<NodeId, Replica>,
 }
 
 /// The primary of a replica.
@@ -97,7 +96,7 @@ impl Replication {
                     retry_at_ms: 0,
                 },
             }),
-            replicas: SortedMap::new(),
+            replicas: BTreeMap::new(),
         }
     }
 

@@ -1,5 +1,7 @@
 //! A running server.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 
 use crate::data::Keyspace;
@@ -7,7 +9,6 @@ use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, Message};
 use glassraft_base::{Behaviour, Change, NodeId, RequestId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::LogEntry;
 
@@ -33,7 +34,7 @@ pub(crate) struct Server {
     pub(crate) epoch: u64,
     pub(crate) config: Config,
     pub(crate) replication: Replication,
-    pub(super) sessions: SortedMap<RequestId, Session>,
+    pub(super) sessions: BTreeMap<RequestId, Session>,
     /// Draws the identifiers of new histories.
     next_id: u64,
     /// Orders waiting clients, and varies what is drawn by chance.
@@ -67,7 +68,7 @@ impl Server {
             epoch: saved.epoch,
             config: saved.config.clone(),
             replication: Replication::new(LongId(id + 1), saved),
-            sessions: SortedMap::new(),
+            sessions: BTreeMap::new(),
             next_id: id + 2,
             turns: 0,
             saved: None,

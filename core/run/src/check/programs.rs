@@ -3,6 +3,7 @@
 //! The history of the clients and the linearizability checker know the requests of etcd. A command that
 //! reads or writes one key means the same in each system, so both judge all of them.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use bytes::Bytes;
@@ -14,7 +15,6 @@ use glassraft_base::etcd_api::{
     KeyValue, PutRequest, PutResponse, RangeRequest, RangeResponse, Request, RequestOp,
     RequestUnion, Response, ResponseOp, ResponseUnion, TargetUnion, TxnRequest, TxnResponse,
 };
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_raft::{Order, TABLE_KEYS};
 use glassraft_world::{Action, Event, EventKind, KeyAccess, Outcome, ProgramEvent, SystemKind};
 
@@ -34,12 +34,12 @@ pub(super) enum Observed {
 /// The open operations of client programs, by the number of the program.
 #[derive(Clone, Debug, Default)]
 pub(super) struct ProgramOperations {
-    open: SortedMap<RequestId, (RequestId, Rc<Request>)>,
+    open: BTreeMap<RequestId, (RequestId, Rc<Request>)>,
     started: u64,
     /// Whether a student's program was asked for one of the `unjudged` keys.
     pub(super) has_skipped_read: bool,
     /// The keys that were changed in a way that the checks do not follow.
-    unjudged: SortedSet<Bytes>,
+    unjudged: BTreeSet<Bytes>,
 }
 
 impl ProgramOperations {

@@ -4,13 +4,13 @@
 //! but the order of things: a message belongs to one if it answers or repeats a message that does, or if the last that
 //! its sender had heard did.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use serde_json::Value;
 
 use crate::Trace;
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_maelstrom::line::{MessageLine, numbers_in};
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramEvent, Service};
 
@@ -92,12 +92,12 @@ impl Spread {
             trace,
             client: Some(format!("c{}", client.0)),
             number: number.filter(|value| *value >= MIN_NUMBER),
-            informed: SortedSet::from([*node]),
+            informed: BTreeSet::from([*node]),
             found: Vec::new(),
-            sent: SortedMap::new(),
-            busy: SortedSet::new(),
-            asked: SortedSet::new(),
-            bodies: SortedSet::new(),
+            sent: BTreeMap::new(),
+            busy: BTreeSet::new(),
+            asked: BTreeSet::new(),
+            bodies: BTreeSet::new(),
         };
         for (id, event) in trace
             .since(request)
@@ -133,7 +133,7 @@ impl Spread {
             stack.extend(firsts.rev().map(|one| one.to));
         }
         let arrived = self.tellings.iter().filter(|one| one.told != Novelty::Lost);
-        let others: SortedSet<Party> = arrived
+        let others: BTreeSet<Party> = arrived
             .flat_map(|one| [one.from, one.to])
             .filter(|party| !order.contains(party))
             .collect();
@@ -148,15 +148,15 @@ struct Search<'a> {
     client: Option<String>,
     number: Option<u64>,
     found: Vec<Telling>,
-    informed: SortedSet<NodeId>,
+    informed: BTreeSet<NodeId>,
     /// The events that have sent messages of the request, each with its time, its line, and whether it is a reply.
-    sent: SortedMap<EventId, (Micros, Rc<str>, bool)>,
+    sent: BTreeMap<EventId, (Micros, Rc<str>, bool)>,
     /// The nodes whose last message belonged to the request.
-    busy: SortedSet<NodeId>,
+    busy: BTreeSet<NodeId>,
     /// The sender and the number of each such message that wants a reply.
-    asked: SortedSet<(NodeId, String)>,
+    asked: BTreeSet<(NodeId, String)>,
     /// The sender and the body of each, without its number.
-    bodies: SortedSet<(NodeId, String)>,
+    bodies: BTreeSet<(NodeId, String)>,
 }
 
 impl<'a> Search<'a> {

@@ -1,7 +1,6 @@
 //! Causes and effects of an event.
 
 use glassraft_base::{NodeId, Role, TimerKind};
-use glassraft_collections::DynSort as _;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::{Action, Event, EventId, EventKind, MessageKind, NodeEvent, ProgramEvent};
 
@@ -218,7 +217,7 @@ impl Trace {
                 counted.push(from);
             }
         }
-        counted.sort_dyn();
+        counted.sort();
         counted
     }
 }

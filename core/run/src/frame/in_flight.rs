@@ -1,7 +1,6 @@
 //! Messages in flight.
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 use glassraft_world::{EventId, Packet, RaftMessage, Slot};
 
 /// A message that was sent and has not arrived.
@@ -94,7 +93,7 @@ impl InFlightMessages {
     #[must_use]
     pub fn by_age(&self) -> Vec<&InFlightMessage> {
         let mut messages: Vec<&InFlightMessage> = self.iter().collect();
-        messages.sort_dyn_by_key(|message| message.sent);
+        messages.sort_by_key(|message| message.sent);
         messages
     }
 

@@ -1,9 +1,9 @@
 //! The remaining time of leases, as their leader counts it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_collections::SortedMap;
 use glassraft_world::LeaseDeadline;
 
 /// The timer of a lease.
@@ -20,7 +20,7 @@ pub struct LeaseTimer {
 
 /// The timers of all leases, by lease id. Frames share them until one changes.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LeaseTimers(Rc<SortedMap<i64, LeaseTimer>>);
+pub struct LeaseTimers(Rc<BTreeMap<i64, LeaseTimer>>);
 
 impl LeaseTimers {
     /// The timer of a lease.

@@ -1,7 +1,8 @@
 //! Links whose settings differ from the setup.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_world::{Latency, LinkChange, share_group};
 
 /// The settings of one direction of a link that a user changed. `None` means as in the setup.
@@ -24,7 +25,7 @@ pub struct LinkOverride {
 /// The links that a user changed, by sender and receiver. A link that is as in the setup again has no entry, so equal
 /// networks have equal overrides.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct LinkOverrides(SortedMap<(NodeId, NodeId), LinkOverride>);
+pub struct LinkOverrides(BTreeMap<(NodeId, NodeId), LinkOverride>);
 
 impl LinkOverrides {
     /// The changed settings of a link.

@@ -48,7 +48,6 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_raft::{LoadedNode, RuleChanges, Settings};
 use glassraft_world::{
     Action, DurationRange, Event, EventId, EventKind, Exercise, LossReason, MessageFault,
@@ -101,7 +100,7 @@ pub struct Frame {
     pub nodes: Vec<Rc<NodeFrame>>,
     /// For each term the index of its last entry that a node has committed. The entry stays committed when this node
     /// crashes.
-    committed: Rc<SortedMap<u64, u64>>,
+    committed: Rc<BTreeMap<u64, u64>>,
     /// The links that a user changed.
     pub links: Rc<LinkOverrides>,
     /// The messages in flight, including those that wait for a paused receiver.
@@ -136,7 +135,7 @@ pub struct Frame {
     /// The rules that nodes were set to break during the run.
     newly_broken: BrokenRules,
     /// The progress of each leader, as of the end of its last step.
-    progress: Rc<SortedMap<NodeId, Rc<[PeerProgress]>>>,
+    progress: Rc<BTreeMap<NodeId, Rc<[PeerProgress]>>>,
     /// The settings of the paper's Raft.
     raft_settings: Settings,
     changed_rules: RuleChanges,
@@ -144,7 +143,7 @@ pub struct Frame {
     loaded_at: Option<EventId>,
     loaded_rows: Rc<[LoadedNode]>,
     initial_members: Option<Rc<[NodeId]>>,
-    given_timeouts: Rc<SortedMap<NodeId, DurationRange>>,
+    given_timeouts: Rc<BTreeMap<NodeId, DurationRange>>,
 }
 
 impl Frame {

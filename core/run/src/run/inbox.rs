@@ -1,10 +1,10 @@
 //! What the user's requests, streams and programs have received, stored until the caller takes it.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{RequestResult, StreamResponse, StreamUpdate};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{Action, EventKind, Output, ProgramEvent, StreamEvent};
 
 /// The maximum number of results, of streams and of programs in an inbox. The oldest are dropped.
@@ -35,10 +35,10 @@ struct Stream {
 #[derive(Debug, Default)]
 pub(super) struct Inbox {
     /// None of them is dropped, because a caller waits for each. The world limits their number.
-    open_requests: SortedSet<RequestId>,
-    results: SortedMap<RequestId, RequestResult>,
-    streams: SortedMap<RequestId, Stream>,
-    programs: SortedMap<RequestId, ProgramUpdate>,
+    open_requests: BTreeSet<RequestId>,
+    results: BTreeMap<RequestId, RequestResult>,
+    streams: BTreeMap<RequestId, Stream>,
+    programs: BTreeMap<RequestId, ProgramUpdate>,
 }
 
 impl Inbox {
@@ -98,7 +98,7 @@ impl Inbox {
     }
 }
 
-fn insert<T>(stored: &mut SortedMap<RequestId, T>, id: RequestId, value: T) {
+fn insert<T>(stored: &mut BTreeMap<RequestId, T>, id: RequestId, value: T) {
     if stored.len() == MAX_STORED {
         stored.pop_first();
     }

@@ -3,10 +3,10 @@
 //! A memo is recorded as an action, so links, branches and undo keep it in step with the cluster. It never reaches the
 //! world and has no event, so it changes no trace.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_world::{Action, ActionError, ensure_valid};
 
 /// The first word of the [`Action::StartProgram`] that records a memo.
@@ -16,7 +16,7 @@ const NAME: &str = "memo";
 const MAX_MEMOS: usize = 1_000;
 
 /// The values of a run's memos by their keys.
-pub type Memos = SortedMap<String, Rc<str>>;
+pub type Memos = BTreeMap<String, Rc<str>>;
 
 /// A change of one memo.
 #[derive(Clone, Copy, Debug)]

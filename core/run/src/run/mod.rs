@@ -25,7 +25,6 @@ use std::fmt;
 use crate::systems;
 use glassraft_base::etcd_api::{RequestResult, StatusResponse, StreamUpdate};
 use glassraft_base::{Behaviour, Micros, NodeId, RequestId};
-use glassraft_collections::DynSort as _;
 use glassraft_etcd::member::{Member, MemberView};
 use glassraft_world::{
     Action, ActionError, EventId, Measurements, PeerProgress, Setup, SetupError, Simulation,
@@ -227,7 +226,7 @@ impl Run {
     #[must_use]
     pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
         let mut peers = self.world.progress(leader);
-        peers.sort_dyn_by_key(PeerProgress::peer);
+        peers.sort_by_key(PeerProgress::peer);
         peers
     }
 

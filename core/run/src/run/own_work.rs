@@ -1,10 +1,11 @@
 //! The background work of Kubernetes. Steps skip it, because it is most of what happens.
 
+use std::collections::BTreeSet;
+
 use crate::Frame;
 use glassraft_base::RequestId;
 use glassraft_base::etcd_api::Request;
 use glassraft_base::kubernetes::DEFAULT_NAMESPACE;
-use glassraft_collections::SortedSet;
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Event, EventKind, NodeEvent};
 
@@ -15,9 +16,9 @@ use super::changes::KnownNode;
 pub(super) struct OwnWork {
     has_kubernetes: bool,
     /// Its open requests.
-    requests: SortedSet<RequestId>,
+    requests: BTreeSet<RequestId>,
     /// The indices of its entries.
-    entries: SortedSet<u64>,
+    entries: BTreeSet<u64>,
 }
 
 impl OwnWork {

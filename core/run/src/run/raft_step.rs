@@ -6,7 +6,6 @@ use std::rc::Rc;
 use crate::events::{is_hand_made, is_notable, is_of_raft};
 use crate::{Frame, NodeFrame};
 use glassraft_base::{Micros, NodeId, Role, TimerKind};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::{RuleChange, RuleChanges};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
@@ -250,7 +249,7 @@ impl OpenStep {
         let messages = self.events.iter().flat_map(Event::waiting_messages);
         let mut waiting: Vec<RaftMessage> = messages.collect();
         // The raft crate produces them in hash order.
-        waiting.sort_dyn_by_key(|message| message.packet.to);
+        waiting.sort_by_key(|message| message.packet.to);
         waiting
     }
 }

@@ -6,7 +6,6 @@ use serde::{Deserialize, Serialize};
 
 use glassraft_base::etcd_api::{KeyValue, MAX_SNAPSHOT_BYTES, Version};
 use glassraft_catalog::{Catalog, StoredCatalog};
-use glassraft_collections::DynSort as _;
 
 /// What the record of a version needs beside its pair, at most: two tags with sizes, the place in its transaction, and the
 /// tag and size of its value.
@@ -75,7 +74,7 @@ impl Fit {
             .collect();
         fit.left_out = (newest.len() - kept.len()) as u64;
         let mut by_size: Vec<_> = kept.iter_mut().zip(&newest).collect();
-        by_size.sort_dyn_by_key(|(_, own)| own.kv.value.len());
+        by_size.sort_by_key(|(_, own)| own.kv.value.len());
         for (version, own) in by_size {
             let value = &own.kv.value;
             if !keys_only && takes(value.len()) {

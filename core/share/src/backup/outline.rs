@@ -1,6 +1,7 @@
 //! What takes the room in a backup. It has no values.
 
 use std::cmp::Reverse;
+use std::collections::BTreeMap;
 
 use serde::{Deserialize, Serialize};
 
@@ -8,7 +9,6 @@ use glassraft_base::etcd_api::{AlarmType, Version};
 use glassraft_base::kubernetes::Head;
 use glassraft_base::text::shorten;
 use glassraft_catalog::StoredCatalog;
-use glassraft_collections::{DynSort as _, SortedMap};
 
 /// How many of the largest groups are listed.
 pub const MAX_GROUPS: usize = 200;
@@ -86,7 +86,7 @@ pub struct Outline {
 impl Outline {
     pub(super) fn of(stored: &StoredCatalog, file_bytes: u64) -> Self {
         let catalog = &stored.catalog;
-        let (mut usage, mut by_prefix) = (Usage::default(), SortedMap::<&[u8], Usage>::new());
+        let (mut usage, mut by_prefix) = (Usage::default(), BTreeMap::<&[u8], Usage>::new());
         for version in catalog.changes_since(0) {
             usage.add(version);
             by_prefix
@@ -107,7 +107,7 @@ impl Outline {
             keys.push((&newest.kv, own));
         }
         usage.keys = keys.len() as u64;
-        keys.sort_dyn_by_key(|(_, own)| Reverse(own.bytes));
+        keys.sort_by_key(|(_, own)| Reverse(own.bytes));
         let rows = keys.into_iter().take(MAX_ROWS).map(|(kv, own)| KeyRow {
             key: text(&kv.key),
             prefix_bytes: text(prefix(&kv.key)).len(),
@@ -116,7 +116,7 @@ impl Outline {
             usage: own,
         });
         let mut groups = Vec::from_iter(by_prefix);
-        groups.sort_dyn_by_key(|(_, own)| Reverse(own.bytes));
+        groups.sort_by_key(|(_, own)| Reverse(own.bytes));
         let largest = groups.into_iter().take(MAX_GROUPS);
         let alarms = [
             (AlarmType::NoSpace, "NOSPACE"),

@@ -7,11 +7,11 @@
 //! The format has times in µs. Messages of a node in the same µs differ by thousandths, so that
 //! their slices do not overlap and every flow finds its slice.
 
+use std::collections::BTreeMap;
 use std::fmt::{self, Write};
 
 use crate::scenario::to_json;
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_world::{
     Event, EventId, EventKind, MAX_NODES, NodeEvent, Packet, ProgramEvent, StreamEvent,
 };
@@ -42,7 +42,7 @@ pub fn perfetto<'a>(
         out,
         first: None,
         until: 0,
-        tracks: SortedMap::default(),
+        tracks: BTreeMap::default(),
     };
     for (id, event) in events {
         writer.first.get_or_insert(id);
@@ -68,7 +68,7 @@ struct Writer<'a, W> {
     /// The first event. Messages that were sent before it have no slice.
     first: Option<EventId>,
     until: Micros,
-    tracks: SortedMap<NodeId, Track>,
+    tracks: BTreeMap<NodeId, Track>,
 }
 
 impl<W: Write> Writer<'_, W> {

@@ -3,8 +3,9 @@
 //! All texts are in one list, in the order in which actions refer to them. The first reference to
 //! a text is 0, for the next text of the list. Later references are its position there, from 1.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
-use glassraft_collections::SortedMap;
 
 use super::bytes::{put, take};
 
@@ -14,7 +15,7 @@ pub(super) type TextRef = u32;
 /// Writes the list of texts.
 #[derive(Debug, Default)]
 pub(super) struct TextWriter {
-    places: SortedMap<Bytes, TextRef>,
+    places: BTreeMap<Bytes, TextRef>,
     list: Vec<u8>,
 }
 

@@ -1,7 +1,8 @@
 //! The running client programs.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{NodeId, RequestId};
-use glassraft_collections::SortedMap;
 
 /// A running program.
 #[derive(Clone, Debug)]
@@ -51,14 +52,14 @@ impl<P, H> Program<P, H> {
 /// All running programs.
 #[derive(Clone, Debug)]
 pub struct Programs<P, H> {
-    running: SortedMap<RequestId, Program<P, H>>,
+    running: BTreeMap<RequestId, Program<P, H>>,
     last_id: u64,
 }
 
 impl<P, H> Default for Programs<P, H> {
     fn default() -> Self {
         Self {
-            running: SortedMap::new(),
+            running: BTreeMap::new(),
             last_id: 0,
         }
     }

@@ -1,9 +1,10 @@
 //! The messages in flight.
 
+use std::collections::BTreeMap;
+
 use crate::queue::ScheduledEvent;
 use crate::{Connection, EventId, Message, Packet, Setup, Slot};
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 
 use super::{Links, Transmission, TransmissionOutcome};
 
@@ -101,7 +102,7 @@ impl<M> MessageSlot<M> {
 #[derive(Clone, Debug)]
 pub(crate) struct Stalled {
     /// Their slots, by the event that sent them. They stay here until they have arrived.
-    pub(crate) messages: SortedMap<EventId, Slot>,
+    pub(crate) messages: BTreeMap<EventId, Slot>,
     /// The pause before the next attempt.
     pub(crate) pause_us: Micros,
     /// Whether an attempt is scheduled.
@@ -113,7 +114,7 @@ pub(crate) struct Stalled {
 pub struct Network<M> {
     pub links: Links,
     /// The messages that wait for another attempt.
-    pub(crate) stalled: SortedMap<Connection, Stalled>,
+    pub(crate) stalled: BTreeMap<Connection, Stalled>,
     slots: Vec<MessageSlot<M>>,
     free_slots: Vec<Slot>,
     /// Boxes of delivered messages. Messages are large, so they are moved only into a box and
@@ -125,7 +126,7 @@ impl<M: Message> Network<M> {
     pub(crate) fn new(setup: &Setup, seed: u64) -> Self {
         Self {
             links: Links::new(setup, seed),
-            stalled: SortedMap::new(),
+            stalled: BTreeMap::new(),
             slots: Vec::new(),
             free_slots: Vec::new(),
             spare_boxes: Vec::new(),

@@ -4,12 +4,13 @@
 //! lossy link. The sender tries again after 0.2 s, and doubles the pause each time. All messages
 //! behind the first on the same connection wait with it.
 
+use std::collections::BTreeMap;
+
 use crate::environment::Environment;
 use crate::queue::ScheduledEvent;
 use crate::simulation::{System, World};
 use crate::{Connection, EventId, EventKind, Message as _, Packet, Parts, Slot};
 use glassraft_base::Micros;
-use glassraft_collections::SortedMap;
 
 use super::TransmissionOutcome;
 use super::in_flight::Stalled;
@@ -87,7 +88,7 @@ impl<S: Parts> Environment<S> {
             .stalled
             .entry(connection)
             .or_insert_with(|| Stalled {
-                messages: SortedMap::new(),
+                messages: BTreeMap::new(),
                 pause_us: FIRST_PAUSE_US,
                 is_waiting: false,
             });

@@ -7,7 +7,6 @@ use imbl::ordmap::DiffItem;
 use imbl::{OrdMap, OrdSet};
 
 use glassraft_base::{Contents, Fact, LocalTime, Micros, NodeContents};
-use glassraft_collections::DynSort as _;
 
 /// A time for each key, in ms on a node's clock.
 #[derive(Clone, Debug)]
@@ -55,7 +54,7 @@ impl<K: Ord + Clone> Deadlines<K> {
     pub fn due(&self, now_ms: u64) -> Vec<K> {
         let due = self.by_time.iter().take_while(|(at, _)| *at <= now_ms);
         let mut keys: Vec<K> = due.map(|(_, key)| key.clone()).collect();
-        keys.sort_dyn();
+        keys.sort();
         keys
     }
 }

@@ -7,7 +7,6 @@ use crate::network::Transmission;
 use crate::queue::{EventQueue, ScheduledEvent};
 use crate::{EventKind, Message as _, NodeEvent, Note, Parts, PeerProgress};
 use glassraft_base::{Clock, HaltReason, Micros, NodeId};
-use glassraft_collections::DynSort as _;
 
 /// The program on a node, as the world calls it.
 pub trait Node<S: Parts> {
@@ -140,7 +139,7 @@ impl<S: Parts> NodeHost<'_, S> {
         let present = &mut environment.sorted_progress;
         present.clear();
         present.extend(progress);
-        present.sort_dyn_by_key(PeerProgress::peer);
+        present.sort_by_key(PeerProgress::peer);
         if environment.nodes[self.node.index()].progress.as_deref() != Some(present) {
             let peers = Rc::from(&present[..]);
             self.note_progress(Some(peers));

@@ -4,14 +4,13 @@
 //! whatever has not changed between them. Once two nodes were found equal, it is therefore enough to compare the keys
 //! that either has changed since.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use imbl::{OrdMap, OrdSet, ordmap};
 
 use crate::EventId;
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 
 /// The maximum number of places whose states are remembered.
 const MAX_PLACES: usize = 1_000;
@@ -28,21 +27,21 @@ pub trait Replicated: Clone + PartialEq {
 /// soon as it has caught up.
 #[derive(Clone, Debug)]
 pub struct EqualStates<K, V> {
-    first: SortedMap<K, (Rc<V>, NodeId, EventId)>,
+    first: BTreeMap<K, (Rc<V>, NodeId, EventId)>,
     /// The keys of `first`, in the order in which they will be forgotten.
     by_age: VecDeque<K>,
-    places: SortedMap<NodeId, K>,
+    places: BTreeMap<NodeId, K>,
     /// The last states in which a first node and a later one were equal.
-    equal: SortedMap<(NodeId, NodeId), (Rc<V>, V)>,
+    equal: BTreeMap<(NodeId, NodeId), (Rc<V>, V)>,
 }
 
 impl<K, V> Default for EqualStates<K, V> {
     fn default() -> Self {
         Self {
-            first: SortedMap::new(),
+            first: BTreeMap::new(),
             by_age: VecDeque::new(),
-            places: SortedMap::new(),
-            equal: SortedMap::new(),
+            places: BTreeMap::new(),
+            equal: BTreeMap::new(),
         }
     }
 }

@@ -1,17 +1,18 @@
 //! What all nodes must have in common.
 
+use std::collections::BTreeMap;
+
 use crate::EventId;
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 
 /// What the first node had at each place of a history, such as the state after an entry of the log. All nodes that get
 /// there must have the same. The newest `MAX` places are remembered.
 #[derive(Clone, Debug)]
-pub struct FirstSeen<K, V, const MAX: usize>(SortedMap<K, (V, NodeId, EventId)>);
+pub struct FirstSeen<K, V, const MAX: usize>(BTreeMap<K, (V, NodeId, EventId)>);
 
 impl<K, V, const MAX: usize> Default for FirstSeen<K, V, MAX> {
     fn default() -> Self {
-        Self(SortedMap::new())
+        Self(BTreeMap::new())
     }
 }
 

@@ -3,7 +3,6 @@
 use raft::eraftpb::ConfState;
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_collections::DynSort as _;
 
 /// A snapshot, as far as a log knows it. Each system has a type of its own.
 pub trait LogSnapshot: Clone {
@@ -23,10 +22,10 @@ pub trait LogSnapshot: Clone {
 /// Sorts the lists of the raft crate's configuration. (The crate lists hash sets, whose order
 /// differs between 32 and 64 bits.)
 pub fn sorted_conf_state(mut conf_state: ConfState) -> ConfState {
-    conf_state.voters.sort_dyn();
-    conf_state.voters_outgoing.sort_dyn();
-    conf_state.learners.sort_dyn();
-    conf_state.learners_next.sort_dyn();
+    conf_state.voters.sort();
+    conf_state.voters_outgoing.sort();
+    conf_state.learners.sort();
+    conf_state.learners_next.sort();
     conf_state
 }
 
@@ -34,7 +33,7 @@ pub fn sorted_conf_state(mut conf_state: ConfState) -> ConfState {
 pub fn configuration(conf_state: &ConfState) -> Configuration {
     let nodes = |ids: &[u64]| {
         let mut nodes: Vec<NodeId> = ids.iter().copied().filter_map(NodeId::from_raft).collect();
-        nodes.sort_dyn();
+        nodes.sort();
         nodes
     };
     Configuration {

@@ -1,6 +1,7 @@
 //! Broadcast: the leader proposes a change, every server logs it, and a majority of acknowledgements commits
 //! it. All servers apply the changes in the order of their numbers.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::effects::Effects;
@@ -10,7 +11,6 @@ use crate::request::Write;
 use crate::storage::{Written, entry};
 use crate::tree::Change;
 use glassraft_base::NodeId;
-use glassraft_collections::SortedSet;
 use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::Entries;
 
@@ -52,7 +52,7 @@ impl Server {
         }
         leading.outstanding.push_back(Outstanding {
             change: Rc::clone(&change),
-            acks: SortedSet::new(),
+            acks: BTreeSet::new(),
             syncs: Vec::new(),
         });
         self.statistics.proposals += 1;

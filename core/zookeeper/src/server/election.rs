@@ -4,10 +4,11 @@
 //! vote that it hears of. Once a majority agrees, it waits for a moment, in case an even better vote is on
 //! its way.
 
+use std::collections::BTreeMap;
+
 use crate::effects::Effects;
 use crate::message::{Body, ELECTION, Notification, Role, Vote};
 use glassraft_base::{NodeId, Role as ShownRole};
-use glassraft_collections::SortedMap;
 use glassraft_world::NodeEvent;
 
 use super::state::{Looking, Phase, Server};
@@ -33,8 +34,8 @@ impl Server {
         self.phase = Phase::Looking(Looking {
             since_ms: now_ms,
             own,
-            votes: SortedMap::new(),
-            settled: SortedMap::new(),
+            votes: BTreeMap::new(),
+            settled: BTreeMap::new(),
             pause_ms: FIRST_PAUSE_MS,
             deadline_ms: now_ms + FIRST_PAUSE_MS,
             is_deciding: false,
@@ -180,7 +181,7 @@ impl Server {
         }
         looking.settled.insert(from, said);
         let leader = said.vote.leader;
-        let leads = |votes: &SortedMap<NodeId, Notification>| {
+        let leads = |votes: &BTreeMap<NodeId, Notification>| {
             if leader == node {
                 said.round == round
             } else {

@@ -2,6 +2,7 @@
 //! what the leader sends.
 
 use std::cmp::Ordering;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::address;
@@ -11,7 +12,6 @@ use crate::message::{Body, Start, Synchronization};
 use crate::storage::{Written, entry};
 use crate::tree::Change;
 use glassraft_base::Role;
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::NodeEvent;
 
 use super::state::{Following, INIT_LIMIT, Phase, SYNC_LIMIT, Server, Stage, TICK_MS};
@@ -43,8 +43,8 @@ impl Server {
             retry_ms: None,
             heard_ms: now_ms,
             epoch: 0,
-            touched: SortedSet::new(),
-            revalidating: SortedMap::new(),
+            touched: BTreeSet::new(),
+            revalidating: BTreeMap::new(),
         });
         effects.log("state: following");
         self.report_role(Role::Follower, None, effects);

@@ -1,13 +1,12 @@
 //! A server that leads: it finds a new epoch, and serves clients once a majority has its history.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 
 use crate::effects::Effects;
 use crate::ids::{SessionId, Zxid};
 use crate::message::Body;
 use crate::storage::Written;
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_world::{Deadlines, NodeEvent};
 
 use super::state::{
@@ -30,7 +29,7 @@ impl Server {
             epoch: 0,
             has_epoch: false,
             has_history: false,
-            learners: SortedMap::new(),
+            learners: BTreeMap::new(),
             next_half_ms: 0,
             halves: 0,
             proposed: self.tree.clone(),

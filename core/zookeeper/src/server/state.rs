@@ -1,6 +1,6 @@
 //! What a running server remembers.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use std::rc::Rc;
 
 use crate::effects::Effects;
@@ -11,7 +11,6 @@ use crate::storage::Storage;
 use crate::tree::{Change, DataTree};
 use crate::watches::Watches;
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 use glassraft_world::{Deadlines, NodeEvent};
 
 /// The settings of the sample configuration, in ms and in ticks.
@@ -34,7 +33,7 @@ pub(super) fn expiry_ms(now_ms: u64, timeout_ms: u64) -> u64 {
 pub(super) fn server_list(leader: NodeId, followers: &[NodeId]) -> String {
     let mut numbers: Vec<u8> = followers.iter().map(|node| node.number()).collect();
     numbers.push(leader.number());
-    numbers.sort_dyn();
+    numbers.sort();
     format!("{numbers:?}")
 }
 
@@ -58,9 +57,9 @@ pub(crate) struct Looking {
     /// Its own vote, which would be the one of a new round.
     pub(super) own: Vote,
     /// The last votes of this round.
-    pub(super) votes: SortedMap<NodeId, Notification>,
+    pub(super) votes: BTreeMap<NodeId, Notification>,
     /// The servers of other rounds that have a leader.
-    pub(super) settled: SortedMap<NodeId, Notification>,
+    pub(super) settled: BTreeMap<NodeId, Notification>,
     /// The pause before the vote is sent again.
     pub(super) pause_ms: u64,
     /// When that is, or when the vote is decided.
@@ -106,9 +105,9 @@ pub(crate) struct Following {
     pub(super) heard_ms: u64,
     pub(super) epoch: u64,
     /// The sessions that it has heard from since the leader's last ping.
-    pub(super) touched: SortedSet<SessionId>,
+    pub(super) touched: BTreeSet<SessionId>,
     /// The clients that wait until the leader has confirmed their session.
-    pub(super) revalidating: SortedMap<SessionId, Socket>,
+    pub(super) revalidating: BTreeMap<SessionId, Socket>,
 }
 
 /// A leader.
@@ -124,7 +123,7 @@ pub(crate) struct Leading {
     pub(super) has_epoch: bool,
     /// Whether the leader's own disk has its history.
     pub(super) has_history: bool,
-    pub(super) learners: SortedMap<NodeId, Learner>,
+    pub(super) learners: BTreeMap<NodeId, Learner>,
     /// The next half of a tick, and the number of halves so far.
     pub(super) next_half_ms: u64,
     pub(super) halves: u64,
@@ -167,7 +166,7 @@ pub(super) struct Learner {
 #[derive(Debug)]
 pub(super) struct Outstanding {
     pub(super) change: Rc<Change>,
-    pub(super) acks: SortedSet<NodeId>,
+    pub(super) acks: BTreeSet<NodeId>,
     /// The `sync` requests that wait for it: server, session and request.
     pub(super) syncs: Vec<(NodeId, SessionId, u64)>,
 }
@@ -213,8 +212,8 @@ pub(crate) struct Server {
     pub(crate) tree: DataTree,
     pub(crate) watches: Watches,
     pub(crate) phase: Phase,
-    pub(super) connections: SortedMap<Socket, Connection>,
-    pub(super) peers: SortedMap<NodeId, Peer>,
+    pub(super) connections: BTreeMap<Socket, Connection>,
+    pub(super) peers: BTreeMap<NodeId, Peer>,
     /// The number of the last election (`logicalclock`).
     pub(super) round: u64,
     pub(super) vote: Vote,
@@ -245,7 +244,7 @@ impl Server {
             phase: Phase::Starting {
                 until_ms: now_ms + START_MS,
             },
-            connections: SortedMap::new(),
+            connections: BTreeMap::new(),
             peers: others.map(|other| (other, Peer::default())).collect(),
             round: 0,
             vote: Vote {

@@ -4,8 +4,7 @@
 //! exactly, and each other one becomes the nearest of them.
 
 use std::cmp::Reverse;
-
-use glassraft_collections::{DynSort as _, SortedMap};
+use std::collections::BTreeMap;
 
 /// Red, green and blue.
 pub(super) type Colour = [u8; 3];
@@ -20,18 +19,18 @@ const NEAR: u32 = 250;
 /// The chosen colours, and the one that stands for each colour of a picture.
 pub(super) struct Palette {
     pub(super) colours: Vec<Colour>,
-    indices: SortedMap<Colour, u8>,
+    indices: BTreeMap<Colour, u8>,
 }
 
 impl Palette {
     /// The palette for runs of pixels, each with its colour and its length.
     pub(super) fn of(runs: impl Iterator<Item = (Colour, usize)>) -> Self {
-        let mut counts: SortedMap<Colour, usize> = SortedMap::new();
+        let mut counts: BTreeMap<Colour, usize> = BTreeMap::new();
         for (colour, length) in runs {
             *counts.entry(colour).or_default() += length;
         }
         let mut by_count: Vec<(Colour, usize)> = counts.into_iter().collect();
-        by_count.sort_dyn_by_key(|(_, count)| Reverse(*count));
+        by_count.sort_by_key(|(_, count)| Reverse(*count));
         let mut colours: Vec<Colour> = Vec::new();
         for (colour, count) in &by_count {
             let is_new = || colours.iter().all(|kept| distance(*kept, *colour) > NEAR);

@@ -1,9 +1,9 @@
 //! What a student has done: finished lessons, solved tasks, work on assignments, and the questions that come back.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_assignments::Work;
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_lessons::scene::{BuiltInScene, built_in_scenes};
 use glassraft_lessons::task::BuiltInTask;
 use glassraft_practice::{Feedback, Record};
@@ -87,7 +87,7 @@ struct Mistake {
 pub struct Progress {
     /// The lessons that were played to their ends. They are stored apart from the rest.
     #[serde(skip)]
-    pub finished: SortedSet<String>,
+    pub finished: BTreeSet<String>,
     /// The answers to generated questions. They are stored apart, too.
     #[serde(skip)]
     pub practice: Record,
@@ -97,9 +97,9 @@ pub struct Progress {
     /// Whether the browser has refused to store some of this, so that only this page has it.
     #[serde(skip)]
     pub is_unstored: bool,
-    solved: SortedSet<String>,
+    solved: BTreeSet<String>,
     /// The lessons that were begun and not finished.
-    places: SortedMap<String, Place>,
+    places: BTreeMap<String, Place>,
     /// The lesson that was played last.
     last: Option<String>,
     /// Oldest first.

@@ -1,8 +1,9 @@
 //! A student's progress as a file, for another device.
 
+use std::collections::BTreeSet;
+
 use glassraft_assignments::Work;
 use glassraft_base::stdio::clean_text;
-use glassraft_collections::SortedSet;
 use glassraft_practice::Record;
 use serde::{Deserialize, Serialize};
 
@@ -18,7 +19,7 @@ const MAX_BYTES: usize = 4 * 1024 * 1024;
 pub struct ProgressFile {
     #[serde(rename = "glassraft-progress")]
     version: u32,
-    finished: SortedSet<String>,
+    finished: BTreeSet<String>,
     course: Progress,
     practice: Record,
     assignments: Vec<Work>,

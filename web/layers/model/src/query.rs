@@ -1,7 +1,8 @@
 //! What the user has entered for an exhaustive search, and its address: `explore&break=forget-vote&terms=2&logs=1+1+-`.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::Wording;
-use glassraft_collections::SortedMap;
 use glassraft_explore::{Goal, Outcome, SearchProblem};
 use glassraft_lessons::search::{BOUNDS, question_about};
 use glassraft_logs::Table;
@@ -14,7 +15,7 @@ pub struct Query {
     pub table: String,
     pub goal: String,
     /// The bounds that the user has chosen, by their names. The others follow the table.
-    pub bounds: SortedMap<&'static str, u64>,
+    pub bounds: BTreeMap<&'static str, u64>,
     /// The parts of the address that were not understood.
     pub ignored: Vec<String>,
 }

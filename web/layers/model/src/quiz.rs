@@ -1,6 +1,5 @@
 //! Questions of several lessons, asked one after the other.
 
-use glassraft_collections::DynSort as _;
 use glassraft_lessons::scene::{BuiltInScene, PlayedQuestion, Text};
 use rand::SeedableRng as _;
 use rand::seq::SliceRandom as _;
@@ -55,7 +54,7 @@ impl Quiz {
             all[..index].iter().filter(is_same_lesson).count()
         };
         let mut order: Vec<usize> = (0..all.len()).collect();
-        order.sort_dyn_by_cached_key(|index| turn(*index));
+        order.sort_by_cached_key(|index| turn(*index));
         order.truncate(MAX_QUESTIONS);
         (!order.is_empty()).then(|| Self {
             kind,

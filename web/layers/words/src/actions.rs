@@ -1,9 +1,9 @@
 //! Sentences about the user's actions.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedSet;
 use glassraft_console::notation;
 use glassraft_world::{
     Action, ClockChange, DiskChange, LinkChange, MessageFault, NewCluster, Reseed, TimeoutRange,
@@ -206,7 +206,7 @@ pub(super) fn several(
     nodes: usize,
     single: impl Fn(Rc<Action>) -> Phrase,
 ) -> Phrase {
-    let links = SortedSet::from_iter(all.iter().filter_map(|action| match **action {
+    let links = BTreeSet::from_iter(all.iter().filter_map(|action| match **action {
         Action::Link { from, to, .. } => Some((from, to)),
         _ => None,
     }));
@@ -234,7 +234,7 @@ pub(super) fn several(
         Action::Link { .. } if links.len() > 1 => first.then(stops::many_links(voice, links.len())),
         Action::Message { .. } => stops::dropped(voice, all.len()),
         _ => {
-            let others = SortedSet::from_iter(
+            let others = BTreeSet::from_iter(
                 all.iter()
                     .map(|action| action.node())
                     .filter(|node| *node != all[0].node()),

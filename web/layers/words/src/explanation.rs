@@ -1,8 +1,9 @@
 //! Why a student's program has broken a promise.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{Request, RequestUnion, TargetUnion};
-use glassraft_collections::SortedSet;
 use glassraft_run::check::{Client, ClientOperation, Explanation, Heard, LostWrite, Moment, What};
 use glassraft_world::promises::Promise;
 
@@ -134,7 +135,7 @@ fn named(entry: &str) -> Piece {
 
 /// Who leads in which terms, and the entry that the newest leader lacks.
 fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
-    let terms: SortedSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
+    let terms: BTreeSet<u64> = leaders.iter().map(|(_, term)| *term).collect();
     match (leaders, without) {
         ([], _) => Phrase::default(),
         ([(node, term)], None) => phrase!(explanation::Leads, node, term),

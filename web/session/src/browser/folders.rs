@@ -1,6 +1,5 @@
 //! Lists the files that the user has chosen or dropped, including those within folders.
 
-use glassraft_collections::DynSort as _;
 use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::JsCast as _;
 use wasm_bindgen::prelude::{JsValue, wasm_bindgen};
@@ -70,7 +69,7 @@ fn listed(files: &FileList) -> Vec<ChosenFile> {
 }
 
 fn sorted(mut files: Vec<ChosenFile>) -> Vec<ChosenFile> {
-    files.sort_dyn_by(|one, other| one.path.split('/').cmp(other.path.split('/')));
+    files.sort_by(|one, other| one.path.split('/').cmp(other.path.split('/')));
     files
 }
 

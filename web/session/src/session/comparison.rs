@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Sentence;
 use glassraft_run::{BranchId, NodeComparison, NodeState, Run, TimelineSpan};
 
@@ -98,7 +97,7 @@ fn leaderless(run: &Run, after: Micros) -> Micros {
     let starts = lanes.iter().flatten().map(|span| span.since);
     let mut changes: Vec<Micros> = starts.filter(|since| *since > after).collect();
     changes.extend([after, run.now()]);
-    changes.sort_dyn();
+    changes.sort();
     let leads_at = |time: Micros| {
         lanes.iter().any(|lane| {
             let count = lane.partition_point(|span| span.since <= time);

@@ -6,10 +6,10 @@
 //!
 //! A step can start a new run. The lesson then has several runs, and the session shows the one with the current pause.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_lessons::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
 use glassraft_run::{Branches, RunPosition};
 use glassraft_share::{Position, RunStart, link};
@@ -91,7 +91,7 @@ impl Session {
             self.playback.wait_mut().request_pause();
             return Err(CommandError::Scene(error));
         }
-        let mut branches: SortedMap<usize, Branches> = (0..)
+        let mut branches: BTreeMap<usize, Branches> = (0..)
             .zip(runs)
             .map(|(number, run)| Ok((number, Branches::new(run, FIRST_BRANCH)?)))
             .collect::<Result<_, CommandError>>()?;
@@ -113,7 +113,7 @@ impl Session {
         };
         self.coursework.open_lesson(LessonProgress {
             asked,
-            counted: SortedSet::new(),
+            counted: BTreeSet::new(),
             played: Rc::new(played),
             pauses,
             focus,

@@ -1,9 +1,9 @@
 //! How far a lesson has come.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_run::{BranchId, Branches};
@@ -18,7 +18,7 @@ pub(super) struct LessonProgress {
     /// The step whose question a quiz asks; `None` for the whole lesson.
     pub(super) asked: Option<usize>,
     /// The steps whose first answer has counted.
-    pub(super) counted: SortedSet<usize>,
+    pub(super) counted: BTreeSet<usize>,
     pub(super) played: Rc<PlayedScene>,
     pub(super) pauses: Rc<[Pause]>,
     /// What the views keep in sight at each pause, if the lesson declares it.
@@ -30,7 +30,7 @@ pub(super) struct LessonProgress {
     /// The number of the run that the session shows, because a step can start a new run.
     pub(super) run: usize,
     /// The other runs by their numbers, with the branches that the user has started there.
-    pub(super) other_runs: SortedMap<usize, Branches>,
+    pub(super) other_runs: BTreeMap<usize, Branches>,
     /// The branch of the lesson's own run.
     pub(super) branch: BranchId,
     pub(super) current: usize,
@@ -39,7 +39,7 @@ pub(super) struct LessonProgress {
     pub(super) furthest: Option<usize>,
     /// The fragment of a URL that opens the lesson, without its pause.
     pub(super) fragment: Option<String>,
-    pub(super) guesses: Rc<SortedMap<usize, usize>>,
+    pub(super) guesses: Rc<BTreeMap<usize, usize>>,
     pub(super) pace: Pace,
 }
 

@@ -1,8 +1,8 @@
 //! The part of the view that shows the open lesson.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use glassraft_collections::SortedMap;
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
@@ -24,7 +24,7 @@ pub struct LessonView {
     /// Whether the user has left the script: by an action, or by moving to another moment.
     pub left: bool,
     /// The chosen answers, by the index of their step.
-    pub guesses: Rc<SortedMap<usize, usize>>,
+    pub guesses: Rc<BTreeMap<usize, usize>>,
 }
 
 impl LessonView {

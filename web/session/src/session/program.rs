@@ -1,7 +1,8 @@
 //! What the programs of `glassraft live --program` say.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_maelstrom::ENDED;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_run::NodeState;
@@ -46,7 +47,7 @@ impl Session {
         let events = self.run().trace().since(first).rev();
         let mut lines: Vec<ProgramLine> = Vec::new();
         // The place of the line that each node has written after this one.
-        let mut next: SortedMap<NodeId, usize> = SortedMap::new();
+        let mut next: BTreeMap<NodeId, usize> = BTreeMap::new();
         for (id, event) in events.skip_while(|(id, _)| id.0 >= shown) {
             let EventKind::Node {
                 node,
@@ -89,8 +90,8 @@ impl Session {
             .nodes
             .iter()
             .filter(|node| node.state == NodeState::Down);
-        let mut ends = SortedMap::from_iter(down.map(|node| (node.node, Vec::new())));
-        let mut known = SortedSet::new();
+        let mut ends = BTreeMap::from_iter(down.map(|node| (node.node, Vec::new())));
+        let mut known = BTreeSet::new();
         let events = self.run().trace().since(EventId(0)).rev();
         for (_, event) in events.skip_while(|(id, _)| id.0 >= shown) {
             if known.len() == ends.len() {
@@ -118,13 +119,13 @@ impl Session {
     }
 
     /// The last message that each node has just sent to a receiver that does not exist.
-    pub fn stray_messages(&self) -> SortedMap<NodeId, StrayMessage> {
+    pub fn stray_messages(&self) -> BTreeMap<NodeId, StrayMessage> {
         let frame = self.playback.frame();
         let since = frame.at.saturating_sub(STRAY_SHOWN_US);
         let first = EventId(frame.events.saturating_sub(MAX_SEARCHED));
         let events = self.run().trace().since(first).rev();
         let shown = events.skip_while(|(id, _)| id.0 >= frame.events);
-        let mut strays = SortedMap::new();
+        let mut strays = BTreeMap::new();
         for (_, event) in shown.take_while(|(_, event)| event.at >= since) {
             if let EventKind::Node {
                 node,

@@ -1,9 +1,9 @@
 //! The cluster of `glassraft live`, as far as the page knows it.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_console::{ConsoleEntry, EntryId};
 use glassraft_run::{BranchId, Catalogs, ClusterReport, Follower, read_report};
 use glassraft_share::ScenarioError;
@@ -50,7 +50,7 @@ pub(super) struct Remote {
     pub(super) report: Option<Rc<ClusterReport>>,
     pub(super) catalogs: Catalogs,
     /// The lines typed at the process, by the users of all pages.
-    pub(super) entries: SortedMap<EntryId, Rc<ConsoleEntry>>,
+    pub(super) entries: BTreeMap<EntryId, Rc<ConsoleEntry>>,
     /// Requests that are not sent yet.
     pub(super) outbox: Vec<RemoteRequest>,
 }
@@ -66,7 +66,7 @@ impl Remote {
             knows_present: false,
             report: None,
             catalogs: Catalogs::default(),
-            entries: SortedMap::new(),
+            entries: BTreeMap::new(),
             outbox: Vec::new(),
         }
     }

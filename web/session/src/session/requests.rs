@@ -1,9 +1,9 @@
 //! What the clients of a student's program have asked lately, in a row for each.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, RequestId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_maelstrom::is_worker;
 use glassraft_run::Run;
 use glassraft_world::{EventId, EventKind, Output, ProgramEvent, SystemKind};
@@ -52,13 +52,13 @@ impl ClientRow {
             } => is_worker(words).then_some(*id),
             _ => None,
         });
-        let workers: SortedSet<RequestId> = started.collect();
+        let workers: BTreeSet<RequestId> = started.collect();
         let is_of_workload = |client: RequestId| {
             let program = programs.get(&client);
             workers.contains(&client) || program.is_some_and(|program| is_worker(&program.words))
         };
-        let mut rows = SortedMap::<Option<RequestId>, Vec<ClientRequest>>::new();
-        let mut answers = SortedMap::new();
+        let mut rows = BTreeMap::<Option<RequestId>, Vec<ClientRequest>>::new();
+        let mut answers = BTreeMap::new();
         let events = run.trace().since(EventId(0)).rev();
         for (event, known) in events.take_while(|(_, event)| event.at >= from) {
             let EventKind::Program {

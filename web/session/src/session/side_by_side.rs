@@ -4,7 +4,6 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_console::{ConsoleEntry, is_client_line};
 use glassraft_lessons::scene::{
     PlayedPart, PlayedScene, Scene, SceneError, ScenePlayer, SceneSource, Text,
@@ -143,7 +142,7 @@ fn nodes(run: &Run, events: u64, key: Option<&str>, first: Option<NodeId>) -> Ve
             }
         })
         .collect();
-    nodes.sort_dyn_by_key(|node| (Some(node.node) != first, node.node));
+    nodes.sort_by_key(|node| (Some(node.node) != first, node.node));
     for right in 1..nodes.len() {
         let (before, node) = (&nodes[right - 1], &nodes[right]);
         let are_up = !before.state.is_down() && !node.state.is_down();

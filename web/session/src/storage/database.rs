@@ -5,7 +5,6 @@ use std::cell::RefCell;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use glassraft_collections::DynSort as _;
 use idb::{Database as Connection, DatabaseEvent as _, Factory, ObjectStoreParams};
 use idb::{Transaction, TransactionMode, TransactionResult};
 use serde::Serialize as _;
@@ -62,7 +61,7 @@ impl Database {
         let total = values.len();
         let summaries = values.into_iter().map(serde_wasm_bindgen::from_value);
         let mut sessions: Vec<SessionSummary> = summaries.filter_map(Result::ok).collect();
-        sessions.sort_dyn_by_key(|summary| Reverse(summary.saved_at));
+        sessions.sort_by_key(|summary| Reverse(summary.saved_at));
         Ok(SessionList {
             damaged: total - sessions.len(),
             sessions,

@@ -3,7 +3,6 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use glassraft_collections::DynSort as _;
 use glassraft_share::session;
 
 use crate::model::{MAX_BYTES, MAX_NAMED, MAX_UNNAMED, SessionList, SessionSummary, StorageError};
@@ -111,7 +110,7 @@ impl SessionStorage {
             .into_iter()
             .filter(|summary| summary.name.is_none())
             .collect();
-        unnamed.sort_dyn_by_key(|summary| !summary.has_changes());
+        unnamed.sort_by_key(|summary| !summary.has_changes());
         let old = unnamed.into_iter().skip(MAX_UNNAMED);
         let mut ids: Vec<String> = old.map(|old| old.id).collect();
         if ids.is_empty() {

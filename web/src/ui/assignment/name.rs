@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NameFormProps {

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{AssignmentCommand, use_store};
 use crate::texts::{assignment, phrase};
-use crate::ui::hooks::use_memo;
 use crate::ui::lessons::paragraphs;
 use crate::{browser, words};
 

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::session::{BranchComparison, SessionCommand, use_branches, use_store, use_view};
 use crate::texts::{self, Voice};
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Select, phrase_html};
 use crate::words;
 

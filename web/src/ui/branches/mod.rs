@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 use crate::session::{BranchFindings, SessionCommand, Store, use_branches, use_store};
 use crate::texts::{self, phrase};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::{Button, DialogContentProps, column_headers};
 
 use compare::{Compare, name_of};

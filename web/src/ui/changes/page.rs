@@ -9,7 +9,6 @@ use crate::browser;
 use crate::model::{Mistake, PageView, Query};
 use crate::session::{ChangeCommand, ExploreCommand, LearnCommand, Store, use_store, use_view};
 use crate::texts::{changes, explore, what_if};
-use crate::ui::hooks::{use_effect_with, use_memo, use_state_eq};
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Alone, Button, phrase_html};
 use crate::words::changes::{

@@ -11,7 +11,6 @@ use crate::session::{LessonView, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase, Piece, phrase};
 use crate::ui::caption::{current_caption, pause_text, step_heading};
 use crate::ui::experiment::finish_trials;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::rules::DecidingRule;
 use crate::ui::slide::SlideTexts;
 use crate::ui::views::{DisplayKind, picture_or_chart};

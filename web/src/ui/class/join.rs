@@ -8,7 +8,6 @@ use yew::prelude::*;
 use crate::model::ClassReport;
 use crate::session::{ClassCommand, use_store};
 use crate::texts;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{QrCode, phrase_html};
 
 use super::figures::{DotArea, dots};

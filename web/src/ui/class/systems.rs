@@ -10,7 +10,6 @@ use crate::model::{
     ClassReport, Item, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, VotePhase,
 };
 use crate::session::{Store, use_store, use_view};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::PtrEq;
 use crate::{texts, words};
 

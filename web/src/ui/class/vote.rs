@@ -11,7 +11,6 @@ use crate::model::{ClassReport, VotePhase};
 use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::caption::{current_caption, step_heading, step_text};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::lessons::{letter, text_html};
 use crate::ui::playback::ThinTimeline;
 use crate::ui::rules::RuleLine;

@@ -17,7 +17,6 @@ use crate::browser;
 use crate::model::SearchRequest;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::PtrEq;
 use crate::words::{self, clipped};
 

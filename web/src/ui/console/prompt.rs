@@ -8,7 +8,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{Session, SessionCommand, Store, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::kept::{exchange, use_kept, use_kept_state};
 use crate::ui::widgets::Select;
 use crate::words;

@@ -8,7 +8,6 @@ use yew::prelude::*;
 
 use crate::session::{EventRow, SessionCommand, use_store, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{VisibleRows, callback, phrase_html, use_rows};
 use crate::words;

@@ -10,7 +10,6 @@ use crate::browser::Size;
 use crate::model::{Results, TrialId};
 use crate::session::{ExperimentCommand, use_store};
 use crate::texts::{self, experiment};
-use crate::ui::hooks::{UseStateHandle, use_memo, use_state_eq};
 use crate::ui::widgets::{PtrEq, callback, px};
 use crate::words;
 

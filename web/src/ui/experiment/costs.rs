@@ -1,6 +1,5 @@
 //! The chart of writes and reads: the median latency by the size of the cluster, with the messages below the axis.
 
-use glassraft_collections::DynSort as _;
 use glassraft_experiments::{Case, Operation};
 
 use crate::model::{Measured, Results};
@@ -109,7 +108,7 @@ pub(super) fn draw(drawing: &mut Drawing, results: &Results) {
 
 /// Writes each name beside the end of its line, as far as the others leave room.
 fn name_lines(drawing: &mut Drawing, plot: Area, mut ends: Vec<(usize, Place)>) {
-    ends.sort_dyn_by(|(_, one), (_, other)| one.1.total_cmp(&other.1));
+    ends.sort_by(|(_, one), (_, other)| one.1.total_cmp(&other.1));
     let mut y = plot.bottom + ROW;
     for (above, (line, end)) in ends.into_iter().enumerate().rev() {
         y = end.1.min(y - ROW).max(plot.top + above as f64 * ROW);

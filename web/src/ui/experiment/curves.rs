@@ -1,7 +1,6 @@
 //! The chart of failovers, as in Figure 16: the share of trials that have a new leader after each time.
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 use glassraft_experiments::Published;
 
 use crate::model::{Measured, Results};
@@ -176,7 +175,7 @@ fn draw_curve(drawing: &mut Drawing, axes: &Axes, measured: &Measured) -> Vec<Pl
 /// Faster curves are named further up, which is where they have room on their right.
 fn name_curves(drawing: &mut Drawing, labels: &mut Labels, results: &Results) {
     let mut ordered: Vec<&Measured> = results.all.iter().collect();
-    ordered.sort_dyn_by_key(|it| {
+    ordered.sort_by_key(|it| {
         it.summary
             .quantile(750)
             .map_or(Micros::MAX, |point| point.time_us)

@@ -2,8 +2,6 @@
 
 use std::iter::successors;
 
-use glassraft_collections::DynSort as _;
-
 use super::drawing::{Anchor, Area, Drawing, Place, ROW, distance, width_of};
 
 /// The distance between the places that stand for a line, and the room that a label leaves around them, in em.
@@ -103,7 +101,7 @@ impl Labels {
             .filter(|area| distance(named, area.nearest_to(named)) > 0.6)
             .map(|area| (remoteness(named, area), area))
             .collect();
-        areas.sort_dyn_by(|one, other| one.0.total_cmp(&other.0));
+        areas.sort_by(|one, other| one.0.total_cmp(&other.0));
         let mut best = (f64::INFINITY, None);
         for (away, area) in areas {
             if away >= best.0 {

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::{Measured, Results};
-use crate::ui::hooks::{use_effect_with, use_memo};
 
 /// How long trials run before the page may respond, in ms.
 const SLICE_MS: f64 = 10.0;

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{ExperimentCommand, use_store};
 use crate::texts::{experiment, phrase};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{Select, callback};
 use crate::words::experiment::{knob_name, knob_value, line_name};
 

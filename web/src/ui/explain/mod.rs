@@ -15,7 +15,6 @@ use crate::session::{
 };
 use crate::texts::{self, write_story};
 use crate::ui::futures::FuturesCount;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::learn::StartHere;
 use crate::ui::menu::message_card;
 use crate::ui::questions::{AllQuestions, FirstQuestions};

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{outcomes, write_story};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{phrase_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
 

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{explore, told};
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::words::changes::listing;
 
 #[derive(PartialEq, Properties)]

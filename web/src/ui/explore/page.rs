@@ -10,7 +10,6 @@ use crate::browser;
 use crate::model::{Query, Searched};
 use crate::session::{ExploreCommand, Store, View, use_store, use_view};
 use crate::texts::{explore, told, what_if};
-use crate::ui::hooks::use_memo;
 use crate::ui::what_if::Storyboard;
 use crate::ui::widgets::{Button, Hub};
 use crate::words::explore::ToldAnswer;

@@ -11,7 +11,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::Searched;
 use crate::texts::{explore, numbers, phrase};
-use crate::ui::hooks::use_effect_with;
 
 /// The most memory that the states may take, because a browser ends a tab that asks for too much.
 const MAX_BYTES: u64 = 500_000_000;

@@ -1,7 +1,6 @@
 //! The input of a form as commands of the console.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_console::notation;
 use glassraft_raft::Order;
 use glassraft_run::Frame;
@@ -281,7 +280,7 @@ impl<'a> FormInput<'a> {
         let mut voters = nodes
             .collect::<Option<Vec<_>>>()
             .filter(|all| !all.is_empty())?;
-        voters.sort_dyn();
+        voters.sort();
         voters.dedup();
         Some(Order::Reconfigure(voters).at(frame.leader()?.node))
     }

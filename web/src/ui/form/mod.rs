@@ -17,7 +17,6 @@ use yew::prelude::*;
 use crate::model::{FormField, FormSubject};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
-use crate::ui::hooks::use_state_eq;
 use crate::words;
 
 use input::{FieldProblem, FormInput};

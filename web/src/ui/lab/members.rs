@@ -11,7 +11,6 @@ use crate::model::FormSubject;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::form::Form;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::Section;
 use crate::ui::widgets::Select;
 

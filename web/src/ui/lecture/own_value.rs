@@ -10,7 +10,6 @@ use crate::model::{Draft, DraftError, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::lecture;
 use crate::ui::actions::own_line;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::phrase_html;
 use crate::words;
 

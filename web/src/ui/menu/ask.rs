@@ -3,7 +3,6 @@
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Key;
 use glassraft_base::kubernetes::is_own_key;
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::recent_keys;
 use glassraft_run::NodeState;
 use yew::prelude::*;
@@ -12,7 +11,6 @@ use crate::browser;
 use crate::session::{SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, Phrase};
 use crate::ui::actions::{first_key, fresh_value};
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Button, Select, phrase_html};
 use crate::words::ask::{Asked, KeyRequest, MAX_KEY_CHARS};
 use crate::words::ending;
@@ -69,7 +67,7 @@ fn keys(view: &View, clicked: Option<Key>) -> Vec<Key> {
     let first = clicked.unwrap_or_else(|| Key(first_key(view).into()));
     let mut others = recent_keys(&view.frame, MAX_KEYS);
     others.retain(|key| *key != first.0 && !is_own_key(key));
-    others.sort_dyn();
+    others.sort();
     [first]
         .into_iter()
         .chain(others.into_iter().map(Key))

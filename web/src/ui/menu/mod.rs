@@ -18,7 +18,6 @@ use crate::model::MenuTarget;
 use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::form::Form;
-use crate::ui::hooks::use_effect_with;
 use crate::words;
 
 use ask::Ask;

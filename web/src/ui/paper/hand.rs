@@ -11,7 +11,6 @@ use crate::browser;
 use crate::model::{Call, HandMade, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, paper};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{Select, callback};
 
 /// Opens the form for a node that is up, and that does not lead if there is a choice.

@@ -9,7 +9,6 @@ use crate::browser::{self, use_size};
 use crate::session::{Conflict as Operations, View, use_store, use_view};
 use crate::texts;
 use crate::ui::caption::BROKEN_SHOWN_US;
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::{Button, px};
 use crate::words;
 

@@ -22,7 +22,6 @@ use crate::session::{SessionCommand, WaitStatus, use_branches, use_store, use_vi
 use crate::texts::{self, branches, time_dialogs};
 use crate::ui::branches::BranchList;
 use crate::ui::console::Status;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::time_dialogs::{GoTo, RunUntil};
 use crate::ui::widgets::{Button, Dialog, Dropdown, Select};
 use crate::words;

@@ -1,13 +1,11 @@
 //! The points of no return on the timeline. Pressing one goes to its step and explains it.
 
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::survival::NoReturn;
 use yew::prelude::*;
 
 use crate::browser::set_style;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::hooks::use_state_eq;
 
 /// The width of a mark, in CSS pixels.
 pub(super) const MARK_PX: f64 = 24.0;
@@ -47,7 +45,7 @@ pub(super) fn NoReturnMarks(props: &NoReturnProps) -> Html {
             .iter()
             .map(|&(point, x)| (point, x, NodeRef::default())),
     );
-    in_order.sort_dyn_by_key(|(point, ..)| point.events);
+    in_order.sort_by_key(|(point, ..)| point.events);
     let placed = in_order.clone();
     use_effect(move || {
         for (_, x, place) in placed {

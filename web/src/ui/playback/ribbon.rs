@@ -1,7 +1,6 @@
 //! One bar for the whole cluster, as in Figure 5 of the paper: each term begins with an election, and may then have a leader.
 
 use glassraft_base::{Micros, NodeId, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_run::{NodeState, TimelineSpan};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -105,7 +104,7 @@ fn was_led(past: &TimelineWindow, term: u64) -> bool {
 fn phases(past: &TimelineWindow, end: Micros) -> Vec<(Micros, (u64, Phase))> {
     let starts = past.lanes.iter().flatten().map(|span| span.since);
     let mut changes: Vec<Micros> = starts.filter(|since| *since < end).collect();
-    changes.sort_dyn();
+    changes.sort();
     changes.dedup();
     let mut spans = Vec::new();
     for time in changes {

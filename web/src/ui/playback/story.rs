@@ -12,7 +12,6 @@ use crate::session::{
     ChartMessage, MomentsChart as Drawn, Session, SessionCommand, View, use_store, use_view,
 };
 use crate::texts;
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::px;
 use crate::words;
 

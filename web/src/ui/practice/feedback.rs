@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, practice, told};
-use crate::ui::hooks::use_effect_with;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ExplainedProps {

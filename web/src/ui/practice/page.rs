@@ -5,7 +5,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::PageView;
 use crate::session::{View, use_view};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::Alone;
 
 use super::panel::PracticePanel;

@@ -12,7 +12,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, phrase, practice, told};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::PtrEq;
 
 use super::paper::sheets;

@@ -2,7 +2,6 @@
 
 use std::cell::Cell;
 
-use glassraft_collections::DynSort as _;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -138,7 +137,7 @@ impl Lists {
 
     fn clients(&self) -> Option<Html> {
         let mut all = self.mistakes_of(None);
-        all.sort_dyn_by_key(|one| {
+        all.sort_by_key(|one| {
             one.in_paper()
                 .map_or(usize::MAX, |change| change.rule() as usize)
         });

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::browser::set_style;
 use crate::session::{View, use_store, use_view};
 use crate::texts::{raft_rules, width};
-use crate::ui::hooks::{use_effect_with, use_memo};
 use crate::ui::widgets::PtrEq;
 use crate::words::raft::{Check, Note, Rule};
 

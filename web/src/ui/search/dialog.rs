@@ -12,7 +12,6 @@ use crate::model::{
 };
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, search};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::{Button, manual_link};
 use crate::words;
 

@@ -9,7 +9,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::PtrEq;
 
 #[derive(Clone, Default, PartialEq)]

@@ -11,7 +11,6 @@ use crate::model::{
     StorageError,
 };
 use crate::session::{SessionCommand, Store};
-use crate::ui::hooks::UseStateSetter;
 
 /// The list of the dialog.
 #[derive(Clone, Debug, Default, PartialEq)]

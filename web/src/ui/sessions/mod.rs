@@ -15,7 +15,6 @@ use crate::model::{
 use crate::session::use_store;
 use crate::texts::{self, phrase};
 use crate::ui::dated::when;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{Button, Dialog, FileButton, OnFile, callback};
 use crate::words;
 

@@ -12,7 +12,6 @@ use crate::model::Screen;
 use crate::session::use_view;
 use crate::texts::{handout, plan, share, video};
 use crate::ui::branches::Hash;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::video::{Handout, LectureHandout, VideoMaker};
 
 use files::{Exports, Files};

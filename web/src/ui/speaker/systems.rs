@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::session::{Lane, use_store, use_view};
 use crate::ui::class::{SYSTEMS_QUESTION, question_on_systems};
-use crate::ui::hooks::use_memo;
 use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::systems::{use_played, verdicts};
 use crate::ui::widgets::PtrEq;

@@ -9,7 +9,6 @@ use crate::browser::{self, SecondWindow};
 use crate::model::Notice;
 use crate::session::{LectureCommand, PlanCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::language::InLanguage;
 
 use super::answers::UNCOVER;

@@ -21,7 +21,6 @@ use crate::session::{
 };
 use crate::texts;
 use crate::ui::class::{SystemsVote, systems_question, votes_on_systems};
-use crate::ui::hooks::{UseStateHandle, use_effect_with, use_memo, use_state_eq};
 use crate::ui::lessons::text_html;
 use crate::ui::widgets::{PtrEq, fits_height, set_fit, shrink_until, use_fit, use_lost_focus};
 use crate::words;

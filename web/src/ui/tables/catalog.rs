@@ -13,7 +13,6 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::hooks::use_state_eq;
 use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{callback, density_class, use_rows};
 use crate::words::{self, ending, readable, shortened};

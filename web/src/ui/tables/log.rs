@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::Role;
-use glassraft_collections::DynSort as _;
 use glassraft_run::{LinkOverrides, NodeFrame};
 use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
@@ -13,7 +12,6 @@ use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, Argument, Voice, phrase};
 use crate::ui::entries::{EntryId, EntryStatus, command, copies, is_doomed};
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Meter, VisibleRows, callback, density_class, use_rows};
 use crate::words;
 
@@ -110,7 +108,7 @@ impl Entries {
                 .filter_map(|node| node.entry(index))
                 .map(LogEntry::term)
                 .collect();
-            terms.sort_dyn();
+            terms.sort();
             terms.dedup();
             terms.into_iter().map(move |term| EntryId { index, term })
         };

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::model::{FileError, Item, Notice};
 use crate::texts;
 use crate::ui::dated;
-use crate::ui::hooks::{UseStateHandle, use_state_eq};
 use crate::ui::widgets::{FileButton, OnFile, PtrEq, Select};
 use crate::words;
 

@@ -11,7 +11,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{self, phrase};
-use crate::ui::hooks::{use_effect_with, use_memo, use_state_eq};
 use crate::ui::widgets::{Button, PtrEq};
 
 use super::export::FillGradebook;

@@ -11,7 +11,6 @@ use crate::browser;
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::session::{EarlierAttempt, LearnCommand, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::hooks::use_memo;
 use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::rules_on_request::use_rules_on_request;
 use crate::ui::widgets::{Button, use_lost_focus};

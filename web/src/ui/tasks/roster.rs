@@ -13,7 +13,6 @@ use yew::prelude::*;
 
 use crate::browser::{self, ChosenFile, OpenError};
 use crate::texts;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::{Button, Select};
 
 /// The encodings in which spreadsheets save CSV files.

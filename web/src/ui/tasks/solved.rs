@@ -8,7 +8,6 @@ use yew::prelude::*;
 use crate::model::Destination;
 use crate::session::{LearnCommand, SessionCommand, Store, TaskView, use_store};
 use crate::texts::{self, numbers};
-use crate::ui::hooks::use_state_eq;
 use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::widgets::{Button, Dialog};
 use crate::words;

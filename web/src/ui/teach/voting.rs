@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::model::{Item, ManualPage};
 use crate::session::{ClassCommand, PlanCommand, SessionCommand, use_store, use_view};
 use crate::texts::{self, lessons, teach};
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Button, Select, Tile};
 use crate::words;
 

@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store};
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::DialogContentProps;
 
 /// The user types an event number or a time.

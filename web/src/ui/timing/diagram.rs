@@ -1,7 +1,8 @@
 //! The sequence diagram of a question. Unlike the Sequence view, it gives each moment a column that bears its exact time.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_lessons::timing::{Flight, Outcome, StepKind, Timing, ms};
 use glassraft_world::MessageKind;
 use yew::prelude::*;
@@ -24,7 +25,7 @@ struct Columns {
 impl Columns {
     /// A message that takes no time arrives in the next column, so that its arrow does not cover that of the reply.
     fn of(outcome: &Outcome, flights: &[&Flight], end: u64, room: f64) -> Self {
-        let mut moments = SortedMap::new();
+        let mut moments = BTreeMap::new();
         for step in &outcome.steps {
             moments.insert(step.event, (step.at_us, 0));
         }

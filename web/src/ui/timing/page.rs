@@ -10,7 +10,6 @@ use yew::prelude::*;
 use crate::browser::use_size;
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{exam, told, what_if};
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::{Button, Dropdown, Hub, readings};
 
 use super::diagram::diagram;

@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::browser::{TraceError, use_size};
 use crate::session::{OpenTrace, Store, TraceState, use_store, use_view};
 use crate::texts::{notice, teach, trace};
-use crate::ui::hooks::use_memo;
 use crate::ui::views::{OverviewSheet, trace_columns, trace_indexes};
 use crate::ui::widgets::{FileButton, OnFile, phrase_html, use_lost_focus};
 

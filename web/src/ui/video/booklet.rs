@@ -13,7 +13,6 @@ use crate::model::{CommandError, Item, Notice, Plan};
 use crate::session::{Store, Studio, use_store};
 use crate::texts;
 use crate::ui::dated;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::slide::SlideTexts;
 use crate::ui::widgets::{PtrEq, phrase_html};

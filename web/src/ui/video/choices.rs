@@ -2,8 +2,6 @@
 
 use yew::prelude::*;
 
-use crate::ui::hooks::UseStateHandle;
-
 /// One of the things to choose from.
 pub(super) struct Choice<T> {
     pub(super) value: T,

@@ -13,7 +13,6 @@ use crate::formats::{Gif, archive};
 use crate::model::VideoFormat;
 use crate::session::{Shot, Studio, Video};
 use crate::ui::experiment::finish_trials;
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::PtrEq;
 
 use super::picture::{Look, Picture, video_size};

@@ -4,7 +4,6 @@ use yew::prelude::*;
 
 use crate::model::VideoSubject;
 use crate::texts::{handout, video};
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::PtrEq;
 use crate::words;
 

@@ -9,7 +9,6 @@ use crate::browser;
 use crate::model::{VideoFormat, VideoSubject};
 use crate::session::{Studio, Video, use_store};
 use crate::texts::{self, phrase, video};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::{Button, PtrEq, phrase_html};
 use crate::words;
 

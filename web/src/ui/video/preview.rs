@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::Video;
 use crate::texts::{self, phrase};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::widgets::PtrEq;
 use crate::words;
 

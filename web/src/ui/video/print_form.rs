@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts::{handout, video};
-use crate::ui::hooks::use_state_eq;
 
 /// The key in local storage for the address at which students find the page.
 const ADDRESS_KEY: &str = "glassraft.public-address";

@@ -2,7 +2,6 @@
 //!
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
-use glassraft_collections::DynSort as _;
 use glassraft_lessons::scene::{Picture, PlayedScene};
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -10,7 +9,6 @@ use yew::prelude::*;
 use crate::model::StepName;
 use crate::session::{LessonView, Studio, Video, View, use_store};
 use crate::texts::{Phrase, handout, phrase};
-use crate::ui::hooks::use_memo;
 use crate::ui::lessons::{paragraphs, text_html};
 use crate::ui::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
 use crate::words::{self, video::phrase};
@@ -229,7 +227,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         .iter()
         .map(|each| ((each.number.unwrap_or(usize::MAX), false), question(each)));
     let mut cells: Vec<_> = told.chain(asked).collect();
-    cells.sort_dyn_by_key(|(place, _)| *place);
+    cells.sort_by_key(|(place, _)| *place);
     // The other views have their legends in the picture.
     let legend = drawing
         .pictures

@@ -10,7 +10,6 @@ use crate::model::{Notice, VideoSubject};
 use crate::session::{SessionCommand, Studio, Video, use_store};
 use crate::texts::{Phrase, video};
 use crate::ui::dated;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::PtrEq;
 use crate::words;
 

@@ -7,7 +7,6 @@ use yew::prelude::*;
 
 use crate::model::MenuTarget;
 use crate::session::use_view;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::menu::OpenMenu;
 
 #[derive(Clone, Default, PartialEq)]

@@ -7,7 +7,6 @@ use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::caption::{current_caption, step_heading, step_text};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::widgets::phrase_html;
 use crate::words::{self, Phrase};
 

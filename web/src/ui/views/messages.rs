@@ -3,9 +3,9 @@
 //! A leader says most things several times. Only messages that still change something are drawn; heartbeats
 //! when nothing else is under way.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use glassraft_collections::SortedSet;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
 use glassraft_world::raft_log::LogEntry;
@@ -107,7 +107,7 @@ pub(super) fn moving(
         (shows_all || !is_routine) && !is_counted(loss)
     });
     // One cross on a way says all there is to say.
-    let mut ways = SortedSet::new();
+    let mut ways = BTreeSet::new();
     let newest = shown
         .rev()
         .filter(|loss| ways.insert((loss.packet.from, loss.packet.to)));

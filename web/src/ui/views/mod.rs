@@ -57,7 +57,6 @@ use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
 use crate::ui::experiment::ExperimentChart;
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::menu::{Menu, OpenMenu, sent_message};
 use crate::ui::tables::history;
 

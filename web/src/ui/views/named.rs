@@ -10,7 +10,6 @@ use glassraft_lessons::task::PreparedTask;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::PtrEq;
 
 /// The lesson or task whose text is shown.

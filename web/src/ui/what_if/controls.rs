@@ -10,7 +10,6 @@ use crate::browser;
 use crate::model::TableTopic;
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{changes, paper, series, told, what_if};
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::{Button, Dropdown};
 use crate::words::{self, changes::label};
 

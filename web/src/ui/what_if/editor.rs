@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::session::{TableCommand, use_store};
 use crate::texts::what_if;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::widgets::{Alone, Button, phrase_html};
 use crate::words::{self, what_if::StoryPanels};
 

@@ -11,7 +11,6 @@ use crate::browser::{self, Size, use_size};
 use crate::model::{Asked, Figure, FigureEntry, FigureRow, Ring, TableDraft, members_label};
 use crate::session::{Store, TableCommand, use_store};
 use crate::texts::{self, phrase, what_if};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::views::{badge, entry_classes, verdict_sign};
 use crate::ui::widgets::px;
 use crate::words::{self, clipped};

@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::TableDraft;
 use crate::texts::{self, what_if};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::views::figure_svg;
 use crate::ui::widgets::Button;
 use crate::words::{

@@ -11,7 +11,6 @@ use crate::browser;
 use crate::model::{Asked, FIRST_TABLE, Figure};
 use crate::session::{TableCommand, use_store};
 use crate::texts::exam;
-use crate::ui::hooks::use_effect_with;
 use crate::ui::views::figure_svg;
 use crate::ui::widgets::{Button, Tile, phrase_html};
 use crate::words::what_if::{headline, labelled};

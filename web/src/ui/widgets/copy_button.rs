@@ -6,7 +6,6 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::texts;
-use crate::ui::hooks::use_state_eq;
 
 /// How long the button says what has happened, in ms.
 const SHOWN_MS: u32 = 2_000;

@@ -7,7 +7,6 @@ use crate::model::{ManualPage, Notice};
 use crate::session::use_view;
 use crate::texts;
 use crate::ui::dated;
-use crate::ui::hooks::use_state_eq;
 
 use super::button::Button;
 use super::manual_link::manual_link;

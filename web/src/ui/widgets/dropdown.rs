@@ -5,7 +5,6 @@ use web_sys::{Element, Node};
 use yew::prelude::*;
 
 use crate::browser;
-use crate::ui::hooks::use_state_eq;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct DropdownProps {

@@ -4,8 +4,6 @@ use gloo::events::EventListener;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::ui::hooks::use_effect_with;
-
 /// Calls `fit` for the element with this reference after each render, and whenever the window changes its size.
 #[hook]
 pub(crate) fn use_fit(fit: fn(&HtmlElement)) -> NodeRef {

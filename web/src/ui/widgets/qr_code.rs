@@ -4,7 +4,6 @@ use qrcodegen::{QrCode as Code, QrCodeEcc, QrSegment, Version};
 use yew::prelude::*;
 
 use crate::texts;
-use crate::ui::hooks::use_memo;
 
 /// The size of the largest code: 117 modules a side, for 1 273 characters. On a projector, a phone
 /// cannot tell smaller modules apart.

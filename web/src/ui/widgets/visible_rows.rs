@@ -6,7 +6,6 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::browser::{Size, use_size};
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 
 use super::px::px;
 

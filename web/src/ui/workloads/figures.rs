@@ -9,7 +9,6 @@ use crate::model::Inspection;
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::numbers::grouped;
 use crate::texts::{Argument, phrase, workloads};
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::widgets::{Button, Select, px};
 use crate::words::workloads::{figure_name, figure_value, rating_name};
 

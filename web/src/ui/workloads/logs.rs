@@ -1,8 +1,9 @@
 //! The logs of the workload `kafka`, as clients have heard of them up to the shown moment. Two messages at one offset
 //! meet in one place.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::RequestId;
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_maelstrom::kafka::{Log, Placed};
 use glassraft_world::promises::Promise;
 use yew::prelude::*;
@@ -28,7 +29,7 @@ struct Excerpt {
     offsets: Vec<(i64, Vec<Placed>)>,
     committed: Option<i64>,
     /// The last offset that each client has polled.
-    positions: SortedMap<RequestId, i64>,
+    positions: BTreeMap<RequestId, i64>,
     anomaly: Option<i64>,
 }
 
@@ -125,7 +126,7 @@ pub(crate) fn Logs() -> Html {
                 .map(|(_, offset, _)| *offset)
         };
         let mut logs = Vec::from_iter(&all.logs);
-        logs.sort_dyn_by_key(|(key, _)| offset_in(key).is_none());
+        logs.sort_by_key(|(key, _)| offset_in(key).is_none());
         let shown = logs
             .iter()
             .take(MAX_LOGS)

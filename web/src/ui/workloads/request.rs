@@ -1,7 +1,6 @@
 //! One request across all nodes: a row for each, below the one that told it first.
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_run::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
 use glassraft_world::EventId;
 use yew::prelude::*;
@@ -10,7 +9,6 @@ use crate::browser::{Size, use_size};
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::texts::{Piece, common, phrase, workloads};
-use crate::ui::hooks::{UseStateSetter, use_memo, use_state_eq};
 use crate::ui::widgets::{inspection_head, phrase_html, px};
 use crate::words::readable;
 use crate::words::workloads::{party, telling, told_name};
@@ -106,7 +104,7 @@ fn diagram(
 ) -> Html {
     // Those that tell a node first are never left out.
     let mut drawn: Vec<&Telling> = spread.tellings.iter().collect();
-    drawn.sort_dyn_by_key(|one| one.told != Novelty::First);
+    drawn.sort_by_key(|one| one.told != Novelty::First);
     drawn.truncate(MAX_DRAWN);
     let span_us = drawn
         .iter()

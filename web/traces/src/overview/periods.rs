@@ -1,8 +1,7 @@
 //! The periods in which a node is unreachable or does not answer. A trace records neither, so they follow from the requests.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 use glassraft_diagnosis::{Test, What};
 
 use super::chart::Period;
@@ -24,7 +23,7 @@ type Stretch = (usize, usize);
 /// For each node, when a handler has begun and takes long to end. A crash ends all of them.
 pub(super) fn open_handlers(test: &Test, clock: &Clock) -> Vec<Vec<Period>> {
     let of_node = |node: usize| {
-        let mut open = SortedMap::<Option<usize>, VecDeque<usize>>::new();
+        let mut open = BTreeMap::<Option<usize>, VecDeque<usize>>::new();
         let mut stretches = Vec::new();
         let all = test.events.iter().enumerate();
         let own = all.filter_map(|(at, event)| (event.node == node).then_some((at, event.what)));
@@ -45,7 +44,7 @@ pub(super) fn open_handlers(test: &Test, clock: &Clock) -> Vec<Vec<Period>> {
                 _ => {}
             }
         }
-        stretches.sort_dyn();
+        stretches.sort();
         periods(test, clock, &stretches)
     };
     (0..test.nodes).map(of_node).collect()
@@ -106,7 +105,7 @@ fn traffic(test: &Test, steps: &Steps) -> Vec<Traffic> {
 pub(super) fn unreachable(test: &Test, steps: &Steps, clock: &Clock) -> Vec<Vec<Period>> {
     let nodes = traffic(test, steps);
     let is_telling = |series: &&[(usize, usize)]| {
-        let others: SortedSet<usize> = series.iter().map(|(_, other)| *other).collect();
+        let others: BTreeSet<usize> = series.iter().map(|(_, other)| *other).collect();
         let clear = series
             .iter()
             .filter(|(at, other)| nodes[*other].is_in_touch(*at, clock));

@@ -1,6 +1,6 @@
 //! Recognises tables in plain text: CSV with any usual delimiter, and the tables of Markdown.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use super::grid::Record;
 use super::wrapping::Unwrapped;
@@ -56,7 +56,7 @@ fn has_link_column(rows: &[Record], allows_prose: bool) -> bool {
 
 /// The greatest number of rows that have the same number of cells, and more than one.
 fn regular_rows(rows: &[Record]) -> usize {
-    let mut by_width = SortedMap::<usize, usize>::new();
+    let mut by_width = BTreeMap::<usize, usize>::new();
     for row in rows.iter().filter(|row| row.cells.len() > 1) {
         *by_width.entry(row.cells.len()).or_default() += 1;
     }

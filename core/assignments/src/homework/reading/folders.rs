@@ -1,7 +1,8 @@
 //! Accounts for each file of the input: as a student's work, as a list of the class, or as a platform's own.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::wording;
-use glassraft_collections::SortedMap;
 
 use crate::review::Name;
 
@@ -144,10 +145,10 @@ impl Reader<'_> {
 
     /// The students after whom a platform has named entries, by the position of the first. It makes an entry for each
     /// attempt, and several for a student who hands in both a text and a file.
-    fn download(&mut self, entries: &[Entry<'_>]) -> SortedMap<usize, Roster> {
+    fn download(&mut self, entries: &[Entry<'_>]) -> BTreeMap<usize, Roster> {
         let (mut students, mut places) = (
             Vec::<(usize, Owner<'_>, Vec<Student>)>::new(),
-            SortedMap::new(),
+            BTreeMap::new(),
         );
         for (at, entry) in entries.iter().enumerate() {
             let Some(owner) = platforms::owner(entry.name).filter(|_| entry.has_owner) else {

@@ -1,7 +1,8 @@
 //! Makes one student of the rows that class lists, tables of results and hand-ins have for the same person.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::{Wording, wording};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 use super::identity::Identity;
 use super::links;
@@ -10,7 +11,7 @@ use super::roster::{Roster, Student, listed};
 
 pub(super) fn join(roster: &mut Roster) {
     let identities = Identity::of_all(roster);
-    let mut layouts = SortedMap::<usize, Vec<bool>>::new();
+    let mut layouts = BTreeMap::<usize, Vec<bool>>::new();
     for student in &roster.students {
         layouts
             .entry(student.source)
@@ -19,7 +20,7 @@ pub(super) fn join(roster: &mut Roster) {
     let matching = Matching::of(&identities, &|one, other| layouts[&one] == layouts[&other]);
     let (doubts, rows) = (matching.doubts(), std::mem::take(&mut roster.students));
     let has_list = (0..rows.len()).any(|row| matching.is_in_list(row));
-    let (mut unlisted, mut reported) = (Vec::new(), SortedSet::new());
+    let (mut unlisted, mut reported) = (Vec::new(), BTreeSet::new());
     for first in (0..rows.len()).filter(|row| matching.rows_of(*row)[0] == *row) {
         let own = matching.rows_of(first);
         let in_list = own.iter().copied().find(|row| matching.is_in_list(*row));
@@ -50,7 +51,7 @@ pub(super) fn join(roster: &mut Roster) {
         }
         let alike = [first].into_iter().chain(doubts[first].iter().copied());
         if doubts[first].iter().any(|other| *other > first)
-            && reported.insert(alike.clone().collect::<SortedSet<_>>())
+            && reported.insert(alike.clone().collect::<BTreeSet<_>>())
         {
             roster.notes.push(wording!(
                 "These rows may belong to one student, but were kept apart: {students}",
@@ -85,7 +86,7 @@ pub(super) fn merged(mut rows: Vec<&Student>) -> Student {
     let are_dated = rows
         .iter()
         .all(|row| row.date.is_some() || row.links.is_empty());
-    rows.sort_dyn_by_key(|row| (row.links.is_empty(), row.date.filter(|_| are_dated)));
+    rows.sort_by_key(|row| (row.links.is_empty(), row.date.filter(|_| are_dated)));
     let mut student = rows[0].clone();
     for row in &rows[1..] {
         for (cell, other) in student

@@ -1,6 +1,6 @@
 //! Decides which rows stand for one student: by their identifiers, and then by names that leave no choice.
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::review::Name;
 
@@ -15,7 +15,7 @@ const STEM_CHARS: usize = 3;
 pub(super) struct Matching<'a> {
     rows: &'a [Identity],
     /// The sources in which nobody has handed in anything. Each has one row for each student of the class.
-    lists: SortedSet<usize>,
+    lists: BTreeSet<usize>,
     /// For each row, the first row of its student.
     first: Vec<usize>,
     /// For each such first row, all rows of its student.
@@ -29,7 +29,7 @@ pub(super) struct Matching<'a> {
 impl<'a> Matching<'a> {
     /// `are_siblings` says whether two sources look like tables of two groups, in which a name can mean two students.
     pub(super) fn of(rows: &'a [Identity], are_siblings: &dyn Fn(usize, usize) -> bool) -> Self {
-        let mut lists: SortedSet<usize> = rows.iter().map(|row| row.source).collect();
+        let mut lists: BTreeSet<usize> = rows.iter().map(|row| row.source).collect();
         for row in rows.iter().filter(|row| row.has_work) {
             lists.remove(&row.source);
         }
@@ -62,8 +62,8 @@ impl<'a> Matching<'a> {
     }
 
     /// The rows by each text that they have, if several have it.
-    fn sharing(&self, texts: &dyn Fn(&Identity) -> Vec<String>) -> SortedMap<String, Vec<usize>> {
-        let mut found = SortedMap::<String, Vec<usize>>::new();
+    fn sharing(&self, texts: &dyn Fn(&Identity) -> Vec<String>) -> BTreeMap<String, Vec<usize>> {
+        let mut found = BTreeMap::<String, Vec<usize>>::new();
         for (row, identity) in self.rows.iter().enumerate() {
             for text in texts(identity) {
                 let rows = found.entry(text).or_default();
@@ -83,7 +83,7 @@ impl<'a> Matching<'a> {
             self.first[row] = kept;
             self.members[kept].push(row);
         }
-        self.members[kept].sort_dyn();
+        self.members[kept].sort();
     }
 
     /// Whether something holds for a row of one student and a row of another.
@@ -211,7 +211,7 @@ impl<'a> Matching<'a> {
     ) {
         for named in self.sharing(forms).into_values() {
             let mut students: Vec<usize> = named.iter().map(|row| self.first[*row]).collect();
-            students.sort_dyn();
+            students.sort();
             students.dedup();
             let is_listed = named.iter().any(|row| self.is_in_list(*row));
             // Without a class list, nothing says how many students have this name.

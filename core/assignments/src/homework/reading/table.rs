@@ -1,7 +1,8 @@
 //! Reads the students from the rows of a table.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::wording;
-use glassraft_collections::SortedSet;
 
 use super::columns::{self, Columns};
 use super::document::Overrides;
@@ -42,7 +43,7 @@ pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, Stri
     let dates = date::of_rows(&Vec::from_iter(
         all.iter().map(|row| row.filled().collect()),
     ));
-    let (mut with_names, mut with_links) = (SortedSet::new(), SortedSet::new());
+    let (mut with_names, mut with_links) = (BTreeSet::new(), BTreeSet::new());
     for (index, row) in all
         .iter()
         .enumerate()

@@ -1,6 +1,7 @@
 //! Arranges the files of the input in their folders, and guesses from names and contents whom each of them concerns.
 
-use glassraft_collections::{SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_lessons::task::TaskSource;
 
 use super::document::{Content, Document, Overrides};
@@ -35,7 +36,7 @@ pub(super) enum Listing {
 
 /// Arranges documents, whose paths agree before the byte `start`, in the order in which they come.
 pub(super) fn tree<'a>(documents: &[&'a Document], start: usize, depth: usize) -> Vec<Entry<'a>> {
-    let (mut groups, mut places) = (Vec::<(&str, Vec<&Document>)>::new(), SortedMap::new());
+    let (mut groups, mut places) = (Vec::<(&str, Vec<&Document>)>::new(), BTreeMap::new());
     for document in documents
         .iter()
         .filter(|it| depth == 0 || it.path.len() > start)
@@ -85,7 +86,7 @@ fn confirm_owners(entries: &mut [Entry<'_>]) {
             .filter(|owner| owner.is_doubtful)
             .and_then(|mut owner| Some((owner.name, owner.identity.pop()?.1)))
     };
-    let (names, logins): (SortedSet<String>, SortedSet<String>) =
+    let (names, logins): (BTreeSet<String>, BTreeSet<String>) =
         entries.iter().filter_map(doubtful).unzip();
     let differ = names.len() > 1 && logins.len() >= names.len();
     for entry in entries.iter_mut().filter(|entry| doubtful(entry).is_some()) {
@@ -100,7 +101,7 @@ fn confirm_owners(entries: &mut [Entry<'_>]) {
 
 /// Whether all folders look like groups. Different students' files tend to have the same names, but different groups' do not.
 pub(super) fn are_groups(entries: &[Entry<'_>]) -> bool {
-    let mut seen = SortedSet::new();
+    let mut seen = BTreeSet::new();
     entries
         .iter()
         .filter(|entry| entry.document.is_none())
@@ -148,7 +149,7 @@ impl Entry<'_> {
             .students
             .iter()
             .filter(|student| !student.links.is_empty());
-        let names: SortedSet<&str> = with_links
+        let names: BTreeSet<&str> = with_links
             .map(|student| &*student.name)
             .filter(|name| !is_generic(name))
             .collect();
@@ -178,7 +179,7 @@ impl Entry<'_> {
     }
 
     /// The names of the children that have links and could be students.
-    fn names_inside(&self) -> SortedSet<&str> {
+    fn names_inside(&self) -> BTreeSet<&str> {
         let with_links = self.children.iter().filter(|child| !child.links.is_empty());
         with_links
             .map(Entry::stem)

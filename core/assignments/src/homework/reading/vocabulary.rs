@@ -1,8 +1,7 @@
 //! The words that headings use, in the languages of the app.
 
+use std::collections::BTreeSet;
 use std::sync::LazyLock;
-
-use glassraft_collections::SortedSet;
 
 use crate::review::without_accents;
 
@@ -112,7 +111,7 @@ static PATTERNS: LazyLock<Vec<(Kind, String)>> = LazyLock::new(|| {
         .collect()
 });
 
-static KNOWN_WORDS: LazyLock<SortedSet<&str>> = LazyLock::new(|| {
+static KNOWN_WORDS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
     let lists = TERMS.iter().map(|(_, terms)| *terms).chain([FILLERS]);
     lists.flat_map(|terms| terms.split([',', ' '])).collect()
 });

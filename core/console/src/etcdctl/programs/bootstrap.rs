@@ -7,7 +7,6 @@ use crate::machines::{Machines, NamedMember};
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{CLUSTER_TOKEN, node_of_peer_url, parse_urls, peer_url};
 use glassraft_base::stdio::CommandOutput;
-use glassraft_collections::DynSort as _;
 use glassraft_world::MAX_NODES;
 
 /// The name of a member, and one of its peer URLs.
@@ -33,7 +32,7 @@ impl Bootstrap {
             let advertised = parse_urls(advertised.split(','))?;
             let cluster = flag("initial-cluster", "default=http://localhost:2380");
             let mut members = parse_members(cluster)?;
-            members.sort_dyn();
+            members.sort();
             let bootstrap = Self {
                 name: flag("name", "default").to_owned(),
                 members,
@@ -62,7 +61,7 @@ impl Bootstrap {
         }
         self.verify_advertised(advertised, &own)?;
         let mut urls: Vec<&String> = self.members.iter().map(|(_, url)| url).collect();
-        urls.sort_dyn();
+        urls.sort();
         if urls.windows(2).any(|pair| pair[0] == pair[1]) {
             let members = joined(&self.members);
             return Err(format!("initial cluster {members} has duplicate url"));
@@ -131,7 +130,7 @@ impl Bootstrap {
             }
             members.push((node, member.urls.clone()));
         }
-        members.sort_dyn();
+        members.sort();
         Ok((own, members))
     }
 }

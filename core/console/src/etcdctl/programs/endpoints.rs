@@ -1,6 +1,6 @@
 //! Commands for every endpoint (`ep_command.go`, `defrag_command.go`).
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::ops::ControlFlow::{self, Break, Continue};
 
 use crate::etcdctl::client::{Client, ClientEvent, Endpoint, SentTo};
@@ -15,7 +15,6 @@ use glassraft_base::etcd_api::{
     AlarmRequest, DefragmentRequest, Error, HashKvRequest, MemberListRequest, RangeRequest,
     Request, Response, StatusRequest,
 };
-use glassraft_collections::SortedMap;
 use glassraft_run::Run;
 
 /// The request that each endpoint gets.
@@ -43,7 +42,7 @@ pub(crate) fn defrag(command: &ParsedCommand<'_>) -> ProgramResult {
 pub(crate) fn health(command: &ParsedCommand<'_>) -> ProgramResult {
     Ok(Box::new(HealthCheck {
         source: EndpointSource::new(command),
-        checked: SortedMap::new(),
+        checked: BTreeMap::new(),
         results: Vec::new(),
         login_error: None,
     }))
@@ -227,7 +226,7 @@ struct HealthCheck {
     source: EndpointSource,
     /// The endpoints that have not responded, by the number of the request. Those whose read has succeeded are
     /// asked for the alarms, and have its latency.
-    checked: SortedMap<usize, (Endpoint, Option<String>)>,
+    checked: BTreeMap<usize, (Endpoint, Option<String>)>,
     results: Vec<EndpointHealth>,
     /// Set if the login failed. Then no endpoint is healthy.
     login_error: Option<Error>,

@@ -2,7 +2,6 @@
 
 use glassraft_base::etcd_api::{Operation, RequestUnion};
 use glassraft_base::{Contents, NodeId};
-use glassraft_collections::DynSort as _;
 use glassraft_maelstrom::Report;
 use glassraft_raft::RaftContents;
 use glassraft_run::{Frame, NodeFrame, NodeState};
@@ -91,7 +90,7 @@ pub(super) fn reach(frame: &Frame, node: &NodeFrame) -> (Vec<NodeId>, bool) {
     let is_majority = has_most(&voters)
         && (configuration.outgoing.is_empty() || has_most(&configuration.outgoing));
     voters.extend(&configuration.outgoing);
-    voters.sort_dyn();
+    voters.sort();
     voters.dedup();
     voters.retain(is_reached);
     (voters, is_majority)

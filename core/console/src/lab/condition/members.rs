@@ -3,7 +3,6 @@
 use std::fmt;
 
 use glassraft_base::{Configuration, NodeId};
-use glassraft_collections::DynSort as _;
 
 use crate::lab::arguments::{Arguments, LabError};
 use crate::notation;
@@ -46,7 +45,7 @@ impl ExpectedMembers {
 
 fn sorted_nodes(args: &mut Arguments<'_>) -> Result<Vec<NodeId>, LabError> {
     let mut nodes = args.nodes(|_| true)?;
-    nodes.sort_dyn();
+    nodes.sort();
     Ok(nodes)
 }
 

@@ -3,7 +3,6 @@
 use crate::notation::{self, short_seconds};
 use glassraft_base::text::shorten;
 use glassraft_base::{NodeId, Role, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_run::check::Access;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 
@@ -359,7 +358,7 @@ fn members(frame: &Frame, group: Group) -> Wording {
 
 fn crashes(frame: &Frame, mut nodes: Vec<NodeId>, period: Wording) -> Wording {
     let total = nodes.len();
-    nodes.sort_dyn();
+    nodes.sort();
     nodes.dedup();
     match total {
         0 => wording!("no crashes {period}", period = period),

@@ -1,10 +1,10 @@
 //! `stand`, `propose` and `replicate` while they wait for replies and disks.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::stdio::{CommandOutput, OutputLine};
 use glassraft_base::{Configuration, HaltReason, Micros, NodeId, Role, Wording};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_raft::{Order, RuleChange, answers_snapshot};
 use glassraft_run::{Frame, NodeFrame, NodeState, Run};
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Note, Packet, Ruling};
@@ -24,7 +24,7 @@ pub(super) const HALTS: &str =
 pub(super) struct Exchange {
     node: NodeId,
     goal: Goal,
-    peers: SortedMap<NodeId, Peer>,
+    peers: BTreeMap<NodeId, Peer>,
     /// The node's commitIndex before the order.
     commit: u64,
     /// The configuration that it used then.
@@ -32,7 +32,7 @@ pub(super) struct Exchange {
     /// Whether it has stepped down because it is outside its configuration.
     has_resigned: bool,
     /// The nodes that could not go on.
-    halted: SortedSet<NodeId>,
+    halted: BTreeSet<NodeId>,
     /// The message that the previous event has sent, if it has sent one.
     just_sent: Option<Packet>,
     next_event: EventId,
@@ -124,7 +124,7 @@ impl Exchange {
             commit,
             configuration: frame.node(node).map(|own| Rc::clone(&own.configuration)),
             has_resigned: false,
-            halted: SortedSet::new(),
+            halted: BTreeSet::new(),
             just_sent: None,
             next_event: EventId(run.trace().len()),
             deadline: run.now() + MAX_SILENCE_US,

@@ -1,8 +1,9 @@
 //! `hand`, which gives a node a request of Figure 2 or Figure 13 with fields of the user's choice.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::stdio::CommandOutput;
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::SortedMap;
 use glassraft_raft::{Order, Request, answers_snapshot};
 use glassraft_run::{Frame, NodeFrame, Run};
 use glassraft_world::{MessageKind, RaftMessage, Ruling};
@@ -62,7 +63,7 @@ const KINDS: [(&str, &[&str], Role, Complete); 3] = [
 struct Fields {
     from: Option<NodeId>,
     entries: Vec<u64>,
-    numbers: SortedMap<&'static str, u64>,
+    numbers: BTreeMap<&'static str, u64>,
 }
 
 /// `hand NODE AppendEntries|RequestVote|InstallSnapshot [FIELD VALUE …]`.

@@ -1,6 +1,5 @@
 //! `reconfigure` and `member` for the paper's Raft (§6).
 
-use glassraft_collections::DynSort as _;
 use glassraft_raft::{Order, RaftContents};
 use glassraft_run::NodeFrame;
 
@@ -12,7 +11,7 @@ use crate::notation;
 /// `reconfigure NODES [on NODE]`.
 pub(crate) fn reconfigure(args: &mut Arguments<'_>) -> LabResult {
     let mut voters = args.nodes(is_member)?;
-    voters.sort_dyn();
+    voters.sort();
     at_leader(args, Order::Reconfigure(voters))
 }
 

@@ -4,7 +4,6 @@ use std::num::NonZeroU32;
 use std::ops::RangeInclusive;
 
 use glassraft_base::{BrokenRule, NodeOptions};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::{Order, RuleChange, RuleChanges, Setting, Settings};
 
 use crate::lab::arguments::{Arguments, LabError};
@@ -49,7 +48,7 @@ pub(crate) fn set(args: &mut Arguments<'_>) -> LabResult {
     while !args.is_empty() {
         if args.take("members") {
             let mut members = args.nodes(is_member)?;
-            members.sort_dyn();
+            members.sort();
             actions.push(Order::Members(members).action());
             continue;
         }

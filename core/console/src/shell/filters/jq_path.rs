@@ -4,7 +4,6 @@
 
 use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD_NO_PAD;
-use glassraft_collections::DynSort as _;
 use serde_json::Value;
 
 use crate::shell::variables::name_len;
@@ -138,7 +137,7 @@ impl Step {
             (Self::Keys, Value::Array(items)) => (0..items.len()).collect(),
             (Self::Keys, Value::Object(fields)) => {
                 let mut names: Vec<String> = fields.keys().cloned().collect();
-                names.sort_dyn();
+                names.sort();
                 names.into()
             }
             (Self::Keys, _) => return Err(format!("{} has no keys", described(input))),

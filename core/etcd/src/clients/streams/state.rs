@@ -1,9 +1,10 @@
 //! The state of an open stream.
 
+use std::collections::BTreeMap;
+
 use crate::clients::pending::{Caller, FIRST_CONNECT_PAUSE_US, next_connect_pause};
 use glassraft_base::etcd_api::{Code, Error, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 use glassraft_world::EventId;
 
 use super::lease_keepalive::CHECK_INTERVAL_US;
@@ -19,7 +20,7 @@ pub(crate) const MAX_ON_STREAM: usize = 1_000;
 /// (`etcdserver/api/v3rpc/interceptor.go`, `maxNoLeaderCnt`). A check follows each election timeout.
 const MAX_LEADERLESS_CHECKS: u32 = 3;
 
-pub(crate) type ClientStreams = SortedMap<RequestId, ClientStream>;
+pub(crate) type ClientStreams = BTreeMap<RequestId, ClientStream>;
 
 #[derive(Clone, Debug)]
 enum StreamState {

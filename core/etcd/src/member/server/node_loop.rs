@@ -31,7 +31,6 @@ use raft::eraftpb::{Message, MessageType};
 use crate::Host;
 use crate::message::{note_messages, send_message};
 use glassraft_base::{BrokenRule, Change, Clock, HaltReason};
-use glassraft_collections::DynSort as _;
 use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
 
 use super::Server;
@@ -331,7 +330,7 @@ impl Server {
 /// Sends messages in the order of their receivers. The raft crate visits its peers in hash order, which
 /// differs between 32 and 64 bits, but a run must be the same natively and in wasm.
 fn send(mut messages: Vec<Message>, host: &mut Host<'_>) {
-    messages.sort_dyn_by_key(|message| message.to);
+    messages.sort_by_key(|message| message.to);
     for message in &mut messages {
         send_message(host, message);
     }

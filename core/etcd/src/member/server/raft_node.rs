@@ -22,7 +22,6 @@ use raft::{Config, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 use crate::member::identity::Identity;
 use crate::member::snapshot::{Log, SnapshotState};
 use glassraft_base::{BrokenRule, Change, NodeId, Role, TimerKind};
-use glassraft_collections::DynSort as _;
 use glassraft_world::raft_log::{
     Entries, EntryPool, OwnSnapshot, blank_of, campaign_as_only_voter, copy_raft,
 };
@@ -348,7 +347,7 @@ impl RaftNode {
             return None;
         }
         let mut earlier = Vec::from_iter(read.acks.iter().copied());
-        earlier.sort_dyn_by_key(|id| (*id != raft.id, *id));
+        earlier.sort_by_key(|id| (*id != raft.id, *id));
         Some(Note::Confirmed {
             reader: NodeId::from_raft(read.req.from).or(NodeId::from_raft(raft.id))?,
             by: earlier

@@ -1,7 +1,8 @@
 //! The clusters that fit what a question says. It may leave open how many nodes there are, or which of them was the leader.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Micros, NodeId, Wording, shorten, wording};
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_experiments::ms;
 use glassraft_logs::{MAX_ROWS, Row, Table};
 
@@ -131,7 +132,7 @@ impl Said {
 
     /// The question without its links.
     fn nodes(&self, mut table: Table, leader: Option<NodeId>) -> Result<Timing, Wording> {
-        let mut crashes = SortedMap::new();
+        let mut crashes = BTreeMap::new();
         for (node, at_us) in self
             .crashes
             .iter()
@@ -156,7 +157,7 @@ impl Said {
             table,
             crashes,
             delay_us: self.delay_us.unwrap_or(0),
-            links: SortedMap::new(),
+            links: BTreeMap::new(),
             heartbeat_us: self.heartbeat_us,
         };
         if timing
@@ -253,7 +254,7 @@ impl Said {
         for _ in self.sides.iter().filter(|side| side.is_empty()) {
             placed.extend(&rest);
         }
-        placed.sort_dyn();
+        placed.sort();
         if !placed.is_empty() && !timing.table.nodes().eq(placed) {
             return Err(unclear_partition());
         }

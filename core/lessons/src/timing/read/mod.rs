@@ -13,7 +13,6 @@ mod words;
 use std::str::FromStr;
 
 use glassraft_base::{NodeId, Wording, wording};
-use glassraft_collections::DynSort as _;
 use glassraft_logs::Names;
 
 use self::cluster::{contradiction, unclear_partition};
@@ -150,7 +149,7 @@ fn gather(text: &str, naming: &Naming) -> Result<Said, Wording> {
         }
     }
     // Later timeouts follow the first ones, wherever those are given.
-    spoken.sort_dyn_by_key(|(_, all)| {
+    spoken.sort_by_key(|(_, all)| {
         all.iter()
             .position(|token| *token == Token::Then)
             .map(|at| {

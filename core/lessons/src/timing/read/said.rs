@@ -1,7 +1,8 @@
 //! What the clauses of a question say. A clause has one or more statements, such as `n1-n2 40`.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 
 use super::tokens::Token;
 use crate::timing::question::PRECISION_US;
@@ -27,13 +28,13 @@ pub(super) struct Said {
     pub(super) rounds: Vec<Vec<Micros>>,
     /// Whom those are for, if not for all: [`Token::Followers`] or [`Token::Others`].
     pub(super) group: Option<Token>,
-    pub(super) first: SortedMap<NodeId, Micros>,
-    pub(super) later: SortedMap<NodeId, Vec<Micros>>,
+    pub(super) first: BTreeMap<NodeId, Micros>,
+    pub(super) later: BTreeMap<NodeId, Vec<Micros>>,
     pub(super) delay_us: Option<Micros>,
-    pub(super) links: SortedMap<(Link, Precedence), Option<Micros>>,
+    pub(super) links: BTreeMap<(Link, Precedence), Option<Micros>>,
     pub(super) heartbeat_us: Option<Micros>,
     /// By node, or `None` for the leader. Without a time, the node is down from the start.
-    pub(super) crashes: SortedMap<Option<NodeId>, Option<Micros>>,
+    pub(super) crashes: BTreeMap<Option<NodeId>, Option<Micros>>,
     pub(super) isolated: Vec<NodeId>,
     pub(super) isolates_leader: bool,
     /// Whether a node has a bare number just after a delay, as in `delay 10, n3 50`.

@@ -1,7 +1,8 @@
 //! Lists.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
-use glassraft_collections::SortedSet;
 
 use crate::data::List;
 use crate::reply::Reply;
@@ -147,7 +148,7 @@ pub(super) fn lrem(call: &mut Call<'_>) -> CommandResult {
         } else {
             places.take(most).collect()
         };
-        let removed: SortedSet<usize> = found.into_iter().collect();
+        let removed: BTreeSet<usize> = found.into_iter().collect();
         if !removed.is_empty() {
             let kept = list
                 .iter()

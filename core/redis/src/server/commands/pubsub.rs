@@ -1,7 +1,8 @@
 //! Publishing messages, and subscribing to them.
 
+use std::collections::BTreeSet;
+
 use bytes::Bytes;
-use glassraft_collections::SortedSet;
 
 use crate::reply::Reply;
 use crate::server::session::matches;
@@ -71,7 +72,7 @@ pub(super) fn pubsub(call: &mut Call<'_>) -> CommandResult {
             let channels = sessions
                 .flat_map(|session| &session.channels)
                 .filter(|channel| pattern.is_none_or(|pattern| matches(pattern, channel)));
-            now(bulks(channels.collect::<SortedSet<_>>()))
+            now(bulks(channels.collect::<BTreeSet<_>>()))
         }
         ("numsub", channels) => {
             let count = |channel: &Bytes| {
@@ -87,7 +88,7 @@ pub(super) fn pubsub(call: &mut Call<'_>) -> CommandResult {
         }
         ("numpat", []) => {
             let patterns = sessions.flat_map(|session| &session.patterns);
-            now(Reply::count(patterns.collect::<SortedSet<_>>().len()))
+            now(Reply::count(patterns.collect::<BTreeSet<_>>().len()))
         }
         ("channels" | "numpat", _) => Err(wrong_arity(&format!("pubsub|{action}"))),
         _ => Err(unknown_subcommand(call)),

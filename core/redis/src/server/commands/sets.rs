@@ -1,7 +1,6 @@
 //! Sets.
 
 use bytes::Bytes;
-use glassraft_collections::DynSort as _;
 
 use crate::data::{Data, Set, Stored, parse};
 use crate::reply::Reply;
@@ -12,7 +11,7 @@ use super::call::{Call, CommandResult, bulks, now, syntax_error, word};
 pub(super) fn listed(set: &Set) -> Vec<Bytes> {
     let mut members: Vec<Bytes> = set.names().cloned().collect();
     if members.iter().all(|member| parse(member).is_some()) {
-        members.sort_dyn_by_key(|member| parse(member));
+        members.sort_by_key(|member| parse(member));
     }
     members
 }

@@ -1,7 +1,8 @@
 //! What the writes of Redis do with keys.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::Micros;
-use glassraft_collections::SortedMap;
 
 use super::intent::{Effect, Intent, Item, limited};
 
@@ -59,7 +60,7 @@ fn set(key: &str, value: &str, options: &[&str]) -> Intent {
 /// The keys and values of `MSET`. Of two values for one key, the later one stays.
 fn pairs(arguments: &[&str]) -> Option<Vec<Item>> {
     let (whole, rest) = arguments.as_chunks();
-    let last = SortedMap::from_iter(whole.iter().map(|[key, value]| (key, value)));
+    let last = BTreeMap::from_iter(whole.iter().map(|[key, value]| (key, value)));
     let items = last.iter().map(|(key, value)| Item::new(key, value));
     rest.is_empty().then(|| limited(items))
 }

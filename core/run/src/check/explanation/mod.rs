@@ -16,7 +16,6 @@ use bytes::Bytes;
 
 use crate::{Run, Trace};
 use glassraft_base::etcd_api::{Request, RequestUnion};
-use glassraft_collections::DynSort as _;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{EventId, EventKind, SystemKind};
 
@@ -108,7 +107,7 @@ impl Explanation {
         let mut events: Vec<EventId> = events_in(evidence)
             .filter(|event| *event < at.event)
             .collect();
-        events.sort_dyn();
+        events.sort();
         events.dedup();
         events.truncate(MAX_MOMENTS - 1);
         let named = events.into_iter().filter_map(|id| {
@@ -166,7 +165,7 @@ fn operations(trace: &Trace, conflict: &[&ClientOperation], at: EventId) -> Vec<
         })
     });
     let mut moments: Vec<Moment> = ended.collect();
-    moments.sort_dyn_by_key(|moment| moment.when.event);
+    moments.sort_by_key(|moment| moment.when.event);
     let left_out = moments.len().saturating_sub(MAX_MOMENTS);
     moments.split_off(left_out)
 }
@@ -289,7 +288,7 @@ fn explain_lost(
             value: seen.clone(),
         },
     });
-    moments.sort_dyn_by_key(|moment| moment.when.event);
+    moments.sort_by_key(|moment| moment.when.event);
     let place =
         |is_one: &dyn Fn(&What) -> bool| moments.iter().position(|moment| is_one(&moment.what));
     let decisive = place(&|what| matches!(what, What::Dropped { .. })).or_else(|| {

@@ -1,9 +1,10 @@
 //! What the nodes have reported about the entry of one write.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use crate::Trace;
 use crate::check::history::EventTime;
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 use glassraft_maelstrom::Report;
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::promises::Promise;
@@ -45,7 +46,7 @@ struct Node {
 #[derive(Debug, Default)]
 pub(super) struct Reported {
     entry: Option<Entry>,
-    nodes: SortedMap<NodeId, Node>,
+    nodes: BTreeMap<NodeId, Node>,
     /// When the entry was in most logs for the first time.
     copied: Option<Moment>,
     /// When a majority of the logs lacked the entry again.
@@ -57,7 +58,7 @@ impl Reported {
     pub(super) fn read(trace: &Trace, write: &Candidate<'_>, until: EventId, nodes: usize) -> Self {
         let mut reported = Self::default();
         // Entries that are older than the write are not its own.
-        let mut older = SortedSet::new();
+        let mut older = BTreeSet::new();
         let events = trace.since(EventId(0));
         for (id, event) in events.take_while(|(id, _)| *id <= until) {
             let EventKind::Node { node, event: step } = &event.kind else {
@@ -199,7 +200,7 @@ impl Reported {
             .iter()
             .filter_map(|(id, node)| Some((*id, node.leads?, node.led_without)))
             .collect();
-        leading.sort_dyn_by_key(|(_, (term, when), _)| (*term, when.event));
+        leading.sort_by_key(|(_, (term, when), _)| (*term, when.event));
         let led = leading.last().copied().map(|(_, (_, when), led_without)| {
             let text = self.entry.map(|(.., text)| text);
             let leaders = leading.iter().map(|(id, (term, _), _)| (*id, *term));

@@ -1,7 +1,8 @@
 //! The operations on keys, each group of connected keys by itself.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use bytes::Bytes;
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 use super::effect::{Effect, Outcome};
 use super::keys::{Contents, KeySpan};
@@ -38,13 +39,13 @@ struct KeyGroup {
 #[derive(Clone, Debug, Default)]
 pub struct LinearizabilityChecker {
     /// By number.
-    groups: SortedMap<u64, KeyGroup>,
+    groups: BTreeMap<u64, KeyGroup>,
     /// The group of each single key.
-    keys: SortedMap<Bytes, u64>,
+    keys: BTreeMap<Bytes, u64>,
     /// The group of each longer range.
-    ranges: SortedMap<KeySpan, u64>,
+    ranges: BTreeMap<KeySpan, u64>,
     /// The group of each operation in flight.
-    in_flight: SortedMap<u64, u64>,
+    in_flight: BTreeMap<u64, u64>,
     next_group: u64,
     /// The number of keys that were left when keys were last forgotten.
     keys_kept: usize,
@@ -98,7 +99,7 @@ impl LinearizabilityChecker {
 
     /// Whether an order explains all responses, even those whose verdict waits for an operation in flight.
     pub(super) fn has_order(&self) -> bool {
-        let busy: SortedSet<&u64> = self.in_flight.values().collect();
+        let busy: BTreeSet<&u64> = self.in_flight.values().collect();
         let mut searches = busy
             .into_iter()
             .filter_map(|group| self.groups.get(group)?.search.as_ref());
@@ -149,7 +150,7 @@ impl LinearizabilityChecker {
             self.forget_idle_keys();
         }
         let mut found: Vec<u64> = spans.iter().flat_map(|span| self.groups_in(span)).collect();
-        found.sort_dyn();
+        found.sort();
         found.dedup();
         let number = match found.split_first() {
             Some((first, others)) => {

@@ -1,11 +1,11 @@
 //! The linearizability of a run, from the requests of its clients.
 
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use crate::check::history::{ClientHistory, ClientOperation, OperationOutcome};
 use glassraft_base::etcd_api::{Request, RestoreConfig};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_collections::{SortedMap, SortedSet};
 use glassraft_world::{Action, Event, EventId, EventKind, founded_cluster};
 
 use super::checker::{Linearizability, LinearizabilityChecker};
@@ -44,7 +44,7 @@ pub struct ClientChecker {
     clusters: Vec<Cluster>,
     /// When nodes were restored, and to which cluster.
     restored: Vec<(EventId, NodeId, usize)>,
-    open: SortedMap<RequestId, OpenRequest>,
+    open: BTreeMap<RequestId, OpenRequest>,
     is_undecided: bool,
 }
 
@@ -53,7 +53,7 @@ impl Default for ClientChecker {
         Self {
             clusters: vec![Cluster::default()],
             restored: Vec::new(),
-            open: SortedMap::new(),
+            open: BTreeMap::new(),
             is_undecided: false,
         }
     }
@@ -262,7 +262,7 @@ fn connected(
             .filter(is_connected)
             .cloned()
             .collect();
-        let reached: SortedSet<KeySpan> = connected
+        let reached: BTreeSet<KeySpan> = connected
             .iter()
             .flat_map(|operation| &operation.spans)
             .cloned()

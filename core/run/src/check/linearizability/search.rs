@@ -6,7 +6,7 @@
 //! time linearization": Lowe, "Testing for linearizability", 2017). So the search has to remember
 //! only the contents of the keys and which of the open operations have their place.
 
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
+use std::collections::{BTreeMap, BTreeSet};
 
 use super::effect::{Effect, Open, OpenOperation, Outcome};
 use super::keys::{Content, Contents, KeySpan, Pair};
@@ -75,7 +75,7 @@ impl Order {
 
 /// Orders without those that use more uncertain operations than another, for the same result.
 #[derive(Debug, Default)]
-struct BestOrders(SortedMap<(Vec<u64>, Contents), Vec<Vec<u64>>>);
+struct BestOrders(BTreeMap<(Vec<u64>, Contents), Vec<Vec<u64>>>);
 
 impl BestOrders {
     /// Adds an order. Orders that use fewer operations must be added first. Returns false if there
@@ -97,16 +97,16 @@ impl BestOrders {
 #[derive(Clone, Debug)]
 pub(super) struct Search {
     /// The possible orders up to the last settled end.
-    orders: SortedSet<Order>,
-    operations: SortedMap<u64, OpenOperation>,
+    orders: BTreeSet<Order>,
+    operations: BTreeMap<u64, OpenOperation>,
     /// These are not among the `operations`.
     unanswered: UnansweredPuts,
     /// The number of waiting ends at which they are judged next.
     overdue_at: usize,
     /// The operations that took effect and are not settled: end and start.
-    ends: SortedMap<u64, u64>,
+    ends: BTreeMap<u64, u64>,
     /// The operations whose outcome will be known later.
-    in_flight: SortedSet<u64>,
+    in_flight: BTreeSet<u64>,
     /// Whether the search keeps only [`MAX_ALIKE`] orders, and judges no end before it is settled.
     is_optimistic: bool,
     /// Whether possible orders were dropped, so that finding none proves nothing.
@@ -121,12 +121,12 @@ impl Search {
             assumed: Vec::new(),
         };
         Self {
-            orders: SortedSet::from([order]),
-            operations: SortedMap::new(),
+            orders: BTreeSet::from([order]),
+            operations: BTreeMap::new(),
             unanswered: UnansweredPuts::default(),
             overdue_at: FIRST_OVERDUE,
-            ends: SortedMap::new(),
-            in_flight: SortedSet::new(),
+            ends: BTreeMap::new(),
+            in_flight: BTreeSet::new(),
             is_optimistic,
             has_dropped: false,
         }
@@ -137,7 +137,7 @@ impl Search {
         if self.orders.len() * other.orders.len() > MAX_JOINED {
             return false;
         }
-        let mut orders = SortedSet::new();
+        let mut orders = BTreeSet::new();
         for a in &self.orders {
             for b in &other.orders {
                 orders.insert(Order {
@@ -257,8 +257,8 @@ impl Search {
     /// Of the orders with the same result, keeps those that use the fewest uncertain operations.
     fn drop_alike(&mut self) {
         let mut orders: Vec<Order> = std::mem::take(&mut self.orders).into_iter().collect();
-        orders.sort_dyn_by_key(|order| order.assumed.len());
-        let mut counts: SortedMap<_, usize> = SortedMap::new();
+        orders.sort_by_key(|order| order.assumed.len());
+        let mut counts: BTreeMap<_, usize> = BTreeMap::new();
         for order in orders {
             let count = counts
                 .entry((order.linearized.clone(), order.contents.clone()))
@@ -307,22 +307,17 @@ impl Search {
 
     /// The orders in which an operation has its place when it ends. `None` if the search is too
     /// long.
-    fn linearize(
-        &self,
-        orders: &SortedSet<Order>,
-        start: u64,
-        end: u64,
-    ) -> Option<SortedSet<Order>> {
+    fn linearize(&self, orders: &BTreeSet<Order>, start: u64, end: u64) -> Option<BTreeSet<Order>> {
         if self.operations.len() - self.ends.len() > MAX_UNCERTAIN {
             return None;
         }
         let open = self.connected(start, end);
-        let mut found = SortedSet::new();
+        let mut found = BTreeSet::new();
         let mut best_found = BestOrders::default();
         let mut best = BestOrders::default();
         let mut tries = 0;
         // The order that uses the fewest uncertain operations is next.
-        let mut queue: SortedSet<(usize, Order)> = orders
+        let mut queue: BTreeSet<(usize, Order)> = orders
             .iter()
             .map(|order| (order.assumed.len(), order.clone()))
             .collect();
@@ -409,7 +404,7 @@ impl Search {
             connected.extend(found);
             checked += 1;
         }
-        connected.sort_dyn_by_key(|(at, _)| *at);
+        connected.sort_by_key(|(at, _)| *at);
         connected
     }
 }
@@ -417,7 +412,7 @@ impl Search {
 /// The operations of both lists, by start.
 fn merged(a: &[u64], b: &[u64]) -> Vec<u64> {
     let mut all = [a, b].concat();
-    all.sort_dyn();
+    all.sort();
     all
 }
 

@@ -3,8 +3,9 @@
 //! Such a put can take effect at any later moment, so a long history collects more and more of them. It only matters
 //! while another operation depends on its value, however, so the search looks them up by value instead of trying all.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use bytes::Bytes;
-use glassraft_collections::{SortedMap, SortedSet};
 
 use super::effect::{Effect, Need, Open, OpenOperation};
 use super::keys::KeySpan;
@@ -20,13 +21,13 @@ type Written = (Bytes, Bytes);
 struct EqualPuts {
     operation: OpenOperation,
     /// Never empty.
-    starts: SortedSet<u64>,
+    starts: BTreeSet<u64>,
 }
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct UnansweredPuts {
-    by_value: SortedMap<Written, Vec<EqualPuts>>,
-    by_start: SortedMap<u64, Written>,
+    by_value: BTreeMap<Written, Vec<EqualPuts>>,
+    by_start: BTreeMap<u64, Written>,
 }
 
 impl UnansweredPuts {
@@ -55,7 +56,7 @@ impl UnansweredPuts {
             Some(puts) => _ = puts.starts.insert(start),
             None => known.push(EqualPuts {
                 operation: operation.clone(),
-                starts: SortedSet::from([start]),
+                starts: BTreeSet::from([start]),
             }),
         }
         true
@@ -104,7 +105,7 @@ impl UnansweredPuts {
             .flat_map(|(_, operation)| &operation.effects)
             .flat_map(Effect::needs)
             .collect();
-        let (mut seen_values, mut seen_spans) = (SortedSet::new(), SortedSet::new());
+        let (mut seen_values, mut seen_spans) = (BTreeSet::new(), BTreeSet::new());
         while let Some(need) = needs.pop() {
             let found: Vec<_> = match need {
                 Need::Value(key, value) => self

@@ -1,7 +1,5 @@
 //! The fewest operations that have no order, to show why a history is not linearizable.
 
-use glassraft_collections::DynSort as _;
-
 use super::checker::{Linearizability, LinearizabilityChecker};
 use super::effect::{Effect, Outcome};
 use super::keys::KeySpan;
@@ -76,7 +74,7 @@ pub fn smallest_conflict(history: &[Operation]) -> Vec<u64> {
 /// The operations after the latest moment from which on there is no order.
 fn latest_conflict(history: &[Operation]) -> Vec<Operation> {
     let mut moments: Vec<u64> = history.iter().map(|operation| operation.end).collect();
-    moments.sort_dyn();
+    moments.sort();
     let has_no_order_after = |moment: &u64| has_no_order(&after(history, *moment));
     match moments.partition_point(has_no_order_after) {
         0 if !has_no_order(history) => Vec::new(),
@@ -111,7 +109,7 @@ fn has_no_order(operations: &[Operation]) -> bool {
         .iter()
         .map(|operation| (operation.end, false, operation));
     let mut moments: Vec<(u64, bool, &Operation)> = starts.chain(ends).collect();
-    moments.sort_dyn_by_key(|(moment, ..)| *moment);
+    moments.sort_by_key(|(moment, ..)| *moment);
     for (_, is_start, operation) in moments {
         if is_start {
             checker.start(operation.start, &operation.spans, operation.effects.clone());

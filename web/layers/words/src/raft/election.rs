@@ -1,7 +1,6 @@
 //! Elections, as voters and candidates see them.
 
 use glassraft_base::{NodeId, Role, TimerKind};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::configuration_of;
 use glassraft_run::RaftTrigger;
 use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
@@ -150,7 +149,7 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
         votes.push(from);
     }
     votes.retain(|voter| walk.before.configuration.is_voter(*voter));
-    votes.sort_dyn();
+    votes.sort();
     let has_majority = tally(walk, &votes);
     let voters = list(votes);
     if walk.after.role() == Some(Role::Leader) {

@@ -1,7 +1,6 @@
 //! What a leader does: it sends entries, backs up, and commits.
 
 use glassraft_base::{BrokenRule, NodeId, Role, TimerKind};
-use glassraft_collections::DynSort as _;
 use glassraft_raft::answers_snapshot;
 use glassraft_run::{RaftStep, RaftTrigger};
 use glassraft_world::{MessageKind, Packet, PeerProgress, ProgressState, RaftMessage};
@@ -134,7 +133,7 @@ fn compacted(walk: &Walk<'_>, progress: PeerProgress) -> String {
 /// The matchIndex of each voter, the highest first.
 fn descending(voters: &[NodeId], matched: impl Fn(NodeId) -> u64) -> Vec<u64> {
     let mut indexes: Vec<u64> = voters.iter().copied().map(matched).collect();
-    indexes.sort_dyn_by(|one, other| other.cmp(one));
+    indexes.sort_by(|one, other| other.cmp(one));
     indexes
 }
 

@@ -1,7 +1,8 @@
 //! What a table states besides the terms in its logs, in sentences that a lecturer can read aloud.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_logs::{Cell, Row, Table};
 
 use crate::model::Answered;
@@ -37,7 +38,7 @@ pub(super) fn given_facts(answered: &Answered) -> Option<Phrase> {
 fn membership(answered: &Answered) -> impl Iterator<Item = Phrase> {
     let table = &answered.table;
     let indexes = (table.first_index()..).take(answered.longest());
-    let entries: SortedMap<_, _> = indexes
+    let entries: BTreeMap<_, _> = indexes
         .flat_map(|index| table.nodes().map(move |node| Cell { node, index }))
         .filter_map(|cell| {
             Some((
@@ -109,7 +110,7 @@ fn grouped<T: Ord>(
     table: &Table,
     read: impl Fn(&Row) -> Option<T>,
 ) -> impl Iterator<Item = (T, Vec<NodeId>)> {
-    let mut groups = SortedMap::<T, Vec<NodeId>>::new();
+    let mut groups = BTreeMap::<T, Vec<NodeId>>::new();
     for (node, row) in table.nodes().zip(table.rows()) {
         if let Some(value) = read(row) {
             groups.entry(value).or_default().push(node);

@@ -1,7 +1,8 @@
 //! The questions about a table that a class votes on. The wrong answers are those of common misconceptions.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_logs::{Possibility, Verdict};
 
 use crate::model::{Answered, Asked, TableTopic};
@@ -68,7 +69,7 @@ fn arranged<T: Ord + Clone>(
     wrong: impl IntoIterator<Item = (T, Option<&'static str>)>,
     text: impl Fn(&T) -> Phrase,
 ) -> Vec<Choice> {
-    let mut all = SortedMap::from([(right.clone(), None)]);
+    let mut all = BTreeMap::from([(right.clone(), None)]);
     for (answer, reason) in wrong {
         if all.len() < MAX_CHOICES {
             all.entry(answer).or_insert(reason);

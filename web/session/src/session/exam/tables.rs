@@ -1,9 +1,9 @@
 //! The editor for a table of logs, which also takes questions on timing.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, Wording};
-use glassraft_collections::SortedSet;
 use glassraft_console::current_table;
 use glassraft_lessons::scene::Picture;
 use glassraft_lessons::timing::{Outcome, StepKind, Timing};
@@ -181,7 +181,7 @@ fn start_paused(
 /// nothing to see, and with the short delays of an exam, a playing run would be over at once.
 fn run_after_first_election(timing: &Timing) -> Result<Run, Wording> {
     let (mut run, outcome) = (timing.run_through_crashes()?, Outcome::of(timing)?);
-    let mut candidates = SortedSet::new();
+    let mut candidates = BTreeSet::new();
     let retry = outcome.steps.iter().find(|step| {
         step.at_us > run.now() && step.kind == StepKind::Stands && !candidates.insert(step.node)
     });

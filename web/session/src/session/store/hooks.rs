@@ -29,8 +29,7 @@ where
     selected
 }
 
-/// Renders the component again when the condition holds. Not a part of [`use_view`], because the compiler copies
-/// that for each type.
+/// Renders the component again when the condition holds.
 #[hook]
 fn use_update_when(is_outdated: Box<dyn Fn(&View) -> bool>) {
     let store = use_store();

@@ -1,6 +1,5 @@
 //! The pictures of a video: where it stands still, and the motion in between.
 
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::Run;
 use glassraft_share::Position;
@@ -118,6 +117,6 @@ pub(super) fn motion(run: &Run, pace: &Pace, from: Position, to: Position) -> Ve
     };
     let mut shots: Vec<Shot> = causes(run, from, to).into_iter().map(cause).collect();
     shots.extend(times.into_iter().filter_map(shot));
-    shots.sort_dyn_by_key(|each| (each.moment.events, each.moment.at));
+    shots.sort_by_key(|each| (each.moment.events, each.moment.at));
     shots
 }

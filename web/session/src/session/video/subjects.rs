@@ -1,7 +1,6 @@
 //! The steps of a write, of an election, and of the last seconds.
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_run::Run;
 use glassraft_share::Position;
@@ -30,7 +29,7 @@ type Step = (Position, StepName);
 pub(in crate::session) fn of_run(run: &Run, shown: Position) -> Vec<Video> {
     let pace = Pace::of(run.trace(), run.setup());
     let video = |subject, start: Position, mut steps: Vec<Step>| {
-        steps.sort_dyn_by_key(|(moment, _)| moment.events);
+        steps.sort_by_key(|(moment, _)| moment.events);
         steps.dedup_by_key(|(moment, _)| *moment);
         let mut shots = Vec::new();
         if steps.first()?.0 != start {
@@ -147,7 +146,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
     let later = applied.iter().flatten().skip(1);
     steps.extend(later.clone().next().into_iter().chain(later.last()));
     // Slides and handouts have only the steps, so these include a fault that comes between two of them.
-    steps.sort_dyn_by_key(|(moment, _)| moment.events);
+    steps.sort_by_key(|(moment, _)| moment.events);
     let faults: Vec<Step> = steps
         .windows(2)
         .filter_map(|pair| last_fault(&around, pair[0].0, pair[1].0))
@@ -262,7 +261,7 @@ fn election_at(run: &Run, moment: Position) -> Option<Vec<Step>> {
         .chain(answers)
         .copied()
         .collect();
-    all_steps.sort_dyn_by_key(|(at, _)| at.events);
+    all_steps.sort_by_key(|(at, _)| at.events);
     all_steps.dedup();
     (all_steps.len() > 1).then_some(all_steps)
 }

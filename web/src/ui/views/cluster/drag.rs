@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_lessons::sides::move_node;
 use glassraft_world::Action;
 use gloo::events::{EventListener, EventListenerOptions, EventListenerPhase};
@@ -15,7 +14,6 @@ use yew::prelude::*;
 use crate::browser::Size;
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, list, phrase};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::menu::{companions, is_allowed};
 use crate::ui::views::display::drawn_size;
 use crate::ui::views::geometry::Point;
@@ -122,7 +120,7 @@ fn order(layout: &Layout, node: NodeId, alone: Option<Point>) -> Vec<NodeId> {
     };
     let mut placed: Vec<_> = others().map(|other| (middle(other), other)).collect();
     placed.extend(alone.map(|at| (along(at), node)));
-    placed.sort_dyn_by(|one, other| one.0.total_cmp(&other.0));
+    placed.sort_by(|one, other| one.0.total_cmp(&other.0));
     placed.into_iter().map(|(_, each)| each).collect()
 }
 

@@ -7,7 +7,6 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{Session, use_store, use_view};
-use crate::ui::hooks::use_memo;
 use crate::ui::widgets::px;
 use crate::words::beginning;
 

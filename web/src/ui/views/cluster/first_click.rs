@@ -8,7 +8,6 @@ use crate::browser;
 use crate::model::PageView;
 use crate::session::use_view;
 use crate::texts;
-use crate::ui::hooks::{use_effect_with, use_state_eq};
 use crate::ui::views::client;
 use crate::ui::views::geometry::{Area, Point};
 use crate::ui::views::text_width::bold_em;

@@ -1,9 +1,9 @@
 //! The messages of the Cluster view, each as close to its way as the free space allows.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_run::News;
 use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
 use yew::prelude::*;
@@ -224,7 +224,7 @@ fn places(
     };
     // Heartbeats come last, because they make way for everything except each other.
     let mut order: Vec<usize> = (0..messages.len()).collect();
-    order.sort_dyn_by_key(|number| is_dot(&messages[*number]));
+    order.sort_by_key(|number| is_dot(&messages[*number]));
     let mut places = vec![None; messages.len()];
     let mut drawn = Vec::new();
     for number in order {
@@ -280,7 +280,7 @@ fn label_place(label: &str, message: Point, layout: &Layout, space: &mut Space) 
 }
 
 /// The types that a student's program has given to messages.
-type OwnTypes = SortedMap<EventId, Rc<str>>;
+type OwnTypes = BTreeMap<EventId, Rc<str>>;
 
 /// The types of the messages in the words of a student's program. Each line is read once.
 fn own_types(store: &Store, messages: &[MovingMessage], known: &mut OwnTypes) -> OwnTypes {

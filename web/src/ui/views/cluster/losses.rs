@@ -1,6 +1,7 @@
 //! The number of lost messages at the line of a partition.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
+
 use glassraft_run::LostMessage;
 use glassraft_world::{LossReason, MessageKind, Packet};
 use yew::prelude::*;
@@ -17,8 +18,8 @@ use super::layout::Layout;
 use super::space::Space;
 
 /// For each cut, the most messages that one sender has lost there.
-pub(super) fn at_cuts(view: &View, layout: &Layout) -> SortedMap<usize, usize> {
-    let (mut counts, mut found) = (SortedMap::new(), SortedMap::new());
+pub(super) fn at_cuts(view: &View, layout: &Layout) -> BTreeMap<usize, usize> {
+    let (mut counts, mut found) = (BTreeMap::new(), BTreeMap::new());
     for loss in current_losses(view).filter(|loss| !is_routine(&loss.packet)) {
         if let Some(cut) = cut_that_lost(layout, loss) {
             let count = counts.entry((cut, loss.packet.from)).or_insert(0);

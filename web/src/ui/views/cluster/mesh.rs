@@ -1,8 +1,9 @@
 //! Programs of students as a network: in the places that their neighbours give them, and above their services. Columns
 //! have no room for 25 nodes, and programs without a log have nothing to put into one.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_explanation::narration::has_terms;
 use glassraft_maelstrom::figures::Broadcast;
 use glassraft_maelstrom::line::MessageLine;
@@ -14,7 +15,6 @@ use crate::browser::Size;
 use crate::session::{Session, SessionCommand, View, use_store, use_view};
 use crate::texts::numbers::{decimal, seconds};
 use crate::texts::{phrase, workloads};
-use crate::ui::hooks::use_memo;
 use crate::ui::views::geometry::Point;
 use crate::ui::widgets::px;
 use crate::words;
@@ -58,7 +58,7 @@ pub(in crate::ui::views) struct MeshProps {
 struct Measured {
     slowest: Broadcast,
     /// The messages on each link for one broadcast.
-    links: SortedMap<(NodeId, NodeId), f64>,
+    links: BTreeMap<(NodeId, NodeId), f64>,
 }
 
 #[component]

@@ -1,9 +1,9 @@
 //! The places in the network of programs: a tree stands as a tree, a chain winds through rows, and all else is a grid.
 
+use std::collections::BTreeMap;
 use std::f64::consts::TAU;
 
 use glassraft_base::NodeId;
-use glassraft_collections::SortedMap;
 use glassraft_run::Frame;
 use glassraft_world::{Service, Topology};
 
@@ -21,7 +21,7 @@ const MAX_IN_RING: usize = 7;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Places {
     nodes: Vec<Point>,
-    pub(super) services: SortedMap<Service, Point>,
+    pub(super) services: BTreeMap<Service, Point>,
     pub(super) radius: f64,
 }
 

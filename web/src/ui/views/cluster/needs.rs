@@ -1,13 +1,11 @@
 //! Which parts the Cluster view has at the shown moment.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_lessons::sides::Sides;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
-use crate::ui::hooks::use_state_eq;
 use crate::ui::views::named::use_named;
 use crate::ui::views::text_width::text_em;
 
@@ -55,7 +53,7 @@ pub(in crate::ui::views) fn use_ordered_needs() -> (Needs, Callback<Vec<NodeId>>
                 .position(|node| side.contains(node))
                 .unwrap_or(usize::MAX)
         };
-        needs.sides.groups.sort_dyn_by_key(place);
+        needs.sides.groups.sort_by_key(place);
     }
     let set = dragged.setter();
     let on_order = use_callback(run, move |order, of| set.set((*of, order)));

@@ -8,7 +8,6 @@ use crate::browser;
 use crate::model::{PageView, Tab};
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::hooks::use_memo;
 use crate::ui::views::display::DisplayKind;
 use crate::words::{self, readable};
 

@@ -2,7 +2,6 @@
 
 use std::rc::Rc;
 
-use glassraft_collections::DynSort as _;
 use glassraft_lessons::sides::{SideVoters, Sides};
 use glassraft_run::Frame;
 use yew::prelude::*;
@@ -52,7 +51,7 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
 
 fn voters(frame: &Frame, layout: &Layout) -> Vec<SideVoters> {
     let Sides { mut groups, bridge } = Sides::of(frame);
-    groups.sort_dyn_by_key(|group| {
+    groups.sort_by_key(|group| {
         layout
             .columns
             .get(group[0].index())

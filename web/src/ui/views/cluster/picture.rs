@@ -9,7 +9,6 @@ use yew::prelude::*;
 use crate::session::{LessonView, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::EntryId;
-use crate::ui::hooks::use_memo;
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::asking::Asking;
 use crate::ui::views::data::Fingerprint;

@@ -1,14 +1,13 @@
 //! Messages of students' programs to receivers that do not exist: each ends at a cross beside its sender.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_collections::SortedMap;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::{STRAY_SHOWN_US, Session, StrayMessage, use_store, use_view};
-use crate::ui::hooks::use_memo;
 use crate::ui::views::shapes::cross;
 use crate::ui::views::text_width::letters;
 use crate::ui::widgets::px;
@@ -32,7 +31,7 @@ pub(super) fn Strays(props: &StraysProps) -> Html {
     });
     let strays = use_memo(shown, |shown| match shown {
         Some(_) => store.query(Session::stray_messages),
-        None => SortedMap::new(),
+        None => BTreeMap::new(),
     });
     let last: Option<Micros> = strays.values().map(|stray| stray.at).max();
     let is_recent = use_view(move |view| {

@@ -1,8 +1,8 @@
 //! The services in Consul's catalog, and their health.
 
+use std::collections::BTreeSet;
 use std::rc::Rc;
 
-use glassraft_collections::SortedSet;
 use glassraft_consul::{Catalog, CheckStatus, ConsulContents};
 use glassraft_run::{Frame, NodeFrame};
 
@@ -22,7 +22,7 @@ fn catalog(server: &NodeFrame) -> Option<&Catalog> {
 }
 
 /// The instances that users have registered, as far as any server knows them.
-pub(in crate::ui::views) fn instances(frame: &Frame) -> SortedSet<Instance> {
+pub(in crate::ui::views) fn instances(frame: &Frame) -> BTreeSet<Instance> {
     let catalogs = frame.nodes.iter().filter_map(|server| catalog(server));
     catalogs
         .flat_map(|catalog| catalog.services.keys())

@@ -1,7 +1,6 @@
 //! The cards below the logs: the message of the current step and the answer to it, with the field names of the paper.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_run::RaftStep;
 use glassraft_world::{Packet, RaftMessage, SystemKind};
 use yew::prelude::*;
@@ -129,7 +128,7 @@ fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
                 let alike = outgoing()
                     .filter(|sent| fields::of(system, sent).as_ref() == Some(&first.message));
                 let mut to: Vec<NodeId> = alike.map(|sent| sent.packet.to).collect();
-                to.sort_dyn();
+                to.sort();
                 to.dedup();
                 Card { to, ..first }
             }),

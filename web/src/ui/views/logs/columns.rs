@@ -1,6 +1,6 @@
 //! Which indexes get a column, which columns show their values, and what is folded. Widths are in em.
 
-use glassraft_collections::SortedMap;
+use std::collections::BTreeMap;
 
 use super::super::text_width::text_em;
 
@@ -54,7 +54,7 @@ impl Column {
 
 /// The indexes with a column, each with its width if it shows values.
 #[derive(Clone)]
-struct Kept(SortedMap<u64, Option<f64>>);
+struct Kept(BTreeMap<u64, Option<f64>>);
 
 /// Makes the columns for some wishes.
 pub(super) struct Planner<'a> {
@@ -112,7 +112,7 @@ impl<'a> Planner<'a> {
     }
 
     fn first_column(&self) -> Kept {
-        Kept(SortedMap::from([(self.wishes.last + 1, None)]))
+        Kept(BTreeMap::from([(self.wishes.last + 1, None)]))
     }
 
     fn add_essential(&self, kept: &mut Kept, room_em: f64) {

@@ -2,7 +2,6 @@
 //! which indexes must therefore stay unfolded.
 
 use glassraft_base::NodeId;
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Subject;
 use glassraft_lessons::in_sight::{
     NamedEntries, compared, first_conflict, first_difference, lagging_applied, leaders, of_users,
@@ -89,7 +88,7 @@ impl Focus {
             .flat_map(|node| configuration_entries(node).take(2))
             .map(|(index, _)| index)
             .collect();
-        configured.sort_dyn_by(|one, other| other.cmp(one));
+        configured.sort_by(|one, other| other.cmp(one));
         configured.dedup();
         Wishes {
             named: by_value.to_vec(),

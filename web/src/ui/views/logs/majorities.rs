@@ -1,7 +1,6 @@
 //! The line below the rows when the members change: what a candidate or the leader counts, with a meter for each majority.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::narration::Tally;
 use glassraft_run::NodeFrame;
 use glassraft_world::{PeerProgress, Ruling};
@@ -110,7 +109,7 @@ pub(super) fn draw(sheet: &Sheet) -> Option<Html> {
     let mut x = width(&title);
     let drawn = meters.into_iter().map(|(group, tally, said)| {
         let mut voters = group.clone();
-        voters.sort_dyn_by_key(|voter| !counted.contains(voter));
+        voters.sort_by_key(|voter| !counted.contains(voter));
         let names: Vec<String> = voters.iter().map(NodeId::to_string).collect();
         let shape = MeterShape { pitch: (BOX_EM * font, 1.7 * font), per_row: tally.of, font };
         let (start, indent) = (x, if has_boxes { shape.width() + SPACE_EM * font } else { 0.0 });

@@ -30,7 +30,6 @@ use crate::browser::Size;
 use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::entries::EntryId;
-use crate::ui::hooks::{use_memo, use_state_eq};
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::asking::Asking;
 use crate::ui::widgets::{PtrEq, px};

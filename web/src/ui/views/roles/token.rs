@@ -7,7 +7,6 @@ use yew::prelude::*;
 use crate::browser::{Size, set_style};
 use crate::session::{use_store, use_view};
 use crate::texts::{self, Voice};
-use crate::ui::hooks::use_effect_with;
 use crate::ui::menu::OpenMenu;
 use crate::ui::views::appearance::{NodeAppearance, role};
 use crate::ui::views::geometry::Point;

@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use crate::session::{Store, use_store};
 use crate::texts::{self, Voice};
-use crate::ui::hooks::use_memo;
 use crate::ui::views::geometry::Point;
 use crate::ui::widgets::px;
 

@@ -1,9 +1,9 @@
 //! Lays out the visible part of a chart. This takes time in proportion to what is visible.
 
+use std::collections::BTreeMap;
 use std::ops::Range;
 
 use glassraft_base::Micros;
-use glassraft_collections::{DynSort as _, SortedMap};
 use glassraft_explanation::sequence::{
     Arrow, Chart, Content, Extent, Fault, Note, Party, Remark, SLANT_EM, Scale, WAIT_EM,
 };
@@ -103,7 +103,7 @@ pub(super) fn draw(chart: &Chart, sheet: &Sheet, excerpt: &Excerpt) -> Drawing {
         drafter.band(drafter.px(last.end()), None, &mut room);
     }
     drafter.notes(&mut room);
-    drafter.drawing.told.sort_dyn_by_key(|(event, _)| *event);
+    drafter.drawing.told.sort_by_key(|(event, _)| *event);
     drafter.drawing.told.dedup_by_key(|(event, _)| *event);
     drafter.drawing
 }
@@ -227,7 +227,7 @@ impl Drafter<'_> {
                 end.is_none_or(|end| self.x(end) > self.inner.start && !self.is_current(end));
             is_seen && self.x(sent) < self.inner.start
         };
-        let mut backlogs = SortedMap::<_, usize>::new();
+        let mut backlogs = BTreeMap::<_, usize>::new();
         for (_, arrow) in arrows.iter().filter(|(sent, arrow)| enters(*sent, arrow)) {
             *backlogs.entry((arrow.from, arrow.to)).or_default() += 1;
         }
@@ -375,7 +375,7 @@ impl Drafter<'_> {
                 wishes.push((1, event, at, note));
             }
         }
-        wishes.sort_dyn_by_key(|(rank, ..)| *rank);
+        wishes.sort_by_key(|(rank, ..)| *rank);
         let excerpt = self.excerpt;
         for mention in excerpt.mentions.iter().filter(|mention| !mention.is_held) {
             let value = Some(&*mention.value);
@@ -392,7 +392,7 @@ impl Drafter<'_> {
                 self.label(event, at, note, (rank, None), room);
             }
         }
-        self.drawing.labels.sort_dyn_by_key(|label| label.event);
+        self.drawing.labels.sort_by_key(|label| label.event);
     }
 
     /// Repeats the newest label of a named value at the left edge, if the diagram has scrolled past it.

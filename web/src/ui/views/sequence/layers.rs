@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_collections::DynSort as _;
 use glassraft_explanation::sequence::Party;
 use glassraft_run::NodeState;
 use yew::prelude::*;
@@ -108,7 +107,7 @@ pub(super) fn Events(props: &EventsProps) -> Html {
         Some((event, told))
     });
     let mut all: Vec<(u64, Html)> = arrows.chain(others).collect();
-    all.sort_dyn_by_key(|(event, _)| *event);
+    all.sort_by_key(|(event, _)| *event);
     all.into_iter().map(|(_, figure)| figure).collect()
 }
 

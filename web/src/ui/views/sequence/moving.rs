@@ -1,7 +1,8 @@
 //! What changes with every animation frame: the arrows under way, and the ends of the lanes.
 
+use std::collections::BTreeMap;
+
 use glassraft_base::Micros;
-use glassraft_collections::SortedMap;
 use glassraft_explanation::sequence::{Chart, Content};
 use glassraft_run::Frame;
 
@@ -27,7 +28,7 @@ pub(super) fn flying(
     is_stepwise: bool,
 ) -> Vec<Line> {
     let flights = frame.in_flight.iter();
-    let by_event: SortedMap<u64, _> = flights.map(|flight| (flight.sent.0, flight)).collect();
+    let by_event: BTreeMap<u64, _> = flights.map(|flight| (flight.sent.0, flight)).collect();
     let progress = |sent: u64| match chart.arrow(sent)?.content {
         Content::Call {
             sent_at,

@@ -11,7 +11,6 @@ use crate::browser::Size;
 use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::entries::key_lengths;
-use crate::ui::hooks::use_memo;
 use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::use_named;
 use crate::ui::views::shapes::hatch;

@@ -4,12 +4,13 @@
 //! etcd does that by HTTP (`lease/leasehttp/http.go`). Here calls go over the simulated network, in
 //! the raft crate's messages, with two message types that the crate uses only locally.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 use raft::eraftpb::{Message, MessageType};
 
 use glassraft_base::etcd_api::{Request, ResponseHeader};
 use glassraft_base::{Micros, RequestId};
-use glassraft_collections::SortedMap;
 
 /// The pause before an unanswered call is sent again, in µs. (In etcd, TCP retransmits it.)
 pub(crate) const RETRY_US: Micros = 500_000;
@@ -133,7 +134,7 @@ struct ForwardedCall {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct LeaseCalls {
     /// Calls of this member's clients that the leader has to answer, by identifier.
-    forwarded: SortedMap<u64, ForwardedCall>,
+    forwarded: BTreeMap<u64, ForwardedCall>,
     /// At the leader, keep-alives of leases that have expired and are not revoked yet.
     awaiting_revocation: Vec<(LeaseCaller, i64)>,
 }

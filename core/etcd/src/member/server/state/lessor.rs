@@ -5,8 +5,9 @@
 //! extends it by an election timeout, because it cannot know how much time was left. Twice a
 //! second it looks for expired leases and proposes to revoke them.
 
+use std::collections::{BTreeMap, BTreeSet};
+
 use glassraft_base::{Clock, Micros, invariant, shown_us, virtual_us};
-use glassraft_collections::{DynSort as _, SortedMap, SortedSet};
 
 /// How often the leader looks for expired leases, in µs.
 const SCAN_US: Micros = 500_000;
@@ -57,9 +58,9 @@ pub(crate) struct Lessor {
     clock: LocalClock,
     /// Whether this node leads and expires leases. At other nodes they never expire.
     is_primary: bool,
-    expiries: SortedMap<i64, LeaseExpiry>,
+    expiries: BTreeMap<i64, LeaseExpiry>,
     /// Holds `(check_at, lease)` for each lease in `expiries`.
-    queue: SortedSet<(Micros, i64)>,
+    queue: BTreeSet<(Micros, i64)>,
     /// The earliest time of the next scan.
     next_scan: Micros,
     /// Whether the clock has jumped since the last [`Lessor::set_clock`].
@@ -75,8 +76,8 @@ impl Lessor {
                 rate_ppm: clock.rate_ppm(),
             },
             is_primary: false,
-            expiries: SortedMap::new(),
-            queue: SortedSet::new(),
+            expiries: BTreeMap::new(),
+            queue: BTreeSet::new(),
             next_scan: 0,
             has_jumped: false,
         }
@@ -211,7 +212,7 @@ impl Lessor {
         let mut deadlines: Vec<_> = leases
             .map(|(id, expiry)| (expiry.expires_at, *id))
             .collect();
-        deadlines.sort_dyn();
+        deadlines.sort();
         for (at, _) in &mut deadlines {
             *at = self.clock.when(*at);
         }

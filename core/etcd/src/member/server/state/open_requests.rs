@@ -1,6 +1,6 @@
 //! The requests that wait at a member, and their time limits. A crash loses them.
 
-use std::collections::VecDeque;
+use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use raft::eraftpb::ConfChange;
@@ -10,7 +10,6 @@ use crate::Host;
 use crate::clients::respond;
 use glassraft_base::etcd_api::{AuthenticateRequest, Error, Request, Response};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_collections::SortedMap;
 
 /// The maximum number of requests that wait at one member; more are refused with etcd's "too many
 /// requests".
@@ -82,7 +81,7 @@ struct ReadIndexBatch {
 pub(crate) struct OpenRequests {
     next_id: u64,
     /// Proposals that are not applied yet, by identifier and so by age.
-    writes: SortedMap<u64, WaitingWrite>,
+    writes: BTreeMap<u64, WaitingWrite>,
     /// Proposals that wait for a leader.
     queued_proposals: VecDeque<(u64, Proposal)>,
     /// Reads for the next batch.
@@ -114,7 +113,7 @@ impl OpenRequests {
     pub(crate) fn new(first_id: u64) -> Self {
         Self {
             next_id: first_id,
-            writes: SortedMap::new(),
+            writes: BTreeMap::new(),
             queued_proposals: VecDeque::new(),
             queued_reads: Vec::new(),
             read_index_batch: None,

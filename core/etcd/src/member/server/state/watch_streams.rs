@@ -1,11 +1,12 @@
 //! The watch streams of a node's clients, and their timers.
 
+use std::collections::BTreeMap;
+
 use crate::Host;
 use crate::clients::respond_on_stream;
 use glassraft_base::etcd_api::{StreamResponse, WatchResponse};
 use glassraft_base::{Micros, NodeOptions, RequestId};
 use glassraft_catalog::WatchStream;
-use glassraft_collections::SortedMap;
 
 /// How often unsynced watchers are sent past events, in µs (`mvcc/watchable_store.go`,
 /// `syncWatchersLoop`).
@@ -44,7 +45,7 @@ impl ClientWatchStream {
 /// The watch streams of a node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct WatchStreams {
-    by_id: SortedMap<RequestId, ClientWatchStream>,
+    by_id: BTreeMap<RequestId, ClientWatchStream>,
     /// When unsynced watchers are sent past events; `None` if there are none.
     sync_at: Option<Micros>,
     drops_next_change: bool,

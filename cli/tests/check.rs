@@ -8,20 +8,17 @@ use crate::process::{output, text};
 /// Short histories, each with one trap. Their names say which.
 const HISTORIES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/histories");
 
-/// Histories of real systems, from the tests of porcupine. They belong to another project, so only some
-/// copies of this one have them beside them.
-const MORE_HISTORIES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../shared/histories");
+/// The variable that names a folder with other projects' data. Its `histories/` are those of porcupine's tests.
+const OUTSIDE_DATA: &str = "GLASSRAFT_OUTSIDE_DATA";
 
 #[test]
 fn histories_get_their_known_verdicts() {
     judge_all(Path::new(HISTORIES));
-    let more = Path::new(MORE_HISTORIES);
-    if more.exists() {
-        judge_all(more);
-    } else {
-        glassraft_sample::report(&format!(
-            "leaves out porcupine's histories, because {MORE_HISTORIES} does not exist"
-        ));
+    match std::env::var_os(OUTSIDE_DATA) {
+        Some(folder) => judge_all(&Path::new(&folder).join("histories")),
+        None => glassraft_sample::report(&format!(
+            "leaves out porcupine's histories, because {OUTSIDE_DATA} is not set"
+        )),
     }
 }
 

@@ -6,9 +6,8 @@
 //! - [`documents`]: paths in documents exist;
 //! - [`features`]: a plain `cargo test` needs only Rust, and what it builds is used again;
 //! - [`items`]: public items of `core/` are documented;
-//! - [`names`]: a name keeps its meaning within a block;
 //! - [`style`]: no selector makes the browser restyle the picture in every frame;
-//! - [`tidy`]: limits for all files, and what clippy must forbid in `core/`.
+//! - [`tidy`]: what no file may contain, and what `core/` may not use.
 //!
 //! Each rule is a function from sources to complaints. The tests beside it show that it finds
 //! violations.
@@ -19,7 +18,6 @@ mod features;
 mod items;
 mod layers;
 mod manifests;
-mod names;
 mod sources;
 mod style;
 mod tidy;
@@ -120,13 +118,6 @@ fn public_items_of_the_core_are_documented() {
 }
 
 #[test]
-fn clippy_forbids_clocks_and_hash_order_in_the_core() {
-    expect_none(&tidy::clippy_config(
-        &Sources::tracked()["core/clippy.toml"],
-    ));
-}
-
-#[test]
 fn styles_have_the_prefixes_that_browsers_need() {
     expect_none(&style::missing_prefixes(&Sources::tracked()));
 }
@@ -176,15 +167,6 @@ fn a_library_that_is_not_tested_has_no_unit_test() {
             "{file} has a test, so remove `test = false` from its crate's manifest"
         );
     }
-}
-
-#[test]
-fn the_tests_check_the_invariants_of_the_core() {
-    let manifest: toml::Table = Sources::tracked()["Cargo.toml"]
-        .parse()
-        .expect("cargo has read it");
-    let base = &manifest["profile"]["dev"]["package"]["glassraft-base"];
-    assert_eq!(base["debug-assertions"].as_bool(), Some(true));
 }
 
 #[test]

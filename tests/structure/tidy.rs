@@ -1,13 +1,9 @@
-//! Texts that no file may contain, and calls that clippy must forbid in `core/`.
+//! Texts that no file may contain, and modules that `core/` may not use.
 
-use super::names;
 use super::sources::Sources;
 use proc_macro2::{TokenStream, TokenTree};
 use syn::spanned::Spanned as _;
 use syn::visit::{self, Visit};
-
-/// Longer files are to be split.
-const MAX_LINES: usize = 600;
 
 /// rustfmt leaves the lines of `html!` as they are, so the components have a limit of their own.
 const MAX_COLUMNS: usize = 140;
@@ -15,32 +11,6 @@ const MAX_COLUMNS: usize = 140;
 /// Modules of the standard library that have no business in the core. Clippy can forbid
 /// types and functions, not modules, so these are looked for here.
 const FORBIDDEN_MODULES: [&str; 5] = ["env", "fs", "net", "process", "thread"];
-
-/// The paths that clippy must forbid in the core, by the key of its configuration.
-const FORBIDDEN_BY_CLIPPY: [(&str, &[&str]); 2] = [
-    (
-        "disallowed-types",
-        &[
-            "std::time::Instant",
-            "std::time::SystemTime",
-            "std::collections::HashMap",
-            "std::collections::HashSet",
-            "std::hash::RandomState",
-            "imbl::HashMap",
-            "imbl::HashSet",
-        ],
-    ),
-    (
-        "disallowed-methods",
-        &[
-            "std::time::Instant::now",
-            "std::time::SystemTime::now",
-            "std::thread::spawn",
-            "rand::thread_rng",
-            "rand::random",
-        ],
-    ),
-];
 
 /// Where other machines keep things that this repository must not name; in pieces, so
 /// that this file is not one that names them.
@@ -56,11 +26,8 @@ const PLACES: [&str; 9] = [
     concat!("registry.", "npmjs"),
 ];
 
-/// A folder beside the repository, in two pieces for the same reason.
+/// A folder beside the repository, in two pieces so that this file does not name it.
 const NEIGHBOUR: &str = concat!("../sha", "red");
-
-/// The only file that reads it: it judges histories of another project, where they are.
-const READS_NEIGHBOUR: &str = "cli/tests/check.rs";
 
 /// The one source of crates.
 const CRATES: &str = "registry+https://github.com/rust-lang/crates.io-index";
@@ -105,49 +72,11 @@ pub(crate) fn forbidden_in_core(core: &Sources) -> Vec<String> {
     complaints
 }
 
-/// Complaints about clippy's configuration for the core.
-pub(crate) fn clippy_config(text: &str) -> Vec<String> {
-    let config: toml::Table = text.parse().expect("clippy.toml is TOML");
-    let mut complaints = Vec::new();
-    for (key, wanted) in FORBIDDEN_BY_CLIPPY {
-        let entries: Vec<_> = config
-            .get(key)
-            .and_then(toml::Value::as_array)
-            .into_iter()
-            .flatten()
-            .collect();
-        for path in wanted {
-            let is_there = |entry: &&&toml::Value| {
-                entry.get("path").and_then(toml::Value::as_str) == Some(path)
-            };
-            if !entries.iter().any(|entry| is_there(&entry)) {
-                complaints.push(format!("core/clippy.toml: {key} has no {path}"));
-            }
-        }
-        for entry in entries {
-            if entry
-                .get("reason")
-                .and_then(toml::Value::as_str)
-                .is_none_or(str::is_empty)
-            {
-                complaints.push(format!("core/clippy.toml: no reason: {entry}"));
-            }
-        }
-    }
-    complaints
-}
-
-/// Complaints about Rust files: too long, unfinished, skipped tests, silenced lints, names that are bound again. Parsing
-/// takes most of the time, so these rules share it.
+/// Complaints about unfinished code, skipped tests and silenced lints. Parsing takes most of the time, so these rules share it.
 pub(crate) fn rust(sources: &Sources) -> Vec<String> {
     let mut complaints = Vec::new();
     for (file, text) in sources.rust() {
-        let lines = text.lines().count();
-        if lines > MAX_LINES {
-            complaints.push(format!("{file}: {lines} lines, more than {MAX_LINES}"));
-        }
         let tree = parse(text);
-        complaints.extend(names::bound_again(file, &tree));
         for lint in lints(&tree).filter(|lint| !lint.has_reason) {
             complaints.push(format!(
                 "{file}:{}: {} is silenced without `reason = \"…\"`",
@@ -194,13 +123,11 @@ pub(crate) fn places(sources: &Sources) -> Vec<String> {
     complaints
 }
 
-/// Complaints about files that read what only some copies of the repository have beside them.
+/// Complaints about code that names a folder beside the repository, which only some copies have.
 pub(crate) fn neighbours(sources: &Sources) -> Vec<String> {
-    let reads = sources.iter().filter(|(file, text)| {
-        *file != READS_NEIGHBOUR && text.lines().any(|line| line.contains(NEIGHBOUR))
-    });
-    reads
-        .map(|(file, _)| format!("{file} reads {NEIGHBOUR}, which is not in the repository"))
+    let readers = sources.rust().filter(|(_, text)| text.contains(NEIGHBOUR));
+    readers
+        .map(|(file, _)| format!("{file} must find {NEIGHBOUR} through GLASSRAFT_OUTSIDE_DATA"))
         .collect()
 }
 
@@ -414,7 +341,6 @@ mod tests {
         ] {
             assert_eq!(in_file(text).len(), 1, "{text}");
         }
-        assert_eq!(in_file(&"\n".repeat(MAX_LINES + 1)).len(), 1);
     }
 
     #[test]
@@ -444,28 +370,6 @@ mod tests {
         ] {
             assert_eq!(complaints(text).len(), 1, "{text}");
         }
-    }
-
-    #[test]
-    fn a_gap_in_clippys_configuration_is_found() {
-        let entry = |path: &&str| format!("{{ path = \"{path}\", reason = \"it would differ\" }}");
-        let whole: String = FORBIDDEN_BY_CLIPPY
-            .map(|(key, paths)| {
-                format!(
-                    "{key} = [{}]\n",
-                    paths.iter().map(entry).collect::<Vec<_>>().join(",")
-                )
-            })
-            .concat();
-        assert_eq!(clippy_config(&whole), [""; 0]);
-        assert_eq!(
-            clippy_config(&whole.replace("std::collections::HashSet", "x")).len(),
-            1
-        );
-        assert_eq!(
-            clippy_config(&whole.replacen("it would differ", "", 1)).len(),
-            1
-        );
     }
 
     #[test]

@@ -17,7 +17,7 @@ macro_rules! invariant {
     };
 }
 
-// `tests/structure/` checks that the tests have this setting, which `cargo test --release` lacks.
+// `cargo test --release` does not check invariants.
 #[cfg(all(test, debug_assertions))]
 mod tests {
     #[test]

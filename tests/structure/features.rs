@@ -18,8 +18,8 @@ struct Compilation {
     is_linked: bool,
 }
 
-/// What `cargo test` compiles with these options.
-fn compilations(options: &[&str]) -> BTreeSet<Compilation> {
+/// Cargo's plan for `cargo test` with these options.
+fn unit_graph(options: &[&str]) -> Value {
     // The graph is an unstable feature. This call builds nothing, so no build script sees the variable.
     let output = Command::new(env!("CARGO"))
         .args(["test", "--locked", "-Zunstable-options", "--unit-graph"])
@@ -28,8 +28,13 @@ fn compilations(options: &[&str]) -> BTreeSet<Compilation> {
         .current_dir(root())
         .output()
         .expect("cargo starts");
-    let graph: Value = serde_json::from_slice(&output.stdout)
-        .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)));
+    serde_json::from_slice(&output.stdout)
+        .unwrap_or_else(|_| panic!("{}", String::from_utf8_lossy(&output.stderr)))
+}
+
+/// What `cargo test` compiles with these options.
+fn compilations(options: &[&str]) -> BTreeSet<Compilation> {
+    let graph = unit_graph(options);
     let mut uses = BTreeSet::new();
     // The launcher's `flate2` keeps its own features, because those of the workspace would add a second compressor to the
     // first `cargo run`. The core does not depend on it.
@@ -89,5 +94,25 @@ fn cargo_test_needs_no_compiler_for_protobuf_or_c() {
         let is_caller = |compiled: &Compilation| compiled.package.contains(caller);
         assert!(whole.iter().any(is_caller), "{caller} has another name");
         assert!(!plain.iter().any(is_caller), "`cargo test` builds {caller}");
+    }
+}
+
+/// Otherwise a target folder that two clones share would give one of them the code of the other.
+#[test]
+fn every_crate_is_tied_to_its_clone_or_depends_on_one_that_is() {
+    let graph = unit_graph(&["--workspace"]);
+    let units = graph["units"].as_array().unwrap();
+    let is_ours = |unit: &Value| unit["pkg_id"].as_str().unwrap().starts_with("path+");
+    for unit in units.iter().filter(|unit| is_ours(unit)) {
+        let has_own_dependency =
+            unit["dependencies"].as_array().unwrap().iter().any(|used| {
+                is_ours(&units[usize::try_from(used["index"].as_u64().unwrap()).unwrap()])
+            });
+        let file = unit["target"]["src_path"].as_str().unwrap();
+        let source = std::fs::read_to_string(file).unwrap();
+        assert!(
+            has_own_dependency || source.contains(r#"option_env!("GLASSRAFT_CLONE")"#),
+            "{file} must mention GLASSRAFT_CLONE, as .cargo/config.toml explains"
+        );
     }
 }

@@ -24,6 +24,9 @@ mod tidy;
 
 use sources::{Sources, root};
 
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
+
 #[track_caller]
 fn expect_none(complaints: &[String]) {
     assert!(complaints.is_empty(), "\n{}\n", complaints.join("\n"));

@@ -5,6 +5,8 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{env, fs, io};
 
+use glassraft_sources::entries;
+
 fn main() -> io::Result<()> {
     println!("cargo:rerun-if-changed=support/build.rs");
     let mut folders: BTreeMap<String, Vec<String>> = BTreeMap::new();
@@ -38,16 +40,6 @@ fn main() -> io::Result<()> {
     }
     let out = env::var_os("OUT_DIR").ok_or_else(|| io::Error::other("cargo sets OUT_DIR"))?;
     fs::write(PathBuf::from(out).join("scripts.rs"), code)
-}
-
-/// The sorted paths in a folder.
-fn entries(folder: &Path) -> io::Result<Vec<PathBuf>> {
-    let entries = fs::read_dir(folder)?;
-    let mut paths = entries
-        .map(|entry| Ok(entry?.path()))
-        .collect::<io::Result<Vec<_>>>()?;
-    paths.sort();
-    Ok(paths)
 }
 
 fn stem(path: &Path) -> String {

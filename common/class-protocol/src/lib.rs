@@ -15,3 +15,6 @@ mod screen;
 pub use phone::{BallotView, PhoneView, ScreenUpdate, Vote};
 pub use projector::{ClassOrder, ClassReport, VotePhase};
 pub use screen::{PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation, Pieces};
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

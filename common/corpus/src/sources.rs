@@ -28,10 +28,10 @@ pub(crate) fn read(path: &str) -> Result<String> {
 /// The names of the lessons or tasks in a folder of `docs/`, in alphabetical order.
 pub(crate) fn names(folder: &str) -> Result<Vec<String>> {
     let mut found = Vec::new();
-    for file in fs::read_dir(root().join("docs").join(folder))? {
+    for file in glassraft_sources::entries(&root().join("docs").join(folder))? {
         found.extend(
-            file?
-                .file_name()
+            file.file_name()
+                .unwrap_or_default()
                 .to_string_lossy()
                 .strip_suffix(".md")
                 .map(str::to_owned),

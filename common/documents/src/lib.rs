@@ -12,3 +12,6 @@ mod workbook;
 
 pub use archive::{Budget, Entry, MAX_ARCHIVE_BYTES, MAX_FILES, is_clutter, unpack};
 pub use opener::{Content, Document, Opener};
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

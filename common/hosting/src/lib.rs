@@ -14,3 +14,6 @@ mod server;
 
 pub use folder::Folder;
 pub use server::{Request, Response, Server};
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

@@ -111,12 +111,7 @@ fn read(path: &Path) -> Result<String> {
 }
 
 fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
-    let found = fs::read_dir(folder).with_context(|| shown(folder))?;
-    let mut paths = found
-        .map(|entry| Ok(entry?.path()))
-        .collect::<Result<Vec<_>>>()?;
-    paths.sort();
-    Ok(paths)
+    glassraft_sources::entries(folder).with_context(|| shown(folder))
 }
 
 /// The files with an ending in a folder and below it, each with its path from there, without the ending.

@@ -91,9 +91,9 @@ fn read(root: &Path, path: &str) -> Result<String> {
 /// The chapters, and the other Markdown files beside them, which say where a page has moved to.
 fn pages(root: &Path, chapters: &[Chapter]) -> Result<BTreeSet<String>> {
     let mut pages = BTreeSet::from_iter(chapters.iter().map(|it| format!("docs/{}", it.file)));
-    for entry in fs::read_dir(root.join("docs"))? {
-        let path = format!("docs/{}", entry?.file_name().to_string_lossy());
-        if path.ends_with(".md") && !path.contains("/.") && path != SUMMARY {
+    for entry in glassraft_sources::entries(&root.join("docs"))? {
+        let path = format!("docs/{}", entry.file_name().unwrap_or_default().display());
+        if path.ends_with(".md") && path != SUMMARY {
             pages.insert(path);
         }
     }

@@ -23,3 +23,6 @@ mod words;
 
 pub use entry::{Corpus, Entry, Hit, Kind};
 pub use index::{Index, MAX_RESULTS};
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

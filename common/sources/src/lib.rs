@@ -10,10 +10,13 @@ mod tests;
 use std::fs;
 use std::hash::Hasher as _;
 use std::io::{Error, Result};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::time::SystemTime;
 
 use fnv::FnvHasher;
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
 
 /// The files and folders that the app is built from, relative to the root of the repository.
 pub const SOURCES: [&str; 9] = [
@@ -92,6 +95,19 @@ pub fn last_change(root: &Path) -> Result<SystemTime> {
     Ok(last)
 }
 
+/// The sorted paths in a folder of the repository, without what editors and file managers leave behind.
+pub fn entries(folder: &Path) -> Result<Vec<PathBuf>> {
+    let mut paths = Vec::new();
+    for entry in fs::read_dir(folder)? {
+        let entry = entry?;
+        if !is_clutter(&entry.file_name().to_string_lossy()) {
+            paths.push(entry.path());
+        }
+    }
+    paths.sort();
+    Ok(paths)
+}
+
 fn index(app: &Path) -> Result<String> {
     fs::read_to_string(app.join("index.html"))
         .map_err(|error| unreadable("the app's index.html", &error))
@@ -104,11 +120,9 @@ fn names(root: &Path) -> Result<Vec<String>> {
     while let Some(name) = pending.pop() {
         let path = root.join(&name);
         if path.is_dir() {
-            for entry in fs::read_dir(path).map_err(|error| unreadable(&name, &error))? {
-                let inner = entry?.file_name().to_string_lossy().into_owned();
-                if !is_clutter(&inner) {
-                    pending.push(format!("{name}/{inner}"));
-                }
+            for entry in entries(&path).map_err(|error| unreadable(&name, &error))? {
+                let inner = entry.file_name().unwrap_or_default();
+                pending.push(format!("{name}/{}", inner.display()));
             }
         }
         found.push(name);
@@ -120,7 +134,9 @@ fn names(root: &Path) -> Result<Vec<String>> {
 /// Whether an editor or a file manager has left this file behind.
 fn is_clutter(name: &str) -> bool {
     name.starts_with(['.', '#'])
-        || name.ends_with('~')
+        || ["~", ".swp", ".swo", ".bak", ".orig", ".tmp"]
+            .iter()
+            .any(|ending| name.ends_with(ending))
         || ["Thumbs.db", "desktop.ini"].contains(&name)
 }
 

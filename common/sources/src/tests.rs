@@ -3,7 +3,7 @@ use std::path::Path;
 
 use tempfile::TempDir;
 
-use crate::{Fingerprint, SOURCES, verify};
+use crate::{Fingerprint, SOURCES, entries, verify};
 
 fn write(root: &Path, name: &str, text: &str) {
     let file = root.join(name);
@@ -73,4 +73,15 @@ fn every_source_exists() {
     for source in SOURCES {
         assert!(root.join(source).exists(), "{source}");
     }
+}
+
+#[test]
+fn a_listing_omits_what_editors_and_file_managers_leave_behind() {
+    let folder = TempDir::new().unwrap();
+    let names = "b.md a.md .DS_Store ._a.md .a.md.swp a.md.swp .#a.md #a.md# a.md~ Thumbs.db";
+    for name in names.split(' ') {
+        write(folder.path(), name, "");
+    }
+    let sources = ["a.md", "b.md"].map(|name| folder.path().join(name));
+    assert_eq!(entries(folder.path()).unwrap(), sources);
 }

@@ -41,3 +41,6 @@ pub use roles::{Configuration, Role, TimerKind};
 pub use rules::{BrokenRule, BrokenRules};
 pub use text::{cut, shorten};
 pub use wording::Wording;
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

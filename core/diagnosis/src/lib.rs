@@ -32,3 +32,6 @@ pub use trace::{Call, End, EntryId, Event, Index, Reply, Request, Term, Test, Tr
 pub use verdict::{
     CHECKED, Departure, Finding, Outcome, Property, Topic, UNSEEN, Verdict, Violation,
 };
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

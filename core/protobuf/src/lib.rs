@@ -6,6 +6,9 @@
 use std::error::Error;
 use std::fmt;
 
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
+
 /// An encodable message.
 pub trait Message {
     /// The encoded size in bytes.

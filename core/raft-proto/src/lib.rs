@@ -11,6 +11,9 @@ pub mod eraftpb;
 
 pub use conf_change::{ConfChangeI, conf_state_eq, new_conf_change_single};
 
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
+
 /// The names that `raft::prelude` passes on.
 pub mod prelude {
     pub use crate::eraftpb::{

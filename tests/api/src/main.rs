@@ -30,6 +30,9 @@ use crates::Crates;
 use list::Released;
 use std::process::ExitCode;
 
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
+
 fn main() -> ExitCode {
     match run() {
         Ok(()) => ExitCode::SUCCESS,

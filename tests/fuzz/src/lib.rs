@@ -50,13 +50,11 @@ impl Statistics {
 pub fn corpus() -> anyhow::Result<Vec<(String, String)>> {
     let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("corpus");
     let mut corpus = Vec::new();
-    for entry in std::fs::read_dir(folder)? {
-        let path = entry?.path();
+    for path in glassraft_sources::entries(&folder)? {
         let input = std::fs::read(&path)?;
         let name = path.display().to_string();
         corpus.push((name, String::from_utf8_lossy(&input).into_owned()));
     }
-    corpus.sort();
     Ok(corpus)
 }
 

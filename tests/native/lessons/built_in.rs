@@ -1,7 +1,6 @@
 //! The scenes of `docs/scenes/`: what they claim holds, for their own seed and for others.
 
 use std::collections::BTreeSet;
-use std::fs;
 use std::path::Path;
 use std::slice;
 
@@ -66,10 +65,10 @@ fn every_step_of_every_scene_holds_for_any_seed() {
 #[test]
 fn the_folder_and_the_list_have_the_same_scenes() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/scenes");
-    let files: BTreeSet<String> = fs::read_dir(folder)
+    let files: BTreeSet<String> = glassraft_sources::entries(&folder)
         .unwrap()
-        .map(|file| file.unwrap().file_name())
-        .map(|name| name.into_string().unwrap())
+        .iter()
+        .map(|file| file.file_name().unwrap().display().to_string())
         .collect();
     let listed: BTreeSet<String> = built_in_scenes()
         .map(|scene| format!("{}.md", scene.name))

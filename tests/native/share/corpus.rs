@@ -234,8 +234,8 @@ fn accept() {
 /// The corpus files with this extension in a folder, with their names.
 fn corpus(subfolder: &str, extension: &str) -> Vec<(String, String)> {
     let mut files = Vec::new();
-    for entry in fs::read_dir(folder().join(subfolder)).expect("the corpus is there") {
-        let path = entry.expect("the corpus can be listed").path();
+    for path in glassraft_sources::entries(&folder().join(subfolder)).expect("the corpus is there")
+    {
         if path.extension().is_some_and(|found| found == extension) {
             let name = path.file_stem().expect("a file has a name");
             let text = fs::read_to_string(&path).expect("the corpus can be read");

@@ -72,9 +72,10 @@ fn the_texts_fit_beside_the_view() {
 #[test]
 fn every_file_is_a_built_in_task_and_is_listed() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/tasks");
-    let entries = fs::read_dir(&folder).expect("the folder exists").flatten();
+    let entries = glassraft_sources::entries(&folder).expect("the folder exists");
     let files: BTreeSet<String> = entries
-        .map(|entry| entry.file_name().to_string_lossy().into_owned())
+        .iter()
+        .map(|file| file.file_name().unwrap().display().to_string())
         .filter(|file| file != "README.md")
         .collect();
     let built_in = built_in_tasks().map(|task| format!("{}.md", task.name));

@@ -4,3 +4,6 @@
 //! each choice. The manifest therefore asks for the features that the app and the program add to the core's dependencies,
 //! so that `cargo xtask test` can reuse what a plain `cargo test` has built. `tests/structure/features.rs` names any that
 //! are missing.
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

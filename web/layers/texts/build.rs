@@ -43,11 +43,12 @@ struct Text {
 
 /// The messages of each file.
 fn files(folder: &Path) -> BTreeMap<String, Messages> {
-    let entries = fs::read_dir(folder).expect("the folder is in the repository");
-    let paths = entries.map(|entry| entry.expect("the folder can be read").path());
-    let files = paths.filter(|path| path.is_file()).map(|path| {
+    let paths = glassraft_sources::entries(folder).expect("the folder is in the repository");
+    let is_fluent = |path: &PathBuf| path.extension().is_some_and(|ending| ending == "ftl");
+    let files = paths.into_iter().filter(is_fluent).map(|path| {
         let name = path.file_stem().and_then(|name| name.to_str());
-        let source = fs::read_to_string(&path).expect("the file can be read");
+        let source =
+            fs::read_to_string(&path).unwrap_or_else(|error| panic!("{}: {error}", path.display()));
         let messages = messages(&path.display().to_string(), &source);
         (name.expect("the name is plain").to_owned(), messages)
     });

@@ -10,6 +10,9 @@ use std::io::Write as _;
 use std::sync::LazyLock;
 use std::thread;
 
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
+
 /// The seed of an ordinary run. Its value has no meaning.
 const USUAL_SEED: u32 = 515_999_285;
 

@@ -9,3 +9,6 @@ mod video;
 pub use archive::archive;
 pub use gif::Gif;
 pub use video::{Chunk, EncodedVideo};
+
+// Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
+const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

@@ -87,9 +87,7 @@ fn found(pattern: &Regex, text: &str) -> BTreeSet<String> {
 
 /// The templates of all wordings in a folder of sources.
 fn templates(folder: &Path, pattern: &Regex) -> BTreeSet<String> {
-    let paths = fs::read_dir(folder)
-        .unwrap()
-        .map(|entry| entry.unwrap().path());
+    let paths = glassraft_sources::entries(folder).unwrap().into_iter();
     let in_path = |path: std::path::PathBuf| {
         if path.is_dir() {
             templates(&path, pattern)

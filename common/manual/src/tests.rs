@@ -149,3 +149,23 @@ fn a_missing_page_and_a_missing_heading_are_found() {
         ]
     );
 }
+
+/// Otherwise `cargo run` would keep an outdated manual after such a file has changed.
+#[test]
+fn every_file_that_the_manual_shows_is_a_source_of_the_app() {
+    let manual = Manual::render(&root(), None).unwrap();
+    let sources = glassraft_sources::SOURCES.map(|source| source.replace('.', "-"));
+    let shown = Vec::from_iter(
+        manual
+            .files
+            .keys()
+            .filter_map(|address| address.strip_prefix("source/")),
+    );
+    assert!(shown.contains(&"CONTRIBUTING-md.html"), "{shown:?}");
+    for file in shown {
+        assert!(
+            sources.iter().any(|source| file.starts_with(source)),
+            "add the source of {file} to `SOURCES`"
+        );
+    }
+}

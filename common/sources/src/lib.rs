@@ -19,7 +19,7 @@ use fnv::FnvHasher;
 const _: Option<&str> = option_env!("GLASSRAFT_CLONE");
 
 /// The files and folders that the app is built from, relative to the root of the repository.
-pub const SOURCES: [&str; 9] = [
+pub const SOURCES: [&str; 17] = [
     "core",
     "common",
     "web",
@@ -29,6 +29,15 @@ pub const SOURCES: [&str; 9] = [
     "Cargo.toml",
     "Cargo.lock",
     "rust-toolchain.toml",
+    // The manual shows these, because its pages link to them.
+    "ARCHITECTURE.md",
+    "CONTRIBUTING.md",
+    "cli/tests/example.rs",
+    "examples",
+    "tests/README.md",
+    "tests/api/growth.txt",
+    "tests/api/released.txt",
+    "tests/native/paper_raft",
 ];
 
 /// How the element begins that holds the fingerprint in a built app's `index.html`.

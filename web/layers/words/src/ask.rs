@@ -109,7 +109,7 @@ impl Asked<'_> {
             self.frame
                 .nodes
                 .iter()
-                .any(|node| node.held(key).is_some() || node.last_index() > node.applied_index())
+                .any(|node| node.held(key).is_some() || pending_write(node, key).is_some())
         };
         if request == KeyRequest::Delete && !(self.takes_writes() && exists()) {
             return None;
@@ -123,12 +123,7 @@ impl Asked<'_> {
         let key = draft.key.trim().as_bytes();
         // The leader decides, and its catalog may lack a key that is already in its log.
         let judge = self.frame.leader().map_or(self.node, |leader| leader);
-        let mut pending = judge
-            .newest_entries()
-            .take_while(|entry| entry.index() > judge.applied_index())
-            .map(Subject::of_entry);
-        let last = pending.find(|subject| subject.written_key() == Some(key));
-        let is_new = last.map_or(judge.held(key).is_none(), |subject| {
+        let is_new = pending_write(judge, key).map_or(judge.held(key).is_none(), |subject| {
             subject.value().is_none()
         });
         let line = lecture::line(self.setup.system_kind(), draft, is_new)?;
@@ -203,3 +198,11 @@ fn text_of(key: &[u8]) -> Result<&str, DraftError> {
 
 #[cfg(test)]
 mod tests;
+
+/// The newest entry in a node's log that changes the key and has not been applied yet.
+fn pending_write(node: &NodeFrame, key: &[u8]) -> Option<Subject> {
+    node.newest_entries()
+        .take_while(|entry| entry.index() > node.applied_index())
+        .map(Subject::of_entry)
+        .find(|subject| subject.written_key() == Some(key))
+}

@@ -173,3 +173,17 @@ fn typed_text_becomes_one_write_or_says_what_is_wrong() {
         assert!(asked.note(key).is_some() && asked.write_typed(key, "5").is_err());
     }
 }
+
+#[test]
+fn the_no_op_of_a_new_leader_is_nothing_to_delete() {
+    let mut cluster = Cluster::new(SystemKind::Etcd);
+    cluster
+        .console
+        .run_line(&format!("crash {}", cluster.leader));
+    cluster.console.run_line("until leader");
+    let leader = cluster.console.run().frame().leader().unwrap();
+    assert!(leader.last_index() > leader.applied_index());
+    let asked = cluster.at(leader.node);
+    assert_eq!(asked.line(KeyRequest::Delete, b"unwritten"), None);
+    assert!(asked.line(KeyRequest::Delete, cluster.key).is_some());
+}

@@ -128,7 +128,7 @@ fn page(app: &App) -> Result<PathBuf> {
     if published.is_current() && published.folder().join(one_file::NAME).is_file() {
         return Ok(published.folder());
     }
-    app.update(tell)?;
+    app.update(&tell)?;
     Ok(app.folder())
 }
 

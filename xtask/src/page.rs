@@ -47,7 +47,7 @@ fn update(app: &App) -> Result<PathBuf> {
 /// Builds an app even if it is current.
 pub(crate) fn build(app: &App) -> Result<()> {
     let time = Stopwatch::start();
-    app.build(|step| say(step))?;
+    app.build(&|step: &str| say(step))?;
     say(format_args!("built the app ({})", time.read()));
     Ok(())
 }

@@ -22,7 +22,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         }
     }
     let mut built = last_change(&crate::root())?;
-    launch(&page::app(Purpose::Develop), port, opens, |step| say(step))?;
+    let _server = launch(&page::app(Purpose::Develop), port, opens, |step| say(step))?;
     say("the app is rebuilt whenever a source file changes");
     loop {
         thread::sleep(LOOK_INTERVAL);

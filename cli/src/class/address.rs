@@ -1,9 +1,10 @@
 //! Where phones can reach this machine.
 
 use std::io;
-use std::net::{IpAddr, Ipv4Addr, SocketAddr, TcpListener as StdTcpListener, UdpSocket};
+use std::net::{IpAddr, Ipv4Addr, SocketAddr, UdpSocket};
 
 use anyhow::Context as _;
+use glassraft_hosting::local::bind_unused;
 use tokio::net::TcpListener;
 
 /// The usual port.
@@ -32,7 +33,7 @@ impl Default for Listen {
 impl Listen {
     pub(super) fn bind(self) -> anyhow::Result<TcpListener> {
         let listener = self
-            .bind_with(|port| StdTcpListener::bind((self.ip, port)))
+            .bind_with(|port| bind_unused((self.ip, port).into()))
             .with_context(|| format!("cannot listen on {}", self.ip))?;
         listener.set_nonblocking(true)?;
         Ok(TcpListener::from_std(listener)?)

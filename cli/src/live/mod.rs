@@ -34,13 +34,14 @@ mod snapshot;
 mod tls;
 
 use std::fmt::Write as _;
-use std::net::{SocketAddr, TcpListener as StdTcpListener};
+use std::net::SocketAddr;
 use std::process::ExitCode;
 use std::sync::Arc;
 
 use anyhow::{Context as _, bail};
 use clap::ArgMatches;
 use glassraft_base::{MAX_NODES, NodeId};
+use glassraft_hosting::local::bind_unused;
 use glassraft_share::run_log;
 use tokio::net::TcpListener;
 use tokio::sync::Mutex;
@@ -195,7 +196,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
                 .context("--port is too high to leave a port for every node")?,
         };
         let address = SocketAddr::new(options.listen, port);
-        match StdTcpListener::bind(address) {
+        match bind_unused(address) {
             Ok(listener) => {
                 ports.push(listener.local_addr()?.port());
                 listeners.push(listener);

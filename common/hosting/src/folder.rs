@@ -8,7 +8,8 @@ use std::time::SystemTime;
 
 use crate::files::{self, INDEX};
 use crate::gzip;
-use crate::server::{Request, Response};
+use crate::request::Request;
+use crate::response::Response;
 
 /// A file that the first request for it compresses, while the others wait.
 type Compressed = Arc<OnceLock<Option<Arc<[u8]>>>>;
@@ -55,8 +56,13 @@ impl Folder {
             return Response::redirect("/manual/");
         }
         let name = files::name_in(&request.path);
+        let Some(tag) = self.entity_tag(&name) else {
+            return Response::not_found();
+        };
         let file = |content: Arc<[u8]>| Response::file(files::media_type(&name), content);
-        let found = if name == INDEX {
+        let found = if request.has_version(&tag) {
+            Some(Response::not_modified())
+        } else if name == INDEX {
             let page = self.read(INDEX);
             page.map(|html| file(files::local_page(&html, "").into()))
         } else if request.accepts_gzip {
@@ -68,8 +74,18 @@ impl Folder {
         found.map_or_else(Response::not_found, |response| {
             response
                 .with("Cache-Control", files::cache_control(&name))
+                .with("ETag", tag)
                 .with("Vary", "Accept-Encoding")
         })
+    }
+
+    /// Identifies the version of a file. The tag is weak, because it also stands for the compressed content.
+    fn entity_tag(&self, name: &str) -> Option<String> {
+        let written = self.written(name)?.duration_since(SystemTime::UNIX_EPOCH);
+        Some(format!(
+            "W/\"{:x}\"",
+            written.unwrap_or_default().as_nanos()
+        ))
     }
 
     fn file(&self, name: &str) -> Option<PathBuf> {

@@ -10,10 +10,14 @@ pub mod local;
 pub mod one_file;
 
 mod folder;
+mod request;
+mod response;
 mod server;
 
 pub use folder::Folder;
-pub use server::{Request, Response, Server};
+pub use request::Request;
+pub use response::Response;
+pub use server::Server;
 
 // Ties the compiled crate to this clone, as `.cargo/config.toml` explains.
 const _: Option<&str> = option_env!("GLASSRAFT_CLONE");

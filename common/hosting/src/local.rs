@@ -1,18 +1,36 @@
 //! The address at which this machine's own browser gets the app.
 
 use std::io;
-use std::net::{Ipv4Addr, TcpListener};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::time::Duration;
 
 use anyhow::{Context as _, Result};
 
 /// The usual port. The browser keeps what users save by address, so it should stay the same.
 pub const PORT: u16 = 8080;
 
+/// How long another program on this machine may take to accept a connection. Windows needs seconds to refuse one.
+const MAX_CONNECTING: Duration = Duration::from_millis(100);
+
 /// Listens on the loopback address. The default is the usual port, or any free one if that is taken.
 pub fn listen(port: Option<u16>) -> Result<TcpListener> {
     listen_with(port, |number| {
-        TcpListener::bind((Ipv4Addr::LOCALHOST, number))
+        bind_unused((Ipv4Addr::LOCALHOST, number).into())
     })
+}
+
+/// Listens on an address unless another program already answers there.
+///
+/// Only on Linux does binding always tell: macOS lets `127.0.0.1` take over the local traffic of a program that listens on `0.0.0.0`.
+pub fn bind_unused(address: SocketAddr) -> io::Result<TcpListener> {
+    if !cfg!(target_os = "linux") && is_answered(address) {
+        return Err(io::ErrorKind::AddrInUse.into());
+    }
+    TcpListener::bind(address)
+}
+
+fn is_answered(address: SocketAddr) -> bool {
+    address.port() != 0 && TcpStream::connect_timeout(&address, MAX_CONNECTING).is_ok()
 }
 
 fn listen_with<L>(port: Option<u16>, bind: impl Fn(u16) -> io::Result<L>) -> Result<L> {
@@ -34,11 +52,13 @@ pub fn announcement(url: &str) -> String {
     format!("Glassraft is at {url}\nPress Ctrl-C to stop.")
 }
 
-/// Opens the address of the [`announcement`] in the user's browser, or says that there is none.
-pub fn open_browser(url: &str) {
-    if let Err(error) = open::that_detached(url) {
+/// Opens an address that has just been printed in the user's browser, or says that there is none. Returns whether one was started.
+pub fn open_browser(url: &str) -> bool {
+    let opened = open::that_detached(url);
+    if let Err(error) = &opened {
         eprintln!("glassraft: cannot open a browser ({error}); open the URL above yourself");
     }
+    opened.is_ok()
 }
 
 #[cfg(test)]
@@ -52,6 +72,17 @@ mod tests {
             bind(number).ok_or(io::ErrorKind::AddrInUse.into())
         })
         .ok()
+    }
+
+    #[test]
+    fn a_port_that_answers_is_taken() {
+        let other = listen(Some(0)).unwrap();
+        let address = other.local_addr().unwrap();
+        assert!(is_answered(address));
+        assert_eq!(
+            bind_unused(address).unwrap_err().kind(),
+            io::ErrorKind::AddrInUse
+        );
     }
 
     #[test]

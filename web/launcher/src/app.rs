@@ -8,6 +8,7 @@ use std::process::{Child, Command, Stdio};
 use anyhow::{Context as _, Result, ensure};
 use glassraft_sources::Fingerprint;
 
+use crate::observer::Observer;
 use crate::toolchain::{
     WASM, cargo_program, command, ensure_wasm_target, patient_command, remove_native_settings,
 };
@@ -30,6 +31,9 @@ const FEWER_PASSES: &str = "--config=target.wasm32-unknown-unknown.rustflags=['-
     function(sroa,simplifycfg),mergefunc,\
     cgscc(inline,function(sroa,early-cse,instcombine<no-verify-fixpoint>,simplifycfg)),\
     globaldce,mergefunc']";
+
+/// Only repeats a default. Without any flag for this target, cargo would use the user's `build.rustflags`, such as a native linker.
+const USUAL_PASSES: &str = "--config=target.wasm32-unknown-unknown.rustflags=['-Cdebuginfo=0']";
 
 /// What the app is built for.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -55,7 +59,7 @@ impl Purpose {
     /// The options with which cargo compiles the app. A test that is given them shares the compiled core.
     pub fn options(self) -> Vec<&'static str> {
         let own: &[&str] = match self {
-            Self::Run | Self::Develop => &[APP, DOCUMENTS, FEWER_PASSES],
+            Self::Run | Self::Develop => &[APP, DOCUMENTS],
             // In one run, the modules would share the features of `zip`, which would add a decompressor to the first download.
             Self::Publish => &[APP],
         };
@@ -74,8 +78,19 @@ impl Purpose {
         }
     }
 
-    fn common_options(self) -> [&'static str; 5] {
-        ["--locked", "--target", WASM, "--profile", self.profile()]
+    fn common_options(self) -> [&'static str; 6] {
+        let flags = match self {
+            Self::Run | Self::Develop => FEWER_PASSES,
+            Self::Publish => USUAL_PASSES,
+        };
+        [
+            "--locked",
+            "--target",
+            WASM,
+            "--profile",
+            self.profile(),
+            flags,
+        ]
     }
 
     /// The arguments with which cargo builds or runs the bundler. Optimising it pays only if it runs after every change.
@@ -122,47 +137,53 @@ impl App {
     }
 
     /// Builds it unless it [is current](Self::is_current).
-    pub fn update(&self, tell: impl Fn(&str)) -> Result<()> {
-        let _lock = self.lock(&tell)?;
+    pub fn update(&self, observer: &impl Observer) -> Result<()> {
+        let _lock = self.lock(observer)?;
         if self.is_current() {
             return Ok(());
         }
-        self.build_alone(tell)
+        self.build_alone(observer)
     }
 
-    /// Builds it. Cargo shows its own progress, and `tell` is given a sentence about each step.
-    pub fn build(&self, tell: impl Fn(&str)) -> Result<()> {
-        let _lock = self.lock(&tell)?;
-        self.build_alone(tell)
+    /// Builds the app even if it is current.
+    pub fn build(&self, observer: &impl Observer) -> Result<()> {
+        let _lock = self.lock(observer)?;
+        self.build_alone(observer)
     }
 
-    fn build_alone(&self, tell: impl Fn(&str)) -> Result<()> {
-        ensure_wasm_target(&tell)?;
+    fn build_alone(&self, observer: &impl Observer) -> Result<()> {
+        ensure_wasm_target(|step| observer.tell(step))?;
         // This comes first, so that a change during the build leaves the app stale.
         let sources = Fingerprint::of(&self.root)?;
-        tell("step 1 of 2: compiling the app, which takes several minutes the first time");
-        let needs_bundler = self.bundler.is_none();
-        let bundler = needs_bundler
+        observer.tell("step 1 of 2: compiling the app, which takes several minutes the first time");
+        // A second cargo would defeat a user who limits the jobs to save memory.
+        let compiles_both = self.bundler.is_none() && env::var_os("CARGO_BUILD_JOBS").is_none();
+        let bundler = compiles_both
             .then(|| self.start_compiling_bundler())
             .transpose()?;
         for arguments in self.purpose.compilations() {
             let mut compile = self.cargo(command(cargo_program()));
-            finish(compile.args(arguments), "the app could not be compiled")?;
+            finish(
+                observer,
+                compile.args(arguments),
+                "the app could not be compiled",
+            )?;
         }
-        tell("step 2 of 2: bundling it with its languages, its search and its manual");
+        observer
+            .tell("step 2 of 2: bundling the app with its languages, its search and its manual");
         bundler.map_or(Ok(()), Background::wait)?;
-        self.bundle()?;
+        self.bundle(observer)?;
         Ok(sources.stamp(&self.folder())?)
     }
 
     /// Allows one build at a time, because they would all write the same folder.
-    fn lock(&self, tell: impl Fn(&str)) -> Result<File> {
+    fn lock(&self, observer: &impl Observer) -> Result<File> {
         let path = self.target.join("app.lock");
         let file = fs::create_dir_all(&self.target)
             .and_then(|()| File::create(&path))
             .with_context(|| format!("cannot write {}", path.display()))?;
         if matches!(file.try_lock(), Err(fs::TryLockError::WouldBlock)) {
-            tell("waiting for another build of the app");
+            observer.tell("waiting for another build of the app");
             file.lock()?;
         }
         Ok(file)
@@ -176,7 +197,7 @@ impl App {
         Ok(Background(process.context("cannot start cargo")?))
     }
 
-    fn bundle(&self) -> Result<()> {
+    fn bundle(&self, observer: &impl Observer) -> Result<()> {
         let modules = self.target.join(WASM).join(self.purpose.profile());
         let mut bundler = self.bundler.as_ref().map_or_else(
             || {
@@ -188,7 +209,7 @@ impl App {
         );
         bundler.args([modules.join("glassraft-web.wasm"), self.folder()]);
         bundler.args((self.purpose != Purpose::Publish).then_some("--quick"));
-        finish(&mut bundler, "the app could not be bundled")
+        finish(observer, &mut bundler, "the app could not be bundled")
     }
 
     /// Directs cargo to this clone, without the settings of the build that has started this program.
@@ -205,9 +226,9 @@ impl App {
 }
 
 /// Runs a program to its end.
-fn finish(program: &mut Command, failure: &'static str) -> Result<()> {
-    let status = program
-        .status()
+fn finish(observer: &impl Observer, program: &mut Command, failure: &'static str) -> Result<()> {
+    let status = observer
+        .run(program)
         .with_context(|| format!("cannot start {}", program.get_program().display()))?;
     ensure!(status.success(), failure);
     Ok(())

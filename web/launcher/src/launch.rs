@@ -1,21 +1,62 @@
 //! Brings the app to the screen.
 
+use std::io;
+use std::process::{Command, ExitStatus};
+use std::sync::Arc;
+
 use anyhow::Result;
 use glassraft_hosting::{Folder, Server, local};
 
 use crate::app::App;
+use crate::observer::Observer;
+use crate::progress::Progress;
+use crate::{cargo_output, waiting_page};
 
-/// Builds the app if its sources have changed, serves it in the background, and prints its address.
-pub fn launch(app: &App, port: Option<u16>, opens: bool, tell: impl Fn(&str)) -> Result<()> {
-    // A port that is taken should not cost the minutes of a first build.
+/// Serves the app, and prints its address once it is ready. If it has to be built first, the browser shows the progress.
+pub fn launch(app: &App, port: Option<u16>, opens: bool, tell: fn(&str)) -> Result<Server> {
     let listener = local::listen(port)?;
-    app.update(tell)?;
-    let folder = Folder::new(app.folder());
-    let server = Server::start(listener, move |request| folder.answer(request))?;
-    let url = format!("http://{}/", server.address());
+    let url = format!("http://{}/", listener.local_addr()?);
+    let needs_build = !app.is_current();
+    let progress = Arc::new(Progress::default());
+    let server = {
+        let (progress, folder) = (Arc::clone(&progress), Folder::new(app.folder()));
+        Server::start(listener, move |request| {
+            waiting_page::answer(request, &progress).unwrap_or_else(|| folder.answer(request))
+        })?
+    };
+    if needs_build {
+        tell(&format!("you can follow the build at {url}"));
+        let has_browser = opens && local::open_browser(&url);
+        if let Err(error) = app.update(&PageAndTerminal {
+            progress: &progress,
+            print: tell,
+        }) {
+            progress.fail(&format!("{error:#}"));
+            progress.wait_for_pages(has_browser);
+            return Err(error);
+        }
+    }
+    progress.succeed();
     println!("{}", local::announcement(&url));
-    if opens {
+    if opens && !needs_build {
         local::open_browser(&url);
     }
-    Ok(())
+    Ok(server)
+}
+
+/// Shows a build both on the waiting page and in the terminal.
+struct PageAndTerminal<'a> {
+    progress: &'a Progress,
+    print: fn(&str),
+}
+
+impl Observer for PageAndTerminal<'_> {
+    fn tell(&self, step: &str) {
+        self.progress.begin_step(step);
+        (self.print)(step);
+    }
+
+    fn run(&self, program: &mut Command) -> io::Result<ExitStatus> {
+        cargo_output::follow(program, |line| self.progress.record(&line))
+    }
 }

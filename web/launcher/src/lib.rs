@@ -4,9 +4,14 @@
 //! to `web/bundler/`.
 
 mod app;
+mod cargo_output;
 mod launch;
+mod observer;
+mod progress;
 mod toolchain;
+mod waiting_page;
 
 pub use app::{App, Purpose};
 pub use launch::launch;
+pub use observer::Observer;
 pub use toolchain::{WASM, command, ensure_wasm_target, patient_command, remove_native_settings};

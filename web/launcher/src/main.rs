@@ -30,7 +30,7 @@ fn main() -> ExitCode {
         }
         Ok(Wish::Launch { port, opens }) => {
             match app().and_then(|app| launch(&app, port, opens, tell)) {
-                Ok(()) => loop {
+                Ok(_server) => loop {
                     thread::park();
                 },
                 Err(error) => (format!("{error:#}"), ExitCode::FAILURE),

@@ -13,12 +13,15 @@ use glassraft_hosting::gzip;
 
 const MODULE: &str = "app-0123456789abcdef.wasm";
 
+/// A minute of reports.
+const MAX_REPORTS: usize = 120;
+
 struct Checkout(PathBuf);
 
 impl Checkout {
     /// A clone whose app consists of the text of `core/source`, on a machine without the Rust target.
     fn new(name: &str, programs: &[&str]) -> Self {
-        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let root = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("clone for {name}"));
         let _absent = fs::remove_dir_all(&root);
         for folder in ["bin", "core", "target/debug"] {
             fs::create_dir_all(root.join(folder)).unwrap();
@@ -59,6 +62,27 @@ impl Checkout {
         running
     }
 
+    /// Makes a named pipe, at which a reader and a writer wait for each other.
+    fn pipe(&self, name: &str) -> PathBuf {
+        let path = self.0.join(name);
+        assert!(
+            Command::new("mkfifo")
+                .arg(&path)
+                .status()
+                .unwrap()
+                .success()
+        );
+        path
+    }
+
+    /// Starts the launcher, and returns as soon as it has opened the browser.
+    fn open(&self) -> Running {
+        let screen = self.pipe("screen");
+        let process = self.command(&["--port=0"]).spawn().unwrap();
+        let url = fs::read_to_string(screen).unwrap();
+        Running(process, url.replace("http://", "").replace('/', ""))
+    }
+
     /// The exit status and the errors of a start that fails.
     fn failure(&self, arguments: &[&str]) -> (i32, String) {
         let output = self.command(arguments).output().unwrap();
@@ -80,8 +104,21 @@ struct Running(Child, String);
 impl Running {
     /// The head and the body of the response to a request.
     fn ask(&self, request: &str, headers: &str) -> (String, Vec<u8>) {
+        self.send(&format!(
+            "{request} HTTP/1.1\r\nHost: {}\r\n{headers}\r\n",
+            self.1
+        ))
+    }
+
+    /// Waits for a report of the build that contains `part`.
+    fn report_with(&self, part: &str) -> String {
+        let reports = (0..MAX_REPORTS).map(|_| self.ask("GET /building/progress", "").1);
+        let mut texts = reports.map(|body| String::from_utf8(body).unwrap());
+        texts.find(|text| text.contains(part)).expect(part)
+    }
+
+    fn send(&self, whole: &str) -> (String, Vec<u8>) {
         let mut stream = TcpStream::connect(&self.1).unwrap();
-        let whole = format!("{request} HTTP/1.1\r\n{headers}\r\n");
         stream.write_all(whole.as_bytes()).unwrap();
         let (mut reader, mut head, mut body) = (BufReader::new(stream), String::new(), Vec::new());
         while reader.read_line(&mut head).unwrap() > 2 {}
@@ -138,14 +175,8 @@ fn the_browser_gets_the_address_or_else_the_user_does() {
     assert!(said.ends_with("open the URL above yourself"), "{said}");
 
     let desktop = Checkout::new("desktop", &["rustup", "xdg-open"]);
-    let screen = desktop.0.join("screen");
-    assert!(
-        Command::new("mkfifo")
-            .arg(&screen)
-            .status()
-            .unwrap()
-            .success()
-    );
+    drop(desktop.start(&["--no-open"]));
+    let screen = desktop.pipe("screen");
     let running = desktop.start(&[]);
     // Reading from the pipe waits for the browser.
     assert_eq!(
@@ -205,6 +236,11 @@ fn files_are_compressed_on_request_and_kept_if_they_have_a_hash() {
         ("HEAD /", " 200 ", false),
         ("GET /manual", "Location: /manual/", true),
         ("GET /../app.lock", " 404 ", true),
+        ("GET /%2e%2e/app.lock", " 404 ", true),
+        ("GET /%69ndex.html", " 200 ", true),
+        ("GET http://localhost/index.html?a=b", " 200 ", true),
+        ("GET http://localhost", " 200 ", true),
+        ("GET /", "\r\nDate: ", true),
         ("POST /", " 405 ", true),
         ("GET no path", " 400 ", true),
     ] {
@@ -212,6 +248,92 @@ fn files_are_compressed_on_request_and_kept_if_they_have_a_hash() {
         assert!(
             answer.contains(part) && content.is_empty() != has_body,
             "{request}: {answer}"
+        );
+    }
+}
+
+#[test]
+fn the_browser_shows_the_progress_until_the_app_is_announced() {
+    let clone = Checkout::new("waiting", &["rustup", "xdg-open"]);
+    drop(clone.start(&["--no-open"]));
+    clone.change("second");
+    let gate = clone.pipe("gate");
+    let mut running = clone.open();
+    assert!(
+        running
+            .report_with("\n12/345\n")
+            .starts_with("Building\nstep 1 of 2")
+    );
+    for path in ["", "manual/", MODULE] {
+        let (head, _) = running.ask(&format!("GET /{path}"), "");
+        assert!(
+            head.contains(" 503 ") && head.contains("no-store"),
+            "{head}"
+        );
+    }
+    assert!(
+        running
+            .ask("GET /building/failover.gif", "")
+            .1
+            .starts_with(b"GIF")
+    );
+
+    fs::write(gate, "").unwrap();
+    let line = BufReader::new(running.0.stdout.as_mut().unwrap())
+        .lines()
+        .next();
+    assert_eq!(
+        line.unwrap().unwrap(),
+        format!("Glassraft is at http://{}/", running.1)
+    );
+    assert_eq!(running.module(), b"second");
+    running.report_with("Ready\n");
+}
+
+#[test]
+fn the_browser_learns_why_the_build_has_failed_before_the_launcher_exits() {
+    let clone = Checkout::new("reporting", &["rustup", "xdg-open"]);
+    clone.change("broken");
+    let mut running = clone.open();
+    assert_eq!(
+        running.report_with("Failed"),
+        "Failed\nthe app could not be compiled\n0/0\nerror: the compiler's message\n"
+    );
+    assert_eq!(running.0.wait().unwrap().code(), Some(1));
+}
+
+#[test]
+fn a_file_is_sent_again_only_if_it_has_changed() {
+    let clone = Checkout::new("validating", &["rustup"]);
+    let running = clone.start(&["--no-open"]);
+    let (first, _) = running.ask("GET /", "");
+    let tag = first
+        .lines()
+        .find_map(|line| line.strip_prefix("ETag: "))
+        .unwrap();
+    let ask_again = || running.ask("GET /", &format!("If-None-Match: \"other\", {tag}\r\n"));
+    let (second, body) = ask_again();
+    assert!(second.contains(" 304 ") && body.is_empty(), "{second}");
+    let page = fs::File::open(clone.0.join("target/app/index.html")).unwrap();
+    page.set_modified(std::time::UNIX_EPOCH).unwrap();
+    assert!(ask_again().0.contains(" 200 "));
+}
+
+#[test]
+fn a_request_has_to_name_this_machine() {
+    let running = Checkout::new("naming", &["rustup"]).start(&["--no-open"]);
+    for (request, status) in [
+        ("/ HTTP/1.1\r\nHost: LOCALHOST:8080", 200),
+        ("/ HTTP/1.1\r\nHost: [::1]:8080", 200),
+        ("/ HTTP/1.0", 200),
+        ("/ HTTP/1.1", 400),
+        ("/ HTTP/1.1\r\nHost: localhost.example", 403),
+        ("http://website.example/ HTTP/1.1\r\nHost: localhost", 403),
+    ] {
+        let (head, _) = running.send(&format!("GET {request}\r\n\r\n"));
+        assert!(
+            head.starts_with(&format!("HTTP/1.1 {status} ")),
+            "{request}: {head}"
         );
     }
 }

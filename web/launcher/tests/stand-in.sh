@@ -1,5 +1,5 @@
 #!/bin/sh
-# Acts as the program whose name it is called by, for `launcher.rs`.
+# Acts as the program whose name it is called by, for `launcher.rs` and `tests/browser/building.rs`.
 set -eu
 PATH="$PATH:/usr/bin:/bin"
 cd "$CLONE"
@@ -10,8 +10,11 @@ case "${0##*/} $*" in
   xdg-open*) printf %s "$1" > screen ;;
   "cargo build"*)
     echo >> builds
+    printf '   Compiling serde\n\033[1m    Building\033[0m [=>   ] 12/345: serde, syn   \r' >&2
+    # A test holds the build by making this pipe, and releases it by writing to it.
+    [ ! -p gate ] || cat gate > /dev/null
     if grep -q broken core/source; then
-      echo "the compiler's message" >&2
+      echo "error: the compiler's message" >&2
       exit 101
     fi
     ;;

@@ -34,6 +34,7 @@ use axum::routing::post;
 use glassraft_base::etcd_api::MemberInfo;
 use glassraft_base::{MAX_NODES, NodeId};
 use glassraft_console::text_commands;
+use glassraft_hosting::local::bind_unused;
 use glassraft_share::run_log;
 use glassraft_world::{Setup, SystemKind};
 use tokio::net::TcpListener;
@@ -63,9 +64,11 @@ pub(super) async fn serve(
     token: &str,
 ) -> anyhow::Result<()> {
     let mut access = options.complete()?;
-    let listener = TcpListener::bind(address).await.with_context(|| {
+    let listener = bind_unused(address).with_context(|| {
         format!("cannot listen on {address} (choose another port with --app-port)")
     })?;
+    listener.set_nonblocking(true)?;
+    let listener = TcpListener::from_std(listener)?;
     let mut routes = Routes::default();
     let mut clients = logged_in(&access, &mut routes).await?;
     if access.finds_members() {

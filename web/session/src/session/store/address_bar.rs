@@ -3,6 +3,7 @@
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
+use glassraft_share::link;
 use gloo::timers::callback::Timeout;
 
 use crate::browser;
@@ -17,6 +18,8 @@ pub(super) struct AddressBar(Rc<Inner>);
 
 struct Inner {
     newest: RefCell<String>,
+    /// Whether the user has opened an address that names a view, which `newest` lacks until the next one is set.
+    names_view: Cell<bool>,
     /// What the address shows, until the user changes it.
     written: RefCell<String>,
     /// What the entry of the history notes about the run, which its fragment cannot tell from a copy.
@@ -32,6 +35,7 @@ impl AddressBar {
     pub(super) fn new(fragment: String) -> Self {
         Self(Rc::new(Inner {
             newest: RefCell::new(fragment.clone()),
+            names_view: Cell::default(),
             written: RefCell::new(fragment),
             state: RefCell::default(),
             next_change_ms: Cell::default(),
@@ -46,7 +50,7 @@ impl AddressBar {
 
     /// Shows another fragment, at once if possible: the user may reload the page.
     pub(super) fn set(&self, fragment: String) {
-        if *self.0.newest.borrow() == fragment {
+        if !self.0.names_view.take() && *self.0.newest.borrow() == fragment {
             return;
         }
         *self.0.newest.borrow_mut() = fragment;
@@ -93,6 +97,9 @@ impl AddressBar {
     /// Takes the fragment that the user has opened as the newest one.
     pub(super) fn accept(&self) {
         self.0.newest.replace(browser::fragment());
+        let whole = browser::whole_fragment();
+        let names_view = link::picture_of(&whole).is_some() || link::witness_of(&whole).is_some();
+        self.0.names_view.set(names_view);
     }
 
     /// Keeps the newest fragment in the browser's history. The new entry is empty until the next one is set.

@@ -159,6 +159,7 @@ impl Store {
             AddressBar::new(browser::fragment()),
             autosave,
         );
+        store.0.address_bar.accept();
         store.shelf().current = key.unwrap_or_else(browser::random);
         let mut opened = (*store.view()).clone();
         store.open_cover(PageView::split(&browser::fragment()).0, &mut opened);

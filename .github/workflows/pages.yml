@@ -10,6 +10,9 @@ on:
 permissions:
   contents: read
 
+# One run at a time for each branch, so that an older version is never published after a newer one.
+concurrency: pages-${{ github.ref }}
+
 jobs:
   test:
     uses: ./.github/workflows/tests.yml
@@ -29,6 +32,8 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: dist
+          # A failed job can be repeated for this long, and the site has to be there afterwards.
+          retention-days: 30
 
   publish:
     needs: [test, build]
@@ -41,8 +46,6 @@ jobs:
     environment:
       name: github-pages
       url: ${{ steps.deployment.outputs.page_url }}
-    # A newer version replaces one that is still waiting.
-    concurrency: pages
     steps:
       - id: deployment
         uses: actions/deploy-pages@v5

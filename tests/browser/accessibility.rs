@@ -27,6 +27,7 @@ impl Page {
             let file = std::env::var_os(SCRIPT)
                 .with_context(|| format!("{SCRIPT} is not set: run `cargo xtask test browser`"))?;
             let script = std::fs::read_to_string(file).context("reading axe-core")?;
+            let script = format!("const setTimeout = testClock.realSetTimeout; {script}");
             self.session().run(&script, &[])?;
         }
         // The themes differ only in their colours, so only a full run repeats the other rules.

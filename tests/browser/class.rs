@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 
 use crate::languages::{message, prefer, translated, wait_for_language};
 use crate::live::program;
-use crate::page::{LIMIT, Page, screenshots, with_page_at};
+use crate::page::{LIMIT, Page, screenshots, with_real_time_at};
 use crate::rules::MISMATCH;
 use crate::viewports::PHONE;
 
@@ -125,7 +125,7 @@ fn pauses(name: &str) -> Result<u64> {
 fn a_class_votes_through_a_whole_scene() -> Result<()> {
     let class = start(SCENE)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "class", |page| {
+    with_real_time_at(&class.screen, "class", |page| {
         let here = |count| {
             format!("document.querySelector('[data-testid=join]').dataset.phones == {count}")
         };
@@ -212,7 +212,7 @@ fn a_class_votes_through_a_whole_scene() -> Result<()> {
 fn a_class_votes_on_systems_side_by_side() -> Result<()> {
     let class = start("ok-then-a-crash")?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "class-systems", |page| {
+    with_real_time_at(&class.screen, "class-systems", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
         page.wait_for(
             "the phone",
@@ -243,7 +243,7 @@ fn each_phone_has_its_own_language() -> Result<()> {
     let (class, file) = (start("the-leader-dies")?, "scenes/the-leader-dies");
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
     let screen = format!("{}&pause=2&lang=de", class.screen);
-    with_page_at(&screen, "class-languages", |page| {
+    with_real_time_at(&screen, "class-languages", |page| {
         let japanese = Phone::open_in("ja", &driver, &class.phones)?;
         let italian = Phone::open_in("it", &driver, &class.phones)?;
         let both = "document.querySelector('[data-testid=join]').dataset.phones == 2";
@@ -277,7 +277,7 @@ fn each_phone_has_its_own_language() -> Result<()> {
 fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Result<()> {
     let class = start("a-log-is-repaired")?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "class-rules", |page| {
+    with_real_time_at(&class.screen, "class-rules", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
         page.wait_for_attribute("join", "data-phones", "1")?;
         press(page, "PageDown")?;
@@ -311,7 +311,7 @@ fn the_projector_and_the_phones_show_the_deciding_rule_after_the_vote() -> Resul
 fn a_class_votes_on_an_impossible_table() -> Result<()> {
     let class = start(SCENE)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "class-table", |page| {
+    with_real_time_at(&class.screen, "class-table", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
         page.wait_for_attribute("join", "data-phones", "1")?;
         press(page, "PageDown")?;
@@ -334,14 +334,13 @@ fn a_class_votes_on_an_impossible_table() -> Result<()> {
 
 /// The questions of all lessons on a single system in all languages, as phones get them.
 fn all_votes() -> Result<Vec<Value>> {
-    let languages = glassraft_languages::all()?;
     let pieces = |text: &Text| json!([[text.to_string(), ""]]);
     let mut screens = Vec::new();
     for lesson in built_in_scenes().filter(|each| !SceneSource::BuiltIn(each).is_for_several()) {
         let mut player = ScenePlayer::new(Scene::parse(lesson.source)?)?;
         while !player.advance(|| false)? {}
         let mut played = player.into_played().1;
-        for language in &languages {
+        for language in &*crate::languages::LANGUAGES {
             let file = language.po_files.get(&format!("scenes/{}", lesson.name));
             let pairs = file
                 .into_iter()
@@ -368,7 +367,7 @@ fn sweep_a_low_phone_shows_all_answers_of_every_vote_and_the_projector_the_whole
 -> Result<()> {
     let class = start(SCENE)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&format!("{}&pause=6", class.screen), "class-low", |page| {
+    with_real_time_at(&format!("{}&pause=6", class.screen), "class-low", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
         let other = Phone::open(&driver, &class.phones)?;
         phone.0.set_size(View {

@@ -137,19 +137,17 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
         );
 
         type_line(page, 5, "etcdctl --command-timeout 2s put /shelf/4 emma")?;
-        // The page pauses itself, because the leader could step down before a click from outside arrives.
-        let script = format!(
-            "const one = name => document.querySelector(`[data-testid=${{name}}]`);
-            const isStuck = () => one('client')?.textContent.includes('waiting')
-                && Number(one('lost-at-cut')?.dataset.count) > 0 && {} === 2;
-            one('play').click();
-            while (!isStuck()) await new Promise(requestAnimationFrame);
-            one('play').click();",
+        let is_stuck = format!(
+            "document.querySelector('[data-testid=client]')?.textContent.includes('waiting')
+                && Number(document.querySelector('[data-testid=lost-at-cut]')?.dataset.count) > 0 && {} === 2",
             logs_with("emma")
         );
-        page.session()
-            .run(&script, &[])
-            .context("a waiting client, copies lost at the cut, and emma at two nodes")?;
+        page.click("play")?;
+        page.wait_for(
+            "a waiting client, copies lost at the cut, and emma at two nodes",
+            &is_stuck,
+        )?;
+        page.click("play")?;
         page.click("picture-logs")?;
         wait_for_entry(page, 3, "put /shelf/4 emma", "45")?;
         let entry = "document.querySelector('[data-row=\"5\"] .cell[data-index=\"3\"]')";

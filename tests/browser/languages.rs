@@ -1,5 +1,7 @@
 //! The page in other languages than English.
 
+use std::sync::LazyLock;
+
 use anyhow::{Context as _, Result, ensure};
 use glassraft_languages::Language;
 use glassraft_webdriver::Session;
@@ -32,9 +34,15 @@ pub(crate) fn prefer(session: &Session, tags: &str) -> Result<()> {
     session.developer_tools(command, &params).map(drop)
 }
 
-fn language(tag: &str) -> Result<Language> {
-    let mut all = glassraft_languages::all()?.into_iter();
-    all.find(|it| it.tag == tag).context("the language")
+/// All translations, which take seconds to read.
+pub(crate) static LANGUAGES: LazyLock<Vec<Language>> =
+    LazyLock::new(|| glassraft_languages::all().expect("the translations can be read"));
+
+fn language(tag: &str) -> Result<&'static Language> {
+    LANGUAGES
+        .iter()
+        .find(|it| it.tag == tag)
+        .context("the language")
 }
 
 /// A message of the page.
@@ -45,7 +53,7 @@ pub(crate) fn message(tag: &str, file: &str, id: &str) -> Result<String> {
 
 /// The translation of the text in a PO file that begins so, without its marks.
 pub(crate) fn translated(tag: &str, file: &str, start: &str) -> Result<String> {
-    let mut texts = language(tag)?.po_files.remove(file).into_iter().flatten();
+    let mut texts = language(tag)?.po_files.get(file).into_iter().flatten();
     let found = texts.find(|(english, _)| english.starts_with(start));
     let (_, own) = found.with_context(|| {
         format!(
@@ -197,7 +205,7 @@ fn the_page_in_one_file_has_all_languages() -> Result<()> {
     with_page_at(&one_file::address("#lang=ja")?, "language-file", |page| {
         wait_for_language(page, "ja")?;
         let all = languages(page)?;
-        ensure!(all.len() == glassraft_languages::all()?.len(), "{all:?}");
+        ensure!(all.len() == LANGUAGES.len(), "{all:?}");
         for tag in all {
             page.choose_in_menu("app-menu", "language", &tag)?;
             wait_for_language(page, &tag)?;

@@ -10,7 +10,7 @@ use glassraft_tests::live_process::LiveProcess;
 use glassraft_tests::real_etcd::{RealEtcd, free_members};
 use glassraft_tests::{Lab, put};
 
-use crate::page::{Page, with_page_at};
+use crate::page::{Page, with_page_at, with_real_time_at};
 use crate::{pause, wait_until_event};
 
 /// Starts a cluster of three nodes.
@@ -108,7 +108,7 @@ fn wait_until_confirmed(page: &Page) -> Result<()> {
 #[test]
 fn every_page_shows_the_same_cluster() -> Result<()> {
     let live = start()?;
-    with_page_at(&live.act, "live", |page| {
+    with_real_time_at(&live.act, "live", |page| {
         let address = page.session().eval("location.href")?;
         ensure!(
             address.as_str().is_some_and(|url| !url.contains("token")),
@@ -123,7 +123,7 @@ fn every_page_shows_the_same_cluster() -> Result<()> {
         let second = page.leader_after(leader.term)?;
 
         // Another browser opens the page later, without the token.
-        with_page_at(&live.watch, "live-watch", |other| {
+        with_real_time_at(&live.watch, "live-watch", |other| {
             other.wait_until_crashed(leader.id, true)?;
             other.wait_for_key("/shelf/4", &[second.id], 0)?;
             other.open_console()?;
@@ -148,7 +148,7 @@ fn every_page_shows_the_same_cluster() -> Result<()> {
 #[test]
 fn the_cluster_continues_while_a_page_is_paused() -> Result<()> {
     let live = start()?;
-    with_page_at(&live.watch, "live-paused", |page| {
+    with_real_time_at(&live.watch, "live-paused", |page| {
         page.leader_after(0)?;
         pause(page)?;
         let event = page.event()?;
@@ -171,7 +171,7 @@ fn the_page_shows_a_real_cluster() -> Result<()> {
         &etcd.urls.join(","),
         "--insecure-skip-tls-verify",
     ])?;
-    with_page_at(&live.act, "attached", |page| {
+    with_real_time_at(&live.act, "attached", |page| {
         let leader = page.leader_after(0)?;
         let put = page.command(leader.id, "etcdctl put /shelf/4 dune")?;
         ensure!(put.exit == 0 && put.text.contains("OK"), "put: {put:?}");

@@ -7,6 +7,8 @@
 mod accessibility;
 mod asking;
 mod assignments;
+#[cfg(unix)]
+mod building;
 mod calm;
 mod changes;
 mod class;
@@ -22,6 +24,7 @@ mod explore;
 mod focus;
 mod hand_ins;
 mod handout;
+mod harness;
 mod keyboard;
 mod kubernetes;
 mod lab;
@@ -73,14 +76,15 @@ use anyhow::{Context as _, Result, ensure};
 use glassraft_run::Run;
 use glassraft_webdriver::VIEWS;
 use glassraft_world::Setup;
-use page::{EVENT, FASTEST, LIMIT, Node, Page, screenshots, with_page};
+use page::{EVENT, FASTEST, Node, Page, screenshots, with_page, with_real_time};
 
 /// If this variable is set, the screenshots of all views are saved.
 const KEEP_SCREENSHOTS: &str = "GLASSRAFT_SCREENSHOTS";
 
+/// This test of the main path keeps real time, so that the browser's own frames and timers are tested, too.
 #[test]
 fn a_leader_crash_loses_no_committed_write() -> Result<()> {
-    with_page("killed", "#nodes=5&seed=7", |page| {
+    with_real_time("killed", "#nodes=5&seed=7", |page| {
         let all = [1, 2, 3, 4, 5];
         let first = page.leader_after(0)?;
 
@@ -370,10 +374,7 @@ fn wait_until_playing(page: &Page, playing: bool) -> Result<()> {
 }
 
 fn wait_until_event(page: &Page, relation: &str) -> Result<()> {
-    let what = format!(
-        "the number of events to be {relation}, within {} s",
-        LIMIT.as_secs()
-    );
+    let what = format!("the number of events to be {relation}");
     page.wait_for(&what, &format!("Number({EVENT}) {relation}"))
         .map(drop)
 }

@@ -11,7 +11,7 @@ const MOVES: &str = "await (async figure => {
     const request = figure.requestAnimationFrame;
     let asks = false;
     figure.requestAnimationFrame = draw => (asks = true, request(draw));
-    for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+    await testClock.pass(5);
     figure.requestAnimationFrame = request;
     return asks;
 })(frames[0])";

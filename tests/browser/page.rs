@@ -3,11 +3,13 @@
 use anyhow::{Context as _, Result, bail, ensure};
 use glassraft_webdriver::{Browser, Programs, Session, VIEWS, View};
 use serde_json::{Value, json};
+use std::cell::Cell;
 use std::path::{Path, PathBuf};
 use std::time::Duration;
 
-/// The longest wait for a condition. An election takes some seconds at normal speed; the rest is
-/// reserve for a busy machine.
+use crate::harness::{self, Clock};
+
+/// The longest wait for a condition, not counting the time that the frames of a test's own clock take.
 pub(crate) const LIMIT: Duration = Duration::from_secs(30);
 
 /// WebDriver's code for the Enter key.
@@ -17,12 +19,17 @@ const ENTER: &str = "\u{E007}";
 /// until the page is scrolled.
 pub(crate) const WINDOW: View = VIEWS[2];
 
-/// Saves the browser most of its painting, and the test most of its waiting.
-const FEWER_FRAMES: &str = concat!("(() => {", include_str!("frames.js"), "})()");
+/// A name of this machine under which the app installs its service worker. It looks as if it contained a hash, as some hosts do.
+const PUBLISHED_HOST: &str = "course-20231234.localhost";
 
-/// The service worker would copy the whole app for every test, so only [`with_kept_page`] lets it start.
-const NO_OFFLINE_COPY: &str =
-    "if (navigator.serviceWorker) navigator.serviceWorker.register = async () => {}";
+/// What a failed test reports: the run's seed, how far the page has loaded, and when each file was requested and received.
+const STATE_AT_FAILURE: &str = "{
+    seed: document.querySelector('[data-seed]')?.dataset.seed,
+    frames: window.testClock?.frames,
+    downloaded: document.getElementById('start-progress')?.position,
+    files: performance.getEntriesByType('resource').slice(0, 8)
+        .map(it => `${it.name.slice(-40)}: ${Math.round(it.startTime)} to ${Math.round(it.responseEnd)} ms`),
+}";
 
 /// The state of a node, as shown by the page.
 #[derive(Clone, Debug, PartialEq)]
@@ -44,6 +51,10 @@ pub(crate) struct Entry {
 /// The built page in its own window.
 pub(crate) struct Page {
     browser: Browser,
+    test: String,
+    clock: Clock,
+    /// How many windows the test has opened.
+    windows: Cell<u32>,
 }
 
 /// Opens the page with `fragment` as the end of its URL, and runs a test. The test fails if the
@@ -53,7 +64,7 @@ pub(crate) fn with_page(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    run(Some(&dist()), test, |page| {
+    run(Some(&dist()), Clock::Owned, test, |page| {
         page.open(fragment)?;
         body(page)
     })
@@ -71,7 +82,31 @@ pub(crate) fn with_page_at(
     test: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    run(None, test, |page| {
+    run(None, Clock::Owned, test, |page| {
+        page.go(url)?;
+        body(page)
+    })
+}
+
+/// Like [`with_page`], but time passes by itself.
+pub(crate) fn with_real_time(
+    test: &str,
+    fragment: &str,
+    body: impl FnOnce(&Page) -> Result<()>,
+) -> Result<()> {
+    run(Some(&dist()), Clock::Real, test, |page| {
+        page.open(fragment)?;
+        body(page)
+    })
+}
+
+/// Like [`with_page_at`], but time passes by itself.
+pub(crate) fn with_real_time_at(
+    url: &str,
+    test: &str,
+    body: impl FnOnce(&Page) -> Result<()>,
+) -> Result<()> {
+    run(None, Clock::Real, test, |page| {
         page.go(url)?;
         body(page)
     })
@@ -84,8 +119,9 @@ pub(crate) fn with_kept_page(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    run(Some(folder), test, |page| {
-        page.before_each_page("delete navigator.serviceWorker?.register")?;
+    let mut browser = shared_browser(Some(folder))?;
+    browser.use_host(PUBLISHED_HOST);
+    run_in(browser, Clock::Owned, test, |page| {
         page.open(fragment)?;
         body(page)
     })
@@ -97,28 +133,52 @@ pub(crate) fn with_isolated_page(
     fragment: &str,
     body: impl FnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    run_in(Browser::open(&Programs::find()?, &dist())?, test, |page| {
-        page.open(fragment)?;
-        body(page)
-    })
+    run_in(
+        Browser::open(&Programs::find()?, &dist())?,
+        Clock::Owned,
+        test,
+        |page| {
+            page.open(fragment)?;
+            body(page)
+        },
+    )
 }
 
-fn run(folder: Option<&Path>, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
-    let programs = Programs::find()?.without_interface();
-    run_in(Browser::open_shared(&programs, folder)?, test, body)
+fn shared_browser(folder: Option<&Path>) -> Result<Browser> {
+    Browser::open_shared(&Programs::find()?.without_interface(), folder)
 }
 
-fn run_in(browser: Browser, test: &str, body: impl FnOnce(&Page) -> Result<()>) -> Result<()> {
-    let page = Page { browser };
+fn run(
+    folder: Option<&Path>,
+    clock: Clock,
+    test: &str,
+    body: impl FnOnce(&Page) -> Result<()>,
+) -> Result<()> {
+    run_in(shared_browser(folder)?, clock, test, body)
+}
+
+fn run_in(
+    browser: Browser,
+    clock: Clock,
+    test: &str,
+    body: impl FnOnce(&Page) -> Result<()>,
+) -> Result<()> {
+    let page = Page {
+        browser,
+        test: test.to_owned(),
+        clock,
+        windows: Cell::new(0),
+    };
     let result = page
-        .before_each_page(FEWER_FRAMES)
-        .and_then(|()| page.before_each_page(NO_OFFLINE_COPY))
-        .and_then(|()| page.session().set_view(WINDOW))
+        .prepare_window()
         .and_then(|()| body(&page))
         .and_then(|()| page.check_browser_console());
     if result.is_ok() {
         page.browser.release();
     } else {
+        if let Ok(state) = page.session().eval(STATE_AT_FAILURE) {
+            println!("the page's state: {state:#}");
+        }
         let file = screenshots().join(format!("failed-{test}.png"));
         page.session().screenshot(&file)?;
         println!("the screenshot {} shows the page", file.display());
@@ -264,12 +324,19 @@ impl Page {
     /// Crashes the page's process, and switches to a new, empty window.
     pub(crate) fn crash(&self) -> Result<()> {
         self.session().crash_into_new_window()?;
-        self.session().set_view(WINDOW)
+        self.prepare_window()
     }
 
     /// Opens a second, empty window, and switches to it.
     pub(crate) fn second_window(&self) -> Result<()> {
         self.session().open_window()?;
+        self.prepare_window()
+    }
+
+    fn prepare_window(&self) -> Result<()> {
+        let seed = harness::seed(&self.test, self.windows.get());
+        self.windows.update(|count| count + 1);
+        self.before_each_page(&harness::script(self.clock, seed))?;
         self.session().set_view(WINDOW)
     }
 
@@ -287,9 +354,7 @@ impl Page {
 
     /// Waits for two animation frames.
     pub(crate) fn two_frames(&self) -> Result<()> {
-        let script =
-            "await new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))";
-        self.session().run(script, &[]).map(drop)
+        self.session().run("await testClock.pass(2)", &[]).map(drop)
     }
 
     /// Chooses the kind of event that a step goes to.

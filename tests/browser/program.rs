@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use glassraft_tests::live_process::LiveProcess;
 
 use crate::live::program;
-use crate::page::{Page, with_page_at};
+use crate::page::{Page, with_real_time_at};
 
 /// A node that gets a write confirms it at once, and sends it to the others. These keep only the newest write.
 const PROGRAM: &str = r#"
@@ -50,7 +50,7 @@ fn write(page: &Page, line: &str, printed: usize) -> Result<()> {
 }
 
 fn explain(live: &LiveProcess) -> Result<()> {
-    with_page_at(&live.act, "program", |page| {
+    with_real_time_at(&live.act, "program", |page| {
         page.show_tab("tab-tables")?;
         write(page, "write 1 5", 3)?;
         write(page, "write 2 7", 6)?;
@@ -143,7 +143,7 @@ fn an_empty_list_of_output_allows_for_reports() -> Result<()> {
         "/../../docs/programs/node.py'"
     );
     let live = LiveProcess::start(program()?, &["--nodes", "3", "--program", command])?;
-    with_page_at(&live.act, "only-reports", |page| {
+    with_real_time_at(&live.act, "only-reports", |page| {
         page.show_tab("tab-tables")?;
         let echo = page.command(1, "echo hello")?;
         ensure!(echo.exit == 0, "{echo:?}");
@@ -175,7 +175,7 @@ fn a_message_to_nobody_ends_at_a_cross() -> Result<()> {
     std::fs::write(&file, STRAY)?;
     let command = format!("python3 '{}'", file.display());
     let live = LiveProcess::start(program()?, &["--nodes", "3", "--program", &command])?;
-    let shown = with_page_at(&live.act, "stray", |page| {
+    let shown = with_real_time_at(&live.act, "stray", |page| {
         page.show_tab("tab-tables")?;
         let line = "document.querySelector('[data-testid=\"program-mistake\"] button')";
         page.wait_for("the line about it", &format!("{line} !== null"))?;
@@ -211,7 +211,7 @@ fn with_challenge(arguments: &str, nodes: &str, test: impl Fn(&Page) -> Result<(
         &command,
     ];
     let live = LiveProcess::start(program()?, &options)?;
-    with_page_at(&live.act, &arguments.replace(' ', "-"), |page| {
+    with_real_time_at(&live.act, &arguments.replace(' ', "-"), |page| {
         page.show_tab("tab-tables")?;
         test(page)
     })

@@ -12,7 +12,7 @@ use serde_json::json;
 use crate::class::{Phone, start};
 use crate::handout::print;
 use crate::keyboard::{press, wait_for_focus};
-use crate::page::{Page, with_page, with_page_at};
+use crate::page::{Page, with_page, with_real_time_at};
 use crate::speaker::open_speaker;
 use crate::video::output;
 
@@ -274,7 +274,7 @@ fn the_speaker_sees_the_notes_what_comes_next_and_the_delay() -> Result<()> {
 fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
     let class = start(SHORTEST)?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "remote-class", |page| {
+    with_real_time_at(&class.screen, "remote-class", |page| {
         let phone = Phone::open(&driver, &class.phones)?;
         page.wait_for_attribute("join", "data-phones", "1")?;
         press(page, "ArrowRight")?;

@@ -199,7 +199,7 @@ fn the_page_opens_without_a_network_after_one_visit() -> Result<()> {
 fn the_kept_page_opens_if_the_host_fails_or_stalls() -> Result<()> {
     with_kept_page(&dist(), "stalled", "#nodes=5&seed=7", |page| {
         page.wait_for("the page to be kept", IS_KEPT)?;
-        let address = page.wait_for("the address", "location.host")?;
+        let address = page.wait_for("the address", "`127.0.0.1:${location.port}`")?;
         page.stop_server();
         let host = TcpListener::bind(address.as_str().context("an address")?)?;
         let answering = std::thread::spawn(move || {
@@ -252,6 +252,22 @@ fn a_new_version_replaces_the_one_that_is_kept() -> Result<()> {
     });
     fs::remove_dir_all(&folder)?;
     result
+}
+
+/// The next project that is previewed on this port must not meet our service worker.
+#[test]
+fn a_preview_on_this_machine_removes_the_service_worker_of_an_earlier_release() -> Result<()> {
+    with_page("preview", "#nodes=3&seed=7", |page| {
+        let has_none = "!await navigator.serviceWorker.getRegistration()";
+        page.leader_after(0)?;
+        ensure!(page.session().eval(has_none)? == true);
+        page.session()
+            .run("await navigator.serviceWorker.register('offline.js')", &[])?;
+        page.wait_for("the earlier worker", IS_KEPT)?;
+        page.reload()?;
+        page.wait_for("the worker to be removed", has_none)
+            .map(drop)
+    })
 }
 
 /// Gives the icon the name that another content would have. Returns the old and the new name.

@@ -8,7 +8,7 @@ use glassraft_webdriver::{Driver, Programs};
 use crate::class::{Phone, start};
 use crate::keyboard::{press, retype, wait_for_focus};
 use crate::one_file;
-use crate::page::{LIMIT, Page, WINDOW, with_page, with_page_at};
+use crate::page::{LIMIT, Page, WINDOW, with_page, with_page_at, with_real_time_at};
 use crate::rules::{LESSON, MISMATCH};
 
 const AT_QUESTION: &str = "#scene=minority-cannot-write&pause=3&view=present";
@@ -94,7 +94,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
             "document.querySelector('.clock b').textContent >= '0:02'",
         )?;
         page.session()
-            .run("setTimeout(() => window.close())", &[])?;
+            .run("testClock.realSetTimeout(() => window.close())", &[])?;
         page.session().switch(&projector)?;
         wait_for_windows(page, 1)?;
         press(page, "PageUp")?;
@@ -127,7 +127,7 @@ fn the_view_says_that_the_window_is_blocked() -> Result<()> {
 fn the_speaker_sees_the_votes_of_three_phones_before_the_class() -> Result<()> {
     let class = start("minority-cannot-write")?;
     let driver = Driver::start(&Programs::find()?.chromedriver)?;
-    with_page_at(&class.screen, "speaker-class", |page| {
+    with_real_time_at(&class.screen, "speaker-class", |page| {
         let opened = [(); 3].map(|()| Phone::open(&driver, &class.phones));
         let phones = opened.into_iter().collect::<Result<Vec<_>>>()?;
         page.wait_for_attribute("join", "data-phones", "3")?;

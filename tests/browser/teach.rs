@@ -4,7 +4,7 @@ use anyhow::{Result, ensure};
 use glassraft_tests::class_process::ClassProcess;
 
 use crate::live::program;
-use crate::page::{with_page, with_page_at};
+use crate::page::{with_page, with_real_time_at};
 
 const ELECTION: &str = "[data-testid=class-subject] option[value=an-election]";
 
@@ -28,7 +28,7 @@ fn a_published_copy_offers_everything_but_the_vote() -> Result<()> {
 #[test]
 fn the_program_opens_the_chosen_lesson_for_a_class() -> Result<()> {
     let class = ClassProcess::start(program()?, &["a-split-vote"])?;
-    with_page_at(&class.screen, "teach-class", |page| {
+    with_real_time_at(&class.screen, "teach-class", |page| {
         page.attribute("join", "data-address")?;
         page.click("end-class")?;
         page.attribute("to-teach", "data-testid")?;

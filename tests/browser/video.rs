@@ -8,7 +8,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD;
 use glassraft_webdriver::Session;
 
-use crate::page::{LIMIT, Page, screenshots, with_page};
+use crate::page::{LIMIT, Page, screenshots, with_real_time};
 use crate::rules::{LESSON, MISMATCH};
 use crate::scenes::wait_for_pause;
 use crate::share::KEEP_OUTPUT;
@@ -34,6 +34,12 @@ fn save(page: &Page) -> Result<Vec<u8>> {
 
 /// Waits for the file that the page saves, and returns its content.
 pub(crate) fn saved(session: &Session) -> Result<Vec<u8>> {
+    // The time for a whole video depends on the machine, so the limit applies to each tenth of its pictures.
+    let drawn = "document.querySelector('[data-testid=film-saving] progress')?.position";
+    for tenths in 1..10 {
+        let has_advanced = format!("!!window.saved || {drawn} >= {tenths} / 10");
+        session.wait_for("more pictures", LIMIT, &has_advanced)?;
+    }
     session.wait_for("the file", LIMIT, "window.saved?.size ?? null")?;
     // ChromeDriver would take seconds to pass on an array with a number for each byte.
     let encoded = session.eval(
@@ -92,7 +98,7 @@ pub(crate) fn difference(one: &[u8], other: &[u8]) -> usize {
 
 #[test]
 fn all_formats_hold_the_same_video_of_the_told_length() -> Result<()> {
-    with_page("video", IN_A_WRITE, |page| {
+    with_real_time("video", IN_A_WRITE, |page| {
         wait_for_pause(page, 2)?;
         open_video(page)?;
         let gif = save(page)?;
@@ -149,7 +155,7 @@ fn all_formats_hold_the_same_video_of_the_told_length() -> Result<()> {
 
 #[test]
 fn a_long_video_can_be_cancelled_and_its_steps_looked_at() -> Result<()> {
-    with_page(
+    with_real_time(
         "video-cancelled",
         "#scene=minority-cannot-write&pause=1",
         |page| {
@@ -185,7 +191,7 @@ fn a_long_video_can_be_cancelled_and_its_steps_looked_at() -> Result<()> {
 
 #[test]
 fn a_video_of_the_logs_view_states_the_rule_after_the_question() -> Result<()> {
-    with_page("video-rules", &format!("{LESSON}&pause=1"), |page| {
+    with_real_time("video-rules", &format!("{LESSON}&pause=1"), |page| {
         wait_for_pause(page, 1)?;
         open_video(page)?;
         page.click("film-as-zip")?;

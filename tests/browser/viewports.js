@@ -133,12 +133,7 @@ function crowded() {
 
 // Waits until a condition holds, and returns whether it did so in time.
 async function until(isMet, limitMs) {
-  const end = performance.now() + limitMs;
-  while (!isMet()) {
-    if (performance.now() > end) return false;
-    await new Promise(next => setTimeout(next, 4));
-  }
-  return true;
+  return testClock.until(isMet, limitMs);
 }
 
 // What a measure finds wrong in a window of a new size, for which the page takes some frames.
@@ -152,17 +147,10 @@ async function afterResize(height, measure) {
 
 // Changes the language, and returns whether the page has been made anew in it.
 async function showLanguage(tag, height) {
-  const MAX_MICROTASKS = 20;
   const before = one('picture');
   const isShown = () => document.documentElement.lang === tag && !before.isConnected && unsettled(height).length === 0;
-  // After 16 ms of work, Yew lets the browser paint the unfinished page, which no measure needs. While Yew's clock
-  // stands still, it finishes the page within the microtasks of this task.
-  const [clock, now] = [Date.now, Date.now()];
-  Date.now = () => now;
   glassraftLanguages.choose(tag);
   dispatchEvent(new Event('hashchange'));
-  for (let turn = 0; turn < MAX_MICROTASKS; turn++) await null;
-  Date.now = clock;
   return until(isShown, LIMIT_MS);
 }
 

@@ -15,7 +15,8 @@ const MAX_RETRY_MS = 10000;
 // Pages below other paths of the same host have caches of their own.
 const openCache = () => caches.open(`glassraft ${PAGE}`);
 
-const hasHash = (file) => /-[0-9a-f]{8,}[._]/.test(file);
+// Only the name of a file beside the page counts, because the name of a host or a folder can look like a hash, too.
+const hasHash = (file) => file.startsWith(PAGE) && /^[^/]*-[0-9a-f]{8,}[._][^/]*$/.test(file.slice(PAGE.length));
 
 // Keeps a version of the page with its files, and deletes the files of others. If a file cannot be
 // loaded, the version before stays complete.

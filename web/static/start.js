@@ -61,12 +61,17 @@ const fail = (error) => {
 };
 
 // After one visit, the page opens without a network. A server on the user's machine is left out, because other
-// programs use its address, too; its paths begin with a slash. So is the page in one file.
-const isKept = tag.dataset.js.startsWith("./");
+// programs use its address, too; under any other name, our own servers say so with a leading slash. So is the page in one file.
+const isLocal = /^(localhost|127(\.\d+){3}|\[::1\])$/.test(location.hostname);
+const isKept = tag.dataset.js.startsWith("./") && !isLocal;
 const CACHE = isKept ? `glassraft ${address("./")}` : null;
 
 const keepOffline = async () => {
   if (isKept) await navigator.serviceWorker?.register(address("offline.js"));
+  if (!isLocal) return;
+  // An earlier release may have installed its worker here.
+  const installed = await navigator.serviceWorker?.getRegistration();
+  if (installed?.active?.scriptURL === address("offline.js")) await installed.unregister();
 };
 
 // The service worker does not know which optional files the user needs, and does not run yet at the first visit.

@@ -3,20 +3,12 @@
 // Painting a pause takes far longer than measuring it. This script therefore delivers the animation frames and the
 // changes of size itself, so that a whole lesson passes without the browser painting anything.
 
-/* global measure */
+/* global measure, testClock */
 
-// The longest wait for the page. It is less than the browser's limit for a script.
-const LIMIT_MS = 25000;
+// The longest wait for the page.
+const MAX_FRAMES = 20000;
 // Yew renders in a chain of microtasks that is shorter than this.
 const MAX_MICROTASKS = 20;
-
-const requestedFrames = new Map();
-let lastFrame = 0;
-window.requestAnimationFrame = draw => {
-  requestedFrames.set(++lastFrame, draw);
-  return lastFrame;
-};
-window.cancelAnimationFrame = frame => requestedFrames.delete(frame);
 
 const sizeListeners = new Map();
 window.ResizeObserver = class extends ResizeObserver {
@@ -31,34 +23,21 @@ window.ResizeObserver = class extends ResizeObserver {
   }
 };
 
-// Yew interrupts its work for the browser to paint whenever this clock has advanced by 16 ms.
-const startMs = Date.now();
-Date.now = () => startMs;
-
 let changes = 0;
 new MutationObserver(() => changes++).observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
 
 const named = name => document.querySelector(`[data-testid="${name}"]`);
 const pressNext = () => dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', cancelable: true }));
-const nextTask = () => new Promise(resume => setTimeout(resume, 10));
 
 async function rendered() {
   for (let turn = 0; turn < MAX_MICROTASKS; turn++) await null;
 }
 
-async function repeatUntil(what, isMet, step) {
-  const end = performance.now() + LIMIT_MS;
-  while (!isMet()) {
-    if (performance.now() > end) throw new Error(`waited in vain for ${what} at ${location.hash}`);
+async function repeatUntil(what, isMet, step = testClock.tick) {
+  for (let frame = 0; !isMet(); frame++) {
+    if (frame === MAX_FRAMES) throw new Error(`waited in vain for ${what} at ${location.hash}`);
     await step();
   }
-}
-
-async function deliverFrame() {
-  const due = [...requestedFrames.values()];
-  requestedFrames.clear();
-  for (const draw of due) draw(performance.now());
-  await rendered();
 }
 
 // Lets the app work until it wants no further frame, and all of its parts know their sizes.
@@ -66,7 +45,7 @@ async function settle() {
   await rendered();
   let seen;
   await repeatUntil('a still page', () => seen === changes, async () => {
-    await repeatUntil('the last frame', () => requestedFrames.size === 0, deliverFrame);
+    await repeatUntil('the last frame', () => !testClock.wantsFrame());
     seen = changes;
     for (const animation of document.getAnimations()) {
       if (animation.effect.getComputedTiming().endTime < Infinity) animation.finish();
@@ -98,7 +77,7 @@ async function* views() {
 async function* trials() {
   while (named('chart').dataset.done !== 'true') {
     const drawn = named('chart').textContent;
-    await repeatUntil('more trials', () => named('chart').textContent !== drawn, nextTask);
+    await repeatUntil('more trials', () => named('chart').textContent !== drawn);
     yield null;
   }
   await settle();
@@ -109,7 +88,7 @@ async function* screens({ name, pauses, isTable }, suffix) {
   if (isTable) {
     const address = `#scene=${name}${suffix}`;
     await openAddress(address);
-    await repeatUntil('all systems', () => named('side-by-side')?.dataset.done === 'true', nextTask);
+    await repeatUntil('all systems', () => named('side-by-side')?.dataset.done === 'true');
     await settle();
     yield address;
     pressNext();

@@ -30,6 +30,11 @@ const REDUCED_MOTION: &str = "--force-prefers-reduced-motion";
 /// shell works with it, and a page that crashes then takes the whole browser down.
 const ONE_PROCESS: &str = "--single-process";
 
+/// Keeps V8 from saving optimised code for later visits. In one process, it would save the app once for every page that has ever
+/// loaded it, which takes a tenth of a second each, and the next page could not start until it had finished.
+const NO_CODE_CACHE: &str =
+    "--js-flags=--wasm-caching-threshold=2000000000 --wasm-caching-hard-threshold=2000000000";
+
 /// The names of the browser on the search path.
 const CHROMES: [&str; 4] = [
     "chromium",
@@ -98,7 +103,7 @@ impl Programs {
 pub fn capabilities(chrome: &Path) -> Value {
     let mut flags = [&FLAGS[..], &[REDUCED_MOTION]].concat();
     if chrome == Path::new(DEBIAN_SHELL) {
-        flags.push(ONE_PROCESS);
+        flags.extend([ONE_PROCESS, NO_CODE_CACHE]);
     }
     with_flags(chrome, &flags)
 }

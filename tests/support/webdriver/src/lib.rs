@@ -14,6 +14,7 @@ mod server;
 mod session;
 mod temporary;
 mod view;
+mod waiting;
 mod webkit;
 
 use anyhow::Result;
@@ -109,6 +110,13 @@ impl Browser {
     pub fn url(&self, fragment: &str) -> String {
         let server = self.server.as_ref().expect("opened with a folder to serve");
         format!("{}{fragment}", server.url())
+    }
+
+    /// Reaches the server by a name that ends in `.localhost`, which browsers resolve to the loopback address themselves.
+    pub fn use_host(&mut self, name: &str) {
+        if let Some(server) = &mut self.server {
+            server.use_host(name);
+        }
     }
 
     /// Stops the server, as if the network was down.

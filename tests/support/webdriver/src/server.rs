@@ -6,7 +6,7 @@ use glassraft_hosting::{Folder, Request, Response, gzip, local};
 use std::collections::BTreeMap;
 use std::path::Path;
 
-/// Serves a folder below a sub-path of `127.0.0.1` until it is stopped, or the process exits. Browsers keep none of its
+/// Serves a folder below a sub-path of `127.0.0.1` until it is stopped or dropped. Browsers keep none of its
 /// files, so a stopped server is an outage.
 pub struct Server {
     url: String,
@@ -51,6 +51,10 @@ impl Server {
         })?;
         let url = format!("http://{}{mount}", server.address());
         Ok(Self { url, server })
+    }
+
+    pub(crate) fn use_host(&mut self, name: &str) {
+        self.url = self.url.replace("127.0.0.1", name);
     }
 
     /// Stops serving. Afterwards the system refuses connections, as if the host was down.

@@ -8,17 +8,10 @@ use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
-use std::time::{Duration, Instant};
+use std::time::Duration;
 
 /// The timeout of a command. The slowest one starts the browser.
 const COMMAND_LIMIT: Duration = Duration::from_secs(60);
-
-/// The interval at which [`Session::wait_for`] checks its condition.
-const POLL_INTERVAL: Duration = Duration::from_millis(25);
-
-/// How long the page checks a condition by itself before it answers. A command costs the browser and its driver far more
-/// than a check does.
-const POLL_IN_PAGE: Duration = Duration::from_secs(1);
 
 /// The key of an element's reference in WebDriver's JSON.
 pub(crate) const ELEMENT: &str = "element-6066-11e4-a52e-4f735466cecf";
@@ -102,58 +95,6 @@ impl Session {
     /// Evaluates an expression in the page.
     pub fn eval(&self, expression: &str) -> Result<Value> {
         self.run(&format!("return ({expression})"), &[])
-    }
-
-    /// Waits until an expression in the page is neither null nor false, and returns its value.
-    /// `what` describes the condition in the error after `limit`.
-    pub fn wait_for(&self, what: &str, limit: Duration, expression: &str) -> Result<Value> {
-        let start = Instant::now();
-        loop {
-            let value = self.poll(expression)?;
-            if !value.is_null() && value != Value::Bool(false) {
-                return Ok(value);
-            }
-            if start.elapsed() > limit {
-                bail!("timed out after {} s: {what}", limit.as_secs());
-            }
-        }
-    }
-
-    /// Evaluates an expression until it is neither null nor false, for at most [`POLL_IN_PAGE`]. Returns its last value.
-    /// A page that has a function `hurryUntil` is asked to speed up meanwhile.
-    fn poll(&self, expression: &str) -> Result<Value> {
-        let (interval_ms, limit_ms) = (POLL_INTERVAL.as_millis(), POLL_IN_PAGE.as_millis());
-        let script = format!(
-            "const check = async () => ({expression});
-            let polled;
-            const isMet = async () => {{
-                polled = await check().then(value => ({{ value }}), error => ({{ thrown: String(error) }}));
-                return polled.thrown || (polled.value ?? false) !== false;
-            }};
-            for (let polledMs = 0; !await isMet() && polledMs < {limit_ms}; polledMs += {interval_ms}) {{
-                const wasMet = await window.hurryUntil?.(isMet);
-                await new Promise(next => setTimeout(next, {interval_ms}));
-                if (wasMet) break;
-            }}
-            return polled;"
-        );
-        // A navigation interrupts the script. Any other failure happens again.
-        let Ok(mut polled) = self.run(&script, &[]) else {
-            return self.eval(expression);
-        };
-        if let Some(error) = polled["thrown"].as_str() {
-            bail!("javascript error: {error}");
-        }
-        Ok(polled["value"].take())
-    }
-
-    /// Clicks the element that matches a CSS selector. Like for a mouse, it must be visible and
-    /// uncovered.
-    pub fn click(&self, selector: &str) -> Result<()> {
-        let element = self.find(selector)?;
-        self.post(&format!("/element/{element}/click"), &json!({}))
-            .with_context(|| format!("clicking {selector}"))
-            .map(drop)
     }
 
     /// Types into the element that matches a CSS selector.

@@ -37,7 +37,7 @@ const GOLDEN: [(&str, &str); 2] = [
     ("whole-hashes.txt", include_str!("whole-hashes.txt")),
 ];
 
-const RUNS: u64 = 200;
+const RUNS: usize = 200;
 
 const RANDOM_CLIENTS_RUNS: u64 = 12;
 
@@ -47,6 +47,15 @@ const PAPER_RAFT_RUNS: u64 = 12;
 
 /// The number of events of a run.
 const EVENTS: u64 = 5_000;
+
+/// How many of the [`RUNS`] are played. The tests in wasm always play all of them.
+fn checked_runs() -> usize {
+    #[cfg(not(target_arch = "wasm32"))]
+    if std::env::var_os("GLASSRAFT_ACCEPT").is_none() {
+        return glassraft_sample::sample_size(20, RUNS);
+    }
+    RUNS
+}
 
 /// The hashes of one run, at an intermediate event and at the end.
 fn hashes(seed: u64) -> [TraceHash; 2] {
@@ -63,14 +72,20 @@ fn hashes(seed: u64) -> [TraceHash; 2] {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn random_runs_have_the_recorded_hashes() {
+    let runs = checked_runs();
     let mut all = [String::new(), String::new()];
-    for seed in 0..RUNS {
+    for seed in (0..).take(runs) {
         for (lines, hash) in all.iter_mut().zip(hashes(seed)) {
             writeln!(lines, "{seed} {} {hash}", hash.events())
                 .expect("writing to a string cannot fail");
         }
     }
-    compare(&all, GOLDEN);
+    let recorded = GOLDEN.map(|(name, golden)| {
+        assert_eq!(golden.lines().count(), RUNS, "{name}");
+        let end = golden.split_inclusive('\n').take(runs).map(str::len).sum();
+        (name, &golden[..end])
+    });
+    compare(&all, recorded);
 }
 
 /// Statistics that show that the random clients reach the interesting cases.

@@ -5,6 +5,7 @@ use glassraft_experiments::{
     Trials as _,
 };
 use glassraft_run::Run;
+use glassraft_sample::sample_size;
 use glassraft_share::{Start, link};
 use glassraft_world::{Action, EventId, EventKind, NodeEvent, ProgramEvent};
 
@@ -42,7 +43,7 @@ fn split_vote_probability(nodes: i32, up: i32, delay: f64) -> f64 {
 fn split_votes_follow_ongaros_formula() {
     const TRIALS: u32 = 500;
     assert!((split_vote_probability(5, 4, 0.2) - 0.181).abs() < 0.001);
-    for nodes in 3..=9 {
+    for nodes in (3..=9).take(sample_size(3, 7)) {
         for down in 1..=(nodes - 1) / 2 {
             let expected = split_vote_probability(nodes, nodes - down, 0.2);
             let settings = format!("nodes={nodes} down={down} delay=30 seed={nodes}{down}");

@@ -57,7 +57,7 @@ fn misdeed(past: &[&str], nodes: u8, dice: &mut Dice) -> Option<Value> {
 #[test]
 fn a_later_violation_never_makes_an_earlier_step_guilty() {
     let (mut cases, mut found) = (0, 0);
-    for seed in sample_with(&[2, 14, 26, 51, 69, 173], 3, 0..300) {
+    for seed in sample_with(&[2, 14, 26, 51, 69, 173], 1, 0..300) {
         let mut dice = Dice::new(seed);
         let run = random_run(seed, &mut dice);
         let (nodes, mut lines) = (run.setup().nodes, transcribe(&run));

@@ -8,6 +8,7 @@ use glassraft_futures::{Futures, FuturesQuestion, Group, Outcome, Safety, tally}
 use glassraft_run::Run;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::text::line;
+use glassraft_sample::sample_size;
 use glassraft_share::{RunStart, link};
 use glassraft_tests::{Lab, n};
 use glassraft_world::{Action, EventId, Setup, SystemKind};
@@ -96,8 +97,9 @@ fn outcomes(groups: &[Group]) -> Vec<Outcome> {
 /// The world is replaced with its copy again and again, amid faults, snapshots and changes of members.
 #[test]
 fn a_copy_of_the_world_has_the_same_events_as_the_original() {
+    let runs = sample_size(2, 6);
     for system in SYSTEMS {
-        for seed in 0..6 {
+        for seed in 0..runs {
             let recording = soak(seed, SoakOptions::of_system(system, 5_000)).recording;
             let start = Run::new(recording.setup.clone(), recording.seed).expect("it is valid");
             let mut world = start.fork_world().expect("it is Raft");

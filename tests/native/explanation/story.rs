@@ -10,6 +10,7 @@ use glassraft_explanation::story::{Ahead, Stories, Story, StoryEvent, Topic};
 use glassraft_lessons::advance::begin_write;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Run, StepKind, systems};
+use glassraft_sample::sample_size;
 use glassraft_tests::{Lab, n, put};
 use glassraft_world::{EventId, Setup, SystemKind};
 
@@ -289,11 +290,12 @@ fn other_systems_have_stories_of_their_own() {
 /// In runs with every fault, stepping back meets the same stops, and hindsight changes no story.
 #[test]
 fn the_past_reads_as_it_did_at_the_time() {
+    let checked = sample_size(120, 400);
     for system in systems::all() {
         let run = Run::replay(&soak(1, SoakOptions::of_system(system, 2_000)).recording).unwrap();
         let (mut then, mut later) = (Stories::new(&run), Stories::new(&run));
         later.read(&run, u64::MAX);
-        for pair in stops(&run, 0).windows(2).take(400) {
+        for pair in stops(&run, 0).windows(2).take(checked) {
             then.read(&run, pair[1]);
             assert_eq!(then.at(pair[1]), later.at(pair[1]), "{system:?}");
             if system.has_raft_log() {

@@ -40,7 +40,7 @@ pub(crate) fn play_on(
 
 #[test]
 fn every_step_of_every_scene_holds_for_any_seed() {
-    let sampled = glassraft_sample::sample(4, CHECKED_SEEDS);
+    let sampled = glassraft_sample::sample(1, CHECKED_SEEDS);
     std::thread::scope(|threads| {
         for scene in built_in_scenes() {
             threads.spawn(|| {

@@ -306,7 +306,7 @@ fn no_lesson_or_task_is_taken_for_a_lecture() {
 #[test]
 fn an_unfinished_lecture_is_read_or_refused_within_its_lines() {
     let whole = example();
-    for end in glassraft_sample::sample(200, 0..whole.len()) {
+    for end in glassraft_sample::sample(40, 0..whole.len()) {
         if let Err(error) = Lecture::parse(&whole[..end]) {
             assert!(error.line <= whole[..end].lines().count().max(1), "{error}");
         }

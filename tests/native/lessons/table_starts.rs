@@ -6,6 +6,7 @@ use glassraft_lessons::task::Task;
 use glassraft_logs::{Answers, Candidate, Cell, Effort, Example, Possibility, Table};
 use glassraft_raft::{RuleChange, Setting, Settings};
 use glassraft_run::Run;
+use glassraft_sample::sample_size;
 use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
 use glassraft_world::raft_log::LogEntry;
@@ -269,8 +270,9 @@ fn replay(table: &Table, example: &Example) -> Story {
 /// Real nodes play every history, election, loss and survival of generated tables.
 #[test]
 fn real_nodes_play_every_example() {
+    let runs = sample_size(56, 200);
     let mut count = 0;
-    for (seed, size) in (0..200).zip(0..) {
+    for (seed, size) in (0..runs).zip(0..) {
         let (nodes, entries) = (1 + size % 7, 2 + size % 5);
         let generated = match seed % 2 {
             0 => Table::random(seed, nodes, entries),
@@ -292,7 +294,7 @@ fn real_nodes_play_every_example() {
             count += 1;
         }
     }
-    assert!(count > 600, "{count}");
+    assert!(count > 3 * runs, "{count}");
 }
 
 /// The largest examples still fit a lesson, because several rounds share a step.
@@ -360,7 +362,7 @@ fn a_repair_ends_where_the_logs_agree() {
 fn the_logs_of_a_correct_run_are_never_impossible() {
     let mut unsynced = 0;
     for system in [SystemKind::Etcd, SystemKind::Raft, SystemKind::Consul] {
-        for seed in 0..6 {
+        for seed in 0..sample_size(2, 6) {
             let mut setup = Setup::of_system(system);
             setup.nodes = if u64::is_multiple_of(seed, 2) { 3 } else { 5 };
             let (mut run, mut dice) = (Run::new(setup, seed).unwrap(), Dice::new(seed));

@@ -3,6 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_logs::{Answers, Fate, Possibility, Table, Verdict};
+use glassraft_sample::sample_size;
 
 use super::examples::check_examples;
 use super::{Logs, entries, holds, receive, table, would_vote};
@@ -93,7 +94,10 @@ fn compare_histories(nodes: usize, most: usize, terms: u64) {
 
 #[test]
 fn a_small_table_has_a_history_exactly_if_the_model_reaches_it() {
-    for (nodes, most, terms) in [(1, 3, 3), (2, 3, 3), (3, 3, 3), (4, 2, 3)] {
+    for (nodes, most, terms) in [(1, 3, 3), (2, 3, 3), (3, 3, 3), (4, 2, 3)]
+        .into_iter()
+        .take(sample_size(3, 4))
+    {
         compare_histories(nodes, most, terms);
     }
 }
@@ -143,7 +147,10 @@ fn compare_futures(asked: &Table, rounds: u64) {
 
 #[test]
 fn no_future_of_a_small_table_contradicts_a_fate() {
-    for (nodes, most, terms, rounds) in [(2, 2, 3, 2), (3, 2, 3, 2), (4, 2, 3, 1), (3, 3, 3, 1)] {
+    for (nodes, most, terms, rounds) in [(2, 2, 3, 2), (3, 2, 3, 2), (4, 2, 3, 1), (3, 3, 3, 1)]
+        .into_iter()
+        .take(sample_size(2, 4))
+    {
         for logs in all_tables(nodes, most, terms) {
             compare_futures(&Table::of_logs(logs).unwrap(), rounds);
         }

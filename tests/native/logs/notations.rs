@@ -2,7 +2,7 @@
 
 use glassraft_logs::{Names, Row, Table};
 
-use glassraft_sample::sample;
+use glassraft_sample::{sample, sample_size};
 
 use super::reading::dice;
 
@@ -127,7 +127,7 @@ fn check(cases: &[(&str, &str, &str)]) {
 
 #[test]
 fn random_tables_are_read_back_from_every_notation() {
-    let wrong = sample(1_500, 0..4_000).into_iter().filter_map(|seed| {
+    let wrong = sample(500, 0..4_000).into_iter().filter_map(|seed| {
         let (text, table) = printed(seed);
         (text.parse().as_ref() != Ok(&table))
             .then(|| format!("seed {seed} is {table}:\n{text}{}\n", said(&text)))
@@ -140,7 +140,7 @@ fn random_tables_are_read_back_from_every_notation() {
 #[test]
 fn damaged_entries_give_a_table_or_a_message() {
     let signs: Vec<char> = "0 9 -?[](){}<>:;,|.\t\n#é'\"\\*x".chars().collect();
-    for seed in 0..4_000 {
+    for seed in 0..sample_size(600, 4_000) {
         let (mut below, mut text) = (dice(seed + 1), Vec::from_iter(printed(seed).0.chars()));
         for _ in 0..=below(4) {
             let from = below(text.len());

@@ -2,6 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_logs::{Answers, Possibility, Row, Table};
+use glassraft_sample::sample_size;
 
 use super::table;
 
@@ -260,7 +261,7 @@ fn check_start(asked: &Table) {
 
 #[test]
 fn every_table_is_read_back_from_its_line_and_starts_only_if_it_is_sound() {
-    for seed in 0..1500 {
+    for seed in 0..sample_size(400, 1500) {
         let asked = with_any_settings(seed);
         assert_eq!(table(&asked.to_string()), asked, "seed {seed}: {asked}");
         check_start(&asked);
@@ -270,7 +271,7 @@ fn every_table_is_read_back_from_its_line_and_starts_only_if_it_is_sound() {
 #[test]
 fn damaged_text_gives_a_table_or_a_message() {
     let pieces: Vec<&str> = "0 9 12 - ? [ ] ( ) : ; , | . \t \n # é n1 S2 leads term commit next voted index first 99999999999999999999".split(' ').chain([" "]).collect();
-    for seed in 0..5000 {
+    for seed in 0..sample_size(1500, 5000) {
         let mut below = dice(seed);
         let mut text: Vec<char> = SPELLINGS[below(SPELLINGS.len())].chars().collect();
         for _ in 0..=below(5) {

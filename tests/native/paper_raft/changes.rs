@@ -9,6 +9,7 @@ use glassraft_raft::{Order, PaperRule, RuleChange, RuleChanges, Setting};
 use glassraft_run::check::RunObserver;
 use glassraft_run::soak::{SoakOptions, soak_with_changes};
 use glassraft_run::{Frame, RaftStepTracker, Run};
+use glassraft_sample::sample_size;
 use glassraft_share::{TableStart, link};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{Lab, n, printed, trace};
@@ -226,7 +227,7 @@ fn every_change_survives_a_soak() {
         RefuseRepeatedRequest,
         SendWithHeartbeats,
     ];
-    for seed in 0..10 {
+    for seed in 0..sample_size(3, 10) {
         let report = soak_with_changes(seed, options, harmless.into_iter().collect());
         assert_eq!(report.broken, None, "seed {seed}");
     }
@@ -235,8 +236,9 @@ fn every_change_survives_a_soak() {
 /// Unlike a soak, these runs go on after a violation, and their rules change on the way.
 #[test]
 fn no_combination_of_changes_panics_a_node() {
-    let violations = (0..120).filter(|seed| disturb(*seed)).count();
-    assert!(violations > 40, "{violations} violations");
+    let runs = sample_size(45, 120);
+    let violations = (0..).take(runs).filter(|seed| disturb(*seed)).count();
+    assert!(violations > runs / 3, "{violations} violations");
 }
 
 /// Returns whether the run has violated a property.

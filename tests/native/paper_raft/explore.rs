@@ -114,7 +114,7 @@ fn known_violations_are_rediscovered() {
         question_about(*change).table.is_none()
             || is_full() && FAR_BUT_WITHIN_BOUNDS.contains(change)
     });
-    for (change, _) in sample(4, near) {
+    for (change, _) in sample(2, near) {
         let asked = question("", change.name(), "");
         let Ending::Violation(property, way) = answer(&asked).ending else {
             panic!("no violation was found for {change}");

@@ -101,10 +101,12 @@ fn each_script_does_its_harm_only_with_its_change() {
 /// Without any one of its steps or nodes, a script no longer shows its harm.
 #[test]
 fn no_script_can_lose_a_step_or_a_node() {
-    let found = harmful().filter_map(|(change, harm, script)| {
-        let less = smaller(&script, change, harm)?;
-        Some(format!("{change}: {} {:?}", less.start(), less.steps()))
-    });
+    let found = glassraft_sample::sample(25, harmful())
+        .into_iter()
+        .filter_map(|(change, harm, script)| {
+            let less = smaller(&script, change, harm)?;
+            Some(format!("{change}: {} {:?}", less.start(), less.steps()))
+        });
     assert_eq!(found.collect::<Vec<_>>(), [""; 0]);
 }
 

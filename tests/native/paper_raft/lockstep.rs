@@ -112,7 +112,7 @@ fn compare(seed: u64, has_table: bool) -> u64 {
 }
 
 fn compare_runs(first_seed: u64, is_from_table: bool) {
-    let seeds = sample(20, first_seed..first_seed + RUNS);
+    let seeds = sample(8, first_seed..first_seed + RUNS);
     let committed: u64 = seeds.iter().map(|&seed| compare(seed, is_from_table)).sum();
     assert!(committed > 5 * seeds.len() as u64, "{committed} entries");
 }

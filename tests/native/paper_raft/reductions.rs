@@ -113,7 +113,7 @@ fn a_plain_search_reaches_the_same_states() {
         ..Bounds::default()
     };
     compare_within(whole_paper, correct, Reactions::Remembered);
-    for changes in sample(2, each_change()) {
+    for changes in sample(1, each_change()) {
         compare(
             [2, if is_full() { 2 } else { 1 }, 1, 1],
             changes,

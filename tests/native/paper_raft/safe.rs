@@ -172,7 +172,7 @@ fn two_safe_changes_are_safe_together() {
     let pairs = seen
         .iter()
         .flat_map(|one| seen.iter().map(move |other| [one, other]));
-    for pair in sample(2, pairs.filter(|[one, other]| one <= other)) {
+    for pair in sample(1, pairs.filter(|[one, other]| one <= other)) {
         let Bounds {
             reconfigurations,
             snapshots,

@@ -317,7 +317,7 @@ fn victories(mut servers: Vec<Server>, minimum: Option<u64>, until: u64) -> Vec<
 #[test]
 fn real_nodes_agree_with_a_calculation() {
     let mut compared = 0;
-    for seed in (0..120).chain(glassraft_sample::sample(90, 120..2_120)) {
+    for seed in (0..120).chain(glassraft_sample::sample(10, 120..2_120)) {
         let mut dice = Dice::new(seed);
         let (count, slowest) = (dice.choose(&[2, 3, 4, 5]), 10 + dice.roll(140));
         let (mut servers, mut clauses) = (vec![Server::default(); count], Vec::new());

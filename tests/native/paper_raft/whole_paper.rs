@@ -284,7 +284,7 @@ fn seeds(fixed: u64, sampled: usize, all: u64) -> impl Iterator<Item = u64> {
 #[test]
 fn the_nodes_follow_sections_6_to_8() {
     let mut tally = Tally::default();
-    for seed in seeds(15, 3, 300) {
+    for seed in seeds(15, 1, 300) {
         let mut cluster = Disturbed::new(seed);
         let mut lockstep = Lockstep::new(&cluster.run, seed);
         for _ in 0..2_500 {

@@ -7,6 +7,7 @@ use glassraft_logs::{Answers, Possibility, Table};
 use glassraft_practice::{
     Answer, Input, Kind, MAX_LOG, Question, QuestionId, Sheet, ShownNode, Value,
 };
+use glassraft_sample::sample_size;
 
 use super::solvers::{self, field};
 use super::{of_all_kinds, questions};
@@ -108,7 +109,7 @@ fn solve_append(question: &Question) -> Vec<Value> {
 /// What a question shows is enough to answer it, and its inputs can express that answer.
 #[test]
 fn figure_2_gives_the_right_answer() {
-    for question in of_all_kinds(100) {
+    for question in of_all_kinds(sample_size(25, 100)) {
         let (id, poll, right) = (question.id(), question.poll(), question.right());
         assert_eq!(Answer::new(solve(&question)), *right, "{id}");
         assert!(
@@ -150,7 +151,7 @@ fn figure_2_gives_the_right_answer() {
 #[test]
 fn the_feedback_names_the_misconception() {
     let mut named = BTreeSet::new();
-    for question in of_all_kinds(60) {
+    for question in of_all_kinds(sample_size(30, 60)) {
         let (id, mistakes) = (question.id(), question.mistakes());
         assert!(
             mistakes.len() > usize::from(question.message().is_some()),

@@ -81,10 +81,8 @@ fn digits(text: &str) -> impl Iterator<Item = usize> {
 }
 
 fn common_words(one: &str, other: &str) -> usize {
-    let words = |text: &str| -> BTreeSet<String> {
-        text.split([' ', ',', '\n']).map(str::to_owned).collect()
-    };
-    words(one).intersection(&words(other)).count()
+    let [one, other] = [one, other].map(|text| BTreeSet::from_iter(text.split([' ', ',', '\n'])));
+    one.intersection(&other).count()
 }
 
 fn lengths(question: &Question) -> impl Iterator<Item = usize> {
@@ -134,6 +132,7 @@ fn rated(all: &[Question]) -> Vec<Score> {
 /// The strategies that learn from one half of the questions and guess the other, and those that never vary.
 fn learnt(
     all: &[Question],
+    features: &[(&str, Vec<usize>)],
     what: &str,
     options: usize,
     right: impl Fn(&Question) -> String,
@@ -144,9 +143,9 @@ fn learnt(
         let hits = rights.iter().filter(|it| it == guess).count();
         (format!("{what}: always {guess}"), hits)
     });
-    let by_feature = FEATURES.map(|(name, feature)| {
+    let by_feature = features.iter().map(|(name, values)| {
         let halves = (0..all.len()).map(|at| at < all.len() / 2);
-        let keys: Vec<(bool, usize)> = halves.zip(all.iter().map(feature)).collect();
+        let keys: Vec<(bool, usize)> = halves.zip(values.iter().copied()).collect();
         let mut seen: BTreeMap<(bool, usize), BTreeMap<&String, usize>> = BTreeMap::new();
         for (key, answer) in keys.iter().zip(&rights) {
             *seen.entry(*key).or_default().entry(answer).or_default() += 1;
@@ -223,8 +222,9 @@ fn by_timeouts(all: &[Question]) -> Score {
 fn check(kind: Kind) {
     let all: Vec<Question> = questions(kind, QUESTIONS).collect();
     let options = all[0].poll().options().len();
+    let features = FEATURES.map(|(name, feature)| (name, all.iter().map(feature).collect()));
     let mut scores = rated(&all);
-    scores.extend(learnt(&all, "option", options, |it| {
+    scores.extend(learnt(&all, &features, "option", options, |it| {
         it.poll().right().to_string()
     }));
     // The parts after the second are a log and its commitIndex, which count only within the whole answer.
@@ -232,7 +232,7 @@ fn check(kind: Kind) {
         let right = |it: &Question| it.right().values()[at].clone();
         let what = format!("part {at}");
         scores.extend(match part.input() {
-            Input::Choice(choices) => learnt(&all, &what, choices.len(), |it| {
+            Input::Choice(choices) => learnt(&all, &features, &what, choices.len(), |it| {
                 let Input::Choice(own) = it.parts()[at].input() else {
                     panic!("{}: the parts of a kind are alike", it.id());
                 };
@@ -242,7 +242,7 @@ fn check(kind: Kind) {
                     .to_string()
             }),
             _ => [
-                learnt(&all, &what, 31, |it| right(it).to_string()),
+                learnt(&all, &features, &what, 31, |it| right(it).to_string()),
                 by_lengths(&all),
             ]
             .concat(),

@@ -3,6 +3,7 @@
 use glassraft_base::Wording;
 use glassraft_lessons::scene::Text;
 use glassraft_practice::LessonForm;
+use glassraft_sample::sample_size;
 
 use super::of_all_kinds;
 use crate::lessons::built_in::play;
@@ -15,7 +16,7 @@ fn size<'a>(texts: impl IntoIterator<Item = &'a Text>) -> usize {
 /// The sizes are those of `docs/scenes/README.md`.
 #[test]
 fn lessons_play_and_their_texts_fit() {
-    for question in of_all_kinds(40) {
+    for question in of_all_kinds(sample_size(10, 40)) {
         let (seed, poll) = (question.id().seed(), question.poll());
         let form = [LessonForm::AskFirst, LessonForm::Watch][seed as usize % 2];
         let source = question.lesson(form, Wording::to_string);

@@ -16,6 +16,7 @@ use std::path::{Path, PathBuf};
 use glassraft_base::{Behaviour, BrokenRule};
 use glassraft_console::BlockingConsole;
 use glassraft_run::{BranchUpdate, Branches, Recording, Run, SavedBranches, TraceHash};
+use glassraft_sample::sample_size;
 use glassraft_share::{Scenario, Start, TableStart, scenario, session};
 use glassraft_tests::{Lab, forge, n, printed, recordings, trace_hash};
 use glassraft_world::SystemId;
@@ -273,13 +274,14 @@ fn an_old_link_gives_the_trace_that_it_gave() {
 /// which leads a moment later since behaviour 4: when its vote is on its disk.
 #[test]
 fn a_short_link_shows_what_it_showed() {
+    let runs = sample_size(4, 20);
     for system in [
         SystemId::Etcd,
         SystemId::Redis,
         SystemId::ZooKeeper,
         SystemId::Consul,
     ] {
-        for seed in 0..20 {
+        for seed in 0..runs {
             let start = Start {
                 nodes: 2 + u8::try_from(seed % 4).expect("it is small"),
                 seed,

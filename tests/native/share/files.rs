@@ -1,6 +1,7 @@
 //! Scenario and session files.
 
 use glassraft_run::Recording;
+use glassraft_sample::sample_size;
 use glassraft_share::{Scenario, Session, link, scenario, session};
 use glassraft_tests::recordings::{self, Random};
 
@@ -18,7 +19,7 @@ fn written(recording: &Recording) -> String {
 /// Random recordings do not change when they are written and read.
 #[test]
 fn a_file_is_read_back() {
-    for seed in 0..300 {
+    for seed in 0..sample_size(80, 300) {
         let mut random = Random::new(seed);
         let actions = random.index(60);
         let recording = recordings::any(&mut random, actions);
@@ -234,7 +235,12 @@ fn a_call_that_is_too_large_is_refused() {
         let link = link::encode(&scenario.recording).expect("it is within the limits");
         assert_eq!(glassraft_share::read(&link), Ok(scenario.recording));
     }
-    for wrong in [wide(1_024), wide(1_000_000), deep(33)] {
+    let far_too_many = if glassraft_sample::is_full() {
+        1_000_000
+    } else {
+        50_000
+    };
+    for wrong in [wide(1_024), wide(far_too_many), deep(33)] {
         let error = scenario::read(&wrong)
             .expect_err("it is too large")
             .to_string();

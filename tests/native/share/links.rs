@@ -5,6 +5,7 @@ use glassraft_base::etcd_api::{
     MemberAddRequest, MemberUpdateRequest, PutRequest, Request, RequestOp, RequestUnion, TxnRequest,
 };
 use glassraft_run::RecordedAction;
+use glassraft_sample::sample_size;
 use glassraft_share::{LinkError, ReadError, Start, limits, link};
 use glassraft_tests::forge::{self, varint};
 use glassraft_tests::recordings::{self, Random};
@@ -28,7 +29,7 @@ fn a_link_is_read_back() {
 /// characters.
 #[test]
 fn a_lecture_is_a_short_link() {
-    for seed in 0..6 {
+    for seed in 0..sample_size(2, 6) {
         let recording = recordings::lecture(seed, 200);
         let link = link::encode(&recording).expect("a lecture fits a link");
         assert!(link.len() < 2_000, "seed {seed}: {} characters", link.len());

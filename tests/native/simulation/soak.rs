@@ -7,6 +7,7 @@ use glassraft_lessons::scene::Scene;
 use glassraft_run::check::RunObserver;
 use glassraft_run::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
 use glassraft_run::{Recording, Replay, ReplayTarget, Run, systems};
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::{self, XorShift};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
 use glassraft_world::promises::{Promise, Verdict};
@@ -26,7 +27,7 @@ enum Disks {
 
 #[test]
 fn safety_properties_hold_under_every_fault_except_of_disks() {
-    for seed in 0..200 {
+    for seed in 0..sample_size(40, 200) {
         soak(seed, Disks::Honest);
     }
 }
@@ -35,9 +36,10 @@ fn safety_properties_hold_under_every_fault_except_of_disks() {
 /// the milliseconds after some changes of the leader: `consul/faults.rs` has such a case.
 #[test]
 fn every_system_keeps_its_promises() {
+    let runs = sample_size(3, 10);
     for system in systems::all() {
         let name = system.name();
-        let reports = (0..10).map(|seed| (seed, soak_system(seed, options(system))));
+        let reports = (0..runs).map(|seed| (seed, soak_system(seed, options(system))));
         let (mut leaders, mut anomalies) = (0, 0);
         for (seed, report) in reports {
             assert!(
@@ -48,7 +50,7 @@ fn every_system_keeps_its_promises() {
             leaders += report.elections;
             anomalies += u64::from(report.has_anomaly);
         }
-        assert!(leaders > 10, "{name}: {leaders} leaders");
+        assert!(leaders > runs, "{name}: {leaders} leaders");
         if system != SystemKind::Consul {
             let is_promised = Promise::Linearizability.is_promised_by(system);
             assert_eq!(anomalies == 0, is_promised, "{name}");
@@ -151,13 +153,15 @@ fn wiped_disks_violate_safety_properties() {
 
 /// Asserts that some of 200 runs violate each of these promises.
 fn assert_violated(disks: Disks, promises: &[Promise]) {
-    let observers: Vec<RunObserver> = (0..200).map(|seed| soak(seed, disks)).collect();
-    for &property in promises {
-        let violated = observers
-            .iter()
-            .filter(|observer| !observer.verdict(property).is_held());
-        assert!(violated.count() > 0, "{}", property.name());
+    let mut held = promises.to_vec();
+    for seed in 0..200 {
+        let observer = soak(seed, disks);
+        held.retain(|property| observer.verdict(*property).is_held());
+        if held.is_empty() && !glassraft_sample::is_full() {
+            break;
+        }
     }
+    assert!(held.is_empty(), "no run violates {held:?}");
 }
 
 /// Two followers lose an acknowledged write through lying disks, amid many other actions.

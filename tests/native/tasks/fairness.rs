@@ -40,12 +40,16 @@ fn each_task_can_be_solved_in_several_ways() {
     let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("native/tasks/other_ways.txt");
     let text = fs::read_to_string(path).expect("the file exists");
     let (mut ways, mut surprises) = (BTreeMap::new(), Vec::new());
+    let played_tasks = glassraft_sample::sample(8, built_in_tasks().map(|known| known.name));
     for section in text.split("\n[").skip(1) {
         let (name, rows) = section.split_once(']').expect("the heading is closed");
         for row in rows.trim().lines() {
             let (lines, reason) = row.split_once(" => ").unwrap_or((row, ""));
             let typed: Vec<String> = lines.split("; ").map(expanded).collect();
             *ways.entry(name).or_insert(0) += usize::from(reason.is_empty());
+            if !played_tasks.contains(&name) {
+                continue;
+            }
             let surprise = match task_of(name).attempt(&typed.join("\n")) {
                 Err(error) => Some(error.to_string()),
                 Ok(played) if played.judge.solved().is_some() => {

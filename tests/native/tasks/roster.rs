@@ -182,7 +182,7 @@ fn written(rows: &[[String; 4]], dice: &mut Dice) -> String {
 /// This holds for every format, language and order of columns.
 #[test]
 fn every_student_of_a_table_appears_with_the_name_as_typed() {
-    for seed in sample(200, 0..600) {
+    for seed in sample(60, 0..600) {
         let mut dice = Dice(seed);
         let class = dice.class();
         let mut rows = vec![dice.pick(&HEADINGS).map(str::to_owned)];
@@ -213,7 +213,7 @@ fn every_student_of_a_table_appears_with_the_name_as_typed() {
 
 #[test]
 fn every_student_of_a_list_appears_with_the_name_as_typed() {
-    for seed in sample(200, 0..600) {
+    for seed in sample(60, 0..600) {
         let mut dice = Dice(seed);
         let (class, mut text) = (dice.class(), String::new());
         for (name, links) in &class {

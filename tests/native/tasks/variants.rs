@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_lessons::scene::Translation;
 use glassraft_lessons::task::{Task, built_in_tasks};
 use glassraft_run::Recording;
-use glassraft_sample::sample;
+use glassraft_sample::{sample, sample_size};
 
 use super::{source, task, text_with_goal};
 
@@ -25,8 +25,8 @@ fn start(task: &Task) -> Recording {
 #[test]
 fn each_variant_is_solved_by_its_solution_and_has_its_own_seed() {
     let mut failures = Vec::new();
-    let numbers = sample(3, 0..60);
-    for name in built_in_tasks().map(|known| known.name) {
+    let numbers = sample(1, 0..60);
+    for name in sample(12, built_in_tasks().map(|known| known.name)) {
         let original = task(name);
         let mut seeds = BTreeSet::from([start(&original).seed]);
         for &number in &numbers {
@@ -58,7 +58,8 @@ fn the_lines_of_a_friend_rarely_solve_a_variant() {
         glassraft_sample::report("checks the first of 60 pairs of variants");
         1
     };
-    for name in built_in_tasks().map(|known| known.name) {
+    let tasks = sample_size(15, built_in_tasks().count());
+    for name in built_in_tasks().take(tasks).map(|known| known.name) {
         let original = task(name);
         let variants = Vec::from_iter((0..=last).map(|number| original.variant(number)));
         let fits = |pair: &&[Task]| {

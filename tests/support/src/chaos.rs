@@ -28,9 +28,21 @@ pub fn setup() -> Setup {
 /// Runs until `events` events are recorded, and performs random actions at random times. The run is
 /// stepped and advanced in turn.
 pub fn disturb(run: &mut Run, dice: &mut Dice, events: u64) {
+    disturb_with(run, dice, events, |stepped| _ = stepped.step());
+}
+
+/// Like [`disturb`], but waits at most a second for an event. Faults can silence a cluster, whose idle ticks would then
+/// take nearly all of a test's time.
+pub fn disturb_without_long_silence(run: &mut Run, dice: &mut Dice, events: u64) {
+    disturb_with(run, dice, events, |stepped| {
+        _ = stepped.step_until(stepped.now() + 1_000_000)
+    });
+}
+
+fn disturb_with(run: &mut Run, dice: &mut Dice, events: u64, step: fn(&mut Run)) {
     while run.trace().len() < events {
         if dice.roll(2) == 0 {
-            run.step();
+            step(run);
         } else {
             run.advance(run.now() + dice.roll(50_000));
         }

@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use glassraft_base::etcd_api::Response;
 use glassraft_run::Run;
 use glassraft_run::check::RunObserver;
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::{self, Dice};
 use glassraft_tests::{Lab, n, trace};
 use glassraft_world::{EventId, EventKind};
@@ -12,7 +13,7 @@ use glassraft_world::{EventId, EventKind};
 #[test]
 fn random_runs_with_all_requests_are_consistent_and_reproducible() {
     let mut succeeded = BTreeSet::new();
-    for seed in 0..40 {
+    for seed in 0..sample_size(12, 40) {
         let mut setup = chaos::setup();
         setup.options.quota_bytes = 40_000;
         let mut lab = Lab::with_setup(setup, seed);

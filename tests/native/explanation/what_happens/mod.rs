@@ -57,7 +57,7 @@ fn complaints(run: &Run) -> Vec<String> {
 #[test]
 fn a_healthy_cluster_offers_every_question_and_each_brings_about_what_it_names() {
     let mut found = Vec::new();
-    for seed in sample(5, 0..50_u8) {
+    for seed in sample(2, 0..50_u8) {
         for system in SYSTEMS {
             let mut lab = cluster(system, [5, 3, 4, 9, 6][usize::from(seed % 5)], seed.into());
             lab.run_for(u64::from(seed) * 70_000);

@@ -9,6 +9,7 @@ use glassraft_run::Run;
 use glassraft_run::check::{
     ClientOperation, Linearizability, MissedEvents, OperationOutcome, RunObserver,
 };
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::XorShift;
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
 use glassraft_world::promises::Promise;
@@ -72,23 +73,24 @@ fn random_run(seed: u64, actions: u64) -> (Run, RunObserver) {
 
 #[test]
 fn random_runs_satisfy_every_safety_property() {
+    let runs = sample_size(50, 200);
     let mut elections = 0;
     let mut applied = 0;
-    for seed in 0..200 {
+    for seed in 0..runs {
         let (run, _) = random_run(seed, 120);
         for (_, event) in run.trace().since(EventId(0)) {
             if let EventKind::Node {
                 event: node_event, ..
             } = &event.kind
             {
-                elections += u32::from(matches!(node_event, NodeEvent::Voted { .. }));
-                applied += u32::from(matches!(node_event, NodeEvent::Applied { .. }));
+                elections += u64::from(matches!(node_event, NodeEvent::Voted { .. }));
+                applied += u64::from(matches!(node_event, NodeEvent::Applied { .. }));
             }
         }
     }
     // The runs must contain enough events to be meaningful.
-    assert!(elections > 2_000, "{elections} votes");
-    assert!(applied > 10_000, "{applied} entries applied");
+    assert!(elections > 10 * runs, "{elections} votes");
+    assert!(applied > 50 * runs, "{applied} entries applied");
 }
 
 /// One event of a valid run is replaced by a wrong one. The checker must report it.

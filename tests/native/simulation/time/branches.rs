@@ -9,17 +9,17 @@ use glassraft_sample::sample;
 use glassraft_tests::{n, put, trace_hash};
 use glassraft_world::{Action, ActionError, EventId, EventKind};
 
-use super::{Dice, disturb, random_run, replay};
+use super::{Dice, disturb, lively_run, random_run, replay};
 
 /// A run has the same hash after a replay, a jump, single steps and branch switches. These are the
 /// 200 runs of `tests/golden/hashes.rs`.
 #[test]
 fn every_way_through_a_run_gives_the_same_hash() {
-    sample(20, 0..200).into_iter().for_each(check_all_ways);
+    sample(6, 0..200).into_iter().for_each(check_all_ways);
 }
 
 fn check_all_ways(seed: u64) {
-    let mut run = random_run(seed, 5_000, TraceLimits::default());
+    let mut run = lively_run(seed, 5_000, TraceLimits::default());
     // Complete the current instant, so that a time identifies the end of the run.
     run.advance(run.now());
     let expected = trace_hash(&run);

@@ -6,6 +6,7 @@ use std::sync::Arc;
 use glassraft_run::{
     EventClass, EventFilter, FilteredEvents, Run, TraceLimits, event_fields, text,
 };
+use glassraft_sample::sample_size;
 use glassraft_tests::n;
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent};
 
@@ -195,7 +196,7 @@ fn check_numbers(event: &Event, what: &str) {
 
 #[test]
 fn the_effects_of_an_event_are_the_events_it_causes() {
-    let run = random_run(8, 5_000, TraceLimits::default());
+    let run = random_run(8, sample_size(1_500, 5_000), TraceLimits::default());
     let record = run.trace();
     let mut most = 0;
     for (id, _) in record.since(EventId(0)) {

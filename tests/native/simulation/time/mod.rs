@@ -20,6 +20,16 @@ fn random_run(seed: u64, events: u64, limits: TraceLimits) -> Run {
     run
 }
 
+/// A cheaper [`random_run`] for tests that need very many events. Only with `--full` does a silent cluster idle for long.
+fn lively_run(seed: u64, events: u64, limits: TraceLimits) -> Run {
+    if glassraft_sample::is_full() {
+        return random_run(seed, events, limits);
+    }
+    let mut run = Run::with_limits(chaos::setup(), seed, limits).expect("the setup is valid");
+    chaos::disturb_without_long_silence(&mut run, &mut Dice::new(seed), events);
+    run
+}
+
 fn with_max_events(max_events: usize) -> TraceLimits {
     TraceLimits { max_events }
 }

@@ -8,6 +8,7 @@ use glassraft_run::{
     Frame, InFlightMessage, MAX_RAFT_LOOK_BACK, NodeFrame, RaftStep, RaftStepTracker, RaftTrigger,
     Run, Search, SearchProgress, SeekError, StepBy,
 };
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::{self, Dice, disturb};
 use glassraft_tests::{Lab, n, put};
 use glassraft_world::raft_log::LogEntry;
@@ -23,10 +24,11 @@ const EVENTS: u64 = 10_000;
 
 /// Plays random runs of the systems with a Raft log. `visit` sees each after every step and action, and `judge` at its end.
 fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
+    let seeds = sample_size(2, 6);
     let systems = [SystemKind::Etcd, SystemKind::Consul, SystemKind::Raft];
     for (system, seed) in systems
         .into_iter()
-        .flat_map(|system| (0..6).map(move |seed| (system, seed)))
+        .flat_map(|system| (0..seeds).map(move |seed| (system, seed)))
     {
         let options = SoakOptions::of_system(system, EVENTS);
         let recording = soak(seed, options).recording;
@@ -43,7 +45,7 @@ fn for_random_runs(mut visit: impl FnMut(&Run), mut judge: impl FnMut(&Run)) {
         judge(&run);
     }
     // These also duplicate messages, transfer the leadership, and have disks that lie.
-    for seed in 0..4 {
+    for seed in 0..sample_size(2, 4) {
         let mut run = Run::new(chaos::setup(), seed).expect("the setup is valid");
         let mut dice = Dice::new(seed);
         while run.trace().len() < EVENTS {

@@ -9,7 +9,7 @@ use glassraft_sample::sample;
 use glassraft_tests::{n, trace_hash};
 use glassraft_world::{Action, EventId, EventKind, Setup};
 
-use super::{Dice, for_each_frame, random_run, replay, with_max_events};
+use super::{Dice, for_each_frame, lively_run, random_run, replay, with_max_events};
 
 #[test]
 fn a_seek_gives_the_same_frame_as_applying_every_event() {
@@ -144,7 +144,7 @@ fn a_replay_to_an_unreachable_position_fails() {
 /// The key frames of the distant past are spread evenly.
 #[test]
 fn the_number_of_key_frames_is_limited() {
-    let run = random_run(8, 400_000, with_max_events(20_000));
+    let run = lively_run(8, 400_000, with_max_events(20_000));
     assert!(
         run.key_frame_count() <= 40,
         "{} key frames",

@@ -11,7 +11,7 @@ use glassraft_run::{
 use glassraft_tests::{n, put};
 use glassraft_world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet, Setup};
 
-use super::{Dice, for_each_frame, random_run, with_max_events};
+use super::{Dice, for_each_frame, lively_run, random_run, with_max_events};
 
 /// The kinds that a single event decides. [`StepKind::Change`] has tests of its own.
 const KINDS: [StepKind; 5] = [
@@ -198,7 +198,7 @@ fn each_step_of_a_write_changes_one_thing() {
 #[test]
 fn steps_by_change_go_back_the_way_they_came() {
     for seed in 0..2 {
-        let run = random_run(seed, 20_000, TraceLimits::default());
+        let run = lively_run(seed, 20_000, TraceLimits::default());
         let mut ends = vec![];
         while let Ok(Some(id)) = run.next_event_of(
             StepKind::Change,
@@ -207,7 +207,7 @@ fn steps_by_change_go_back_the_way_they_came() {
             ends.push(id);
         }
         assert!(ends.len() > 100, "seed {seed}: {} steps", ends.len());
-        for pair in ends.windows(2) {
+        for pair in glassraft_sample::sample(200, ends.windows(2)) {
             let before = run.previous_event_of(StepKind::Change, pair[1].0 + 1);
             assert_eq!(before, Ok(Some(pair[0])), "seed {seed}");
         }
@@ -399,7 +399,7 @@ fn a_lost_leader_is_the_cause_of_an_election() {
 
 #[test]
 fn a_chain_that_reaches_dropped_events_says_so() {
-    let run = random_run(1, 60_000, with_max_events(10_000));
+    let run = lively_run(1, 60_000, with_max_events(10_000));
     let dropped = run.trace().dropped();
     assert!(dropped > 0);
     assert_eq!(run.trace().causes(EventId(dropped - 1)), None);

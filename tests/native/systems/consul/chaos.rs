@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_sample::sample;
+use glassraft_sample::{sample, sample_size};
 use glassraft_tests::chaos::{Dice, random_action};
 use glassraft_tests::{Lab, n};
 use glassraft_world::promises::Promise;
@@ -110,7 +110,7 @@ fn disturb(lab: &mut Lab, dice: &mut Dice) -> Action {
 
 #[test]
 fn consistent_reads_and_writes_are_linearizable_under_faults() {
-    for seed in sample(10, 1..=30) {
+    for seed in sample(4, 1..=30) {
         let mut lab = cluster(3, seed);
         let mut dice = Dice::new(seed);
         let mut clients = Clients::default();
@@ -135,7 +135,7 @@ fn consistent_reads_and_writes_are_linearizable_under_faults() {
 /// Each key is written by one client, so its last acknowledged value or a later one must be there.
 #[test]
 fn no_acknowledged_write_is_lost() {
-    for seed in 1..=10 {
+    for seed in 1..=sample_size(4, 10) {
         let mut lab = cluster(3, seed);
         let mut dice = Dice::new(seed);
         let mut acknowledged: BTreeMap<NodeId, u64> = BTreeMap::new();
@@ -182,7 +182,7 @@ fn no_acknowledged_write_is_lost() {
 /// Random actions of all kinds, among them disks that lie or are wiped, which no promise survives.
 #[test]
 fn no_fault_stops_the_simulation() {
-    for seed in 1..=40 {
+    for seed in 1..=sample_size(12, 40) {
         let mut lab = cluster(3 + 2 * u8::try_from(seed % 2).expect("it is small"), seed);
         let mut dice = Dice::new(seed);
         for _ in 0..200 {

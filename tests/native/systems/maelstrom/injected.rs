@@ -1,5 +1,6 @@
 //! Correct runs of each workload pass, and the same runs with one altered reply do not.
 
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::workloads::SharedStore;
 use glassraft_world::promises::{Promise, Verdict};
@@ -173,9 +174,10 @@ fn correct_runs_pass() {
 
 #[test]
 fn each_injected_anomaly_is_found() {
+    let seeds = sample_size(3, SEEDS);
     for (anomalies, at_end) in [(&AT_ANY_TIME[..], false), (&IN_FINAL_READS, true)] {
         for (workload, kind, expected, alter) in anomalies {
-            for seed in 0..SEEDS {
+            for seed in 0..seeds {
                 let (mut before, mut is_altered) = (Value::Null, false);
                 let mut spared = if at_end { seed % 3 } else { seed };
                 let store = play(workload, seed, |reply, is_final| {

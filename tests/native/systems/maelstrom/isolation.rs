@@ -1,5 +1,6 @@
 //! The checker of transactions, on generated histories.
 
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::Dice;
 use glassraft_world::ConsistencyModel::{
     self, ReadCommitted, ReadUncommitted, Serializable, SnapshotIsolation, StrictSerializable,
@@ -108,8 +109,9 @@ fn parse(text: &str, at: u64, overlap: bool) -> Vec<Transaction> {
 
 #[test]
 fn correct_histories_pass() {
+    let runs = sample_size(6, 20);
     for model in ConsistencyModel::ALL {
-        for seed in 0..20 {
+        for seed in 0..runs {
             let cluster =
                 History::random(&mut Dice::new(seed), model, seed % 2 == 0, 60).play(model);
             assert_eq!(cluster.broken(), "", "{model:?}, seed {seed}");
@@ -120,10 +122,11 @@ fn correct_histories_pass() {
 
 #[test]
 fn an_injected_anomaly_is_found_exactly_by_the_models_that_forbid_it() {
+    let repetitions = sample_size(1, 3);
     let mut dice = Dice::new(1);
     for (has_lists, own) in [(true, &OF_LISTS[..]), (false, &OF_REGISTERS)] {
         for (name, weakest, text) in OF_BOTH.iter().chain(own) {
-            for model in ConsistencyModel::ALL.repeat(3) {
+            for model in ConsistencyModel::ALL.repeat(repetitions) {
                 let mut history = History::random(&mut dice, model, has_lists, 20);
                 history.all.extend(parse(
                     text,
@@ -149,8 +152,9 @@ fn an_injected_anomaly_is_found_exactly_by_the_models_that_forbid_it() {
 
 #[test]
 fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
+    let runs = sample_size(180, 600);
     let mut counts = [0; 2];
-    for seed in 0..600 {
+    for seed in 0..runs {
         let mut dice = Dice::new(seed);
         let provided = dice.choose(&ConsistencyModel::ALL[1..]);
         let mut history = History::random(&mut dice, provided, seed % 2 == 0, 3 + seed % 5);
@@ -168,7 +172,7 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
         }
     }
     println!("wrong and correct histories: {counts:?}");
-    assert!(counts.iter().all(|count| *count > 500));
+    assert!(counts.iter().all(|count| *count > runs * 5 / 6));
 }
 
 fn play(text: &str) -> super::cluster::Cluster {

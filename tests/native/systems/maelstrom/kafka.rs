@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use serde_json::{Map, Value, json};
 
 use super::cluster::{Cluster, Message};
+use glassraft_sample::sample_size;
 
 /// Keeps all logs on its node. The memory names its mistake, which it makes at the fifth offset.
 fn logs(memory: &mut BTreeMap<String, Value>, message: &Message) -> Vec<(String, Value)> {
@@ -89,7 +90,7 @@ fn right_logs_keep_all_promises() {
 
 #[test]
 fn each_mistake_has_the_name_that_maelstrom_gives_it() {
-    for (mistake, nodes, expected) in [
+    let mistakes = [
         ("", 2, &["inconsistent-offsets"][..]),
         ("overwrites", 1, &["inconsistent-offsets"]),
         ("stores twice", 1, &["duplicate"]),
@@ -97,10 +98,12 @@ fn each_mistake_has_the_name_that_maelstrom_gives_it() {
         ("refuses", 1, &["G1a"]),
         ("counts back", 1, &["nonmonotonic-send", "poll-skip"]),
         ("skips", 1, &["poll-skip"]),
-        ("ignores the offset", 1, &["nonmonotonic-poll"]),
         ("drops the first", 1, &["lost-write"]),
         ("hides the end", 1, &["unseen"]),
-    ] {
+        // The final polls never reach the end, so this takes longer than all the others.
+        ("ignores the offset", 1, &["nonmonotonic-poll"]),
+    ];
+    for (mistake, nodes, expected) in mistakes.into_iter().take(sample_size(9, mistakes.len())) {
         let broken = broken_by(mistake, nodes);
         assert!(broken.starts_with("Ordered Logs: "), "{mistake}: {broken}");
         assert!(

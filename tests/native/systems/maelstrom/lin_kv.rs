@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 
 use glassraft_run::check::explain;
+use glassraft_sample::sample_size;
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::n;
 use glassraft_world::{Action, ProgramAction};
@@ -140,8 +141,9 @@ fn mistakes_before_the_first_successful_write_are_violations() {
 
 #[test]
 fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
+    let runs = sample_size(500, 2_000);
     let mut counts = [0; 2];
-    for seed in 0..2_000 {
+    for seed in 0..runs {
         let (mut dice, mut calls) = (Dice::new(seed), Vec::new());
         for _ in 0..2 + seed % 6 {
             let (seen, old, new, began) = (
@@ -174,7 +176,7 @@ fn the_verdict_on_small_histories_is_that_of_trying_every_order() {
         assert_eq!(play(&calls).is_linearizable(), is_correct, "seed {seed}");
         counts[usize::from(is_correct)] += 1;
     }
-    assert!(counts.iter().all(|count| *count > 500), "{counts:?}");
+    assert!(counts.iter().all(|count| *count > runs / 4), "{counts:?}");
 }
 
 #[test]

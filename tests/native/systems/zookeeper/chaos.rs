@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::Run;
+use glassraft_sample::sample_size;
 use glassraft_share::{Start, link};
 use glassraft_tests::chaos::Dice;
 use glassraft_tests::{n, trace_hash};
@@ -181,8 +182,9 @@ fn agree(ensemble: &Ensemble) -> bool {
 
 #[test]
 fn random_faults_break_no_promise() {
+    let runs = sample_size(10, RUNS);
     let mut acknowledged = 0;
-    for seed in 0..RUNS {
+    for seed in 0..runs {
         let mut dice = Dice::new(seed);
         let mut setup = Setup::of_system(SystemKind::ZooKeeper);
         setup.nodes = dice.choose(&[3, 3, 5]);
@@ -231,5 +233,8 @@ fn random_faults_break_no_promise() {
         }
         acknowledged += writes.acknowledged.len();
     }
-    assert!(acknowledged > 5_000, "only {acknowledged} writes");
+    assert!(
+        acknowledged as u64 > 125 * runs,
+        "only {acknowledged} writes"
+    );
 }

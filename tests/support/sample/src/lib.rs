@@ -5,6 +5,7 @@
 //! scheduled workflow keeps trying new ones. A case that has failed is then given to [`sample_with`].
 
 use std::env;
+use std::fmt::Display;
 use std::hash::{BuildHasher as _, BuildHasherDefault, DefaultHasher};
 use std::io::Write as _;
 use std::sync::LazyLock;
@@ -56,6 +57,16 @@ pub fn sample<T>(count: usize, cases: impl IntoIterator<Item = T>) -> Vec<T> {
     chosen.truncate(count);
     chosen.sort_by_key(|(place, _)| *place);
     chosen.into_iter().map(|(_, case)| case).collect()
+}
+
+/// How many of its generated cases a test checks: the first `usual` ones, or `all` in a full run. Unlike a [`sample`], these
+/// do not depend on the seed, so the test can also assert what they reach together.
+pub fn sample_size<T: Display>(usual: T, all: T) -> T {
+    if is_full() {
+        return all;
+    }
+    report(&format!("checks the first {usual} of {all} cases"));
+    usual
 }
 
 /// The cases in `regular`, which every run checks, followed by a [`sample`] of the others.

@@ -35,7 +35,7 @@ pub fn disturb(run: &mut Run, dice: &mut Dice, events: u64) {
 /// take nearly all of a test's time.
 pub fn disturb_without_long_silence(run: &mut Run, dice: &mut Dice, events: u64) {
     disturb_with(run, dice, events, |stepped| {
-        _ = stepped.step_until(stepped.now() + 1_000_000)
+        _ = stepped.step_until(stepped.now() + 1_000_000);
     });
 }
 

@@ -56,6 +56,8 @@ impl Progress {
         let mut state = self.state();
         match *line {
             Line::Progress(compiled) => state.compiled = compiled,
+            // The page shows the errors only after those jobs have finished.
+            Line::Message(text) if text.contains("waiting for other jobs to finish") => {}
             Line::Message(text) => {
                 let is_error = !state.errors.is_empty()
                     || text.to_lowercase().starts_with("error")

@@ -16,13 +16,13 @@ const WORDS = {
   Stopped: ["The build has stopped", "Run the same command in your terminal again, and the build continues where it left off."],
 };
 
-function show({ phase, step, done, total, errors = "" }) {
+function show({ phase, step, done, total, errors }) {
   const [heading, advice] = WORDS[phase];
   document.title = heading;
   setText("heading", heading);
   setText("advice", advice);
   setText("step", step ? `${step}.` : "");
-  setText("errors", errors);
+  setText("errors", phase === "Failed" ? errors : "");
   setText("count", total ? `${done} of ${total} parts are compiled. The last ones take the longest.` : "");
   element("running").hidden = phase !== "Building";
   if (total) element("bar").value = done / total;

@@ -11,7 +11,7 @@ use glassraft_world::{Action, ActionError, EventId, EventKind};
 
 use super::{Dice, disturb, lively_run, random_run, replay};
 
-/// A run has the same hash after a replay, a jump, single steps and branch switches. These are the
+/// A run has the same hash after a replay, a jump, single steps and branch switches. With `--full`, these are the
 /// 200 runs of `tests/golden/hashes.rs`.
 #[test]
 fn every_way_through_a_run_gives_the_same_hash() {

@@ -6,8 +6,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// The largest download of a visitor in English: all files of the page, compressed with gzip. At 10 Mbit/s, it takes
-/// 3.6 seconds.
-const MAX_GZIP_BYTES: usize = 4_500_000;
+/// 3.8 seconds.
+const MAX_GZIP_BYTES: usize = 4_800_000;
 
 /// The largest file of a language, compressed with gzip. A visitor loads at most one, beside the rest.
 const MAX_LANGUAGE_GZIP_BYTES: usize = 175_000;

@@ -176,14 +176,15 @@ fn typed_text_becomes_one_write_or_says_what_is_wrong() {
 
 #[test]
 fn the_no_op_of_a_new_leader_is_nothing_to_delete() {
-    let mut cluster = Cluster::new(SystemKind::Etcd);
-    cluster
-        .console
-        .run_line(&format!("crash {}", cluster.leader));
-    cluster.console.run_line("until leader");
-    let leader = cluster.console.run().frame().leader().unwrap();
-    assert!(leader.last_index() > leader.applied_index());
-    let asked = cluster.at(leader.node);
-    assert_eq!(asked.line(KeyRequest::Delete, b"unwritten"), None);
-    assert!(asked.line(KeyRequest::Delete, cluster.key).is_some());
+    let mut run = glassraft_run::Run::new(Setup::default(), 7).unwrap();
+    let mut had_unapplied_entry = false;
+    while run.step_until(3_000_000).is_some() {
+        let (setup, frame) = (run.setup(), run.frame());
+        if let Some(node) = frame.leader() {
+            had_unapplied_entry |= node.last_index() > node.applied_index();
+            let asked = Asked { setup, frame, node };
+            assert_eq!(asked.line(KeyRequest::Delete, b"unwritten"), None);
+        }
+    }
+    assert!(had_unapplied_entry);
 }

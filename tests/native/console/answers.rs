@@ -255,8 +255,9 @@ fn a_block_without_an_end_takes_the_later_lines_but_a_sentence_does_not() {
         "false || { echo x",
         "(",
         "(echo x",
-        // This may be code or a sentence, so the note leaves the choice to the user.
+        // These may be code or sentences, so the note leaves the choice to the user.
         "do kill the leader",
+        "if the leader fails\nthen write again",
     ] {
         let script = format!("{start}\netcdctl put k v");
         etcd(&[(&script, "!\nOK"), (&script, "none of the later lines")]);
@@ -267,7 +268,6 @@ fn a_block_without_an_end_takes_the_later_lines_but_a_sentence_does_not() {
         "Wait; do not stop it.",
         "for use in production",
         "case 2: the leader fails",
-        "if the leader fails\nthen write again",
         "(see below",
         "{ \"header\": …",
         "[\n{\n\"a\": 1\n},\n{\n\"a\": 2\n}\n]",

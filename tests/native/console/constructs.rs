@@ -46,6 +46,16 @@ const REFUSED: &[&str] = &[
     "unknown \\\n@",
     "python3 -c \"\n@\n\"",
     "alias f='\n@\n'",
+    "case $s in\ndone) echo a ;;\nfi|esac) ;;\nreset)\n@\n;;\nesac",
+    "case $s\nin if) a ;& (do) b\n@\nesac",
+    "for a in b; do\ns=(done failed\nif)\n@\ndone",
+    "for a in b; do\n'done'\n\\done\necho $(a) done \\\ndone\n@\ndone",
+    "while a; do\n((done << 1))\n[[ a && done ]]\n@\ndone",
+    "if a; then\n}\ndone\n@\nfi",
+    "if a; then\n(exit 1)\necho exit\n@\nfi",
+    "f() {\n@\nreturn 1\n}",
+    "x=$(case a in\na)\n@\nesac)",
+    "x=\"$(cat <<E\nit's \"\n@\nE\n)\"",
     "case x in\nx)\n@;;\nesac",
     "case x in\n(x)\n@\n;;\nesac",
     "if a; then\nb\nelif c; then\nd\nelse\n@\nfi",
@@ -170,6 +180,7 @@ fn symbols_in_a_request_are_text() {
     assert!(run(&mut redis, r"echo 'it\'s'").contains("\"it's\""));
     assert!(run(&mut redis, "rpush braces a && {").contains("(integer) 3"));
     assert!(run(&mut redis, "unknown -e \"a\nSET a 1\n\"\nGET a").contains("(nil)"));
+    assert!(run(&mut redis, "SET note wait; if ready; then go\nPING").contains("PONG"));
     assert!(run(&mut redis, "select 0").contains("\nOK"));
     assert!(run(&mut redis, "function list").contains("has no FUNCTION"));
     assert!(run(&mut redis, "rpush tokens a && (").contains("(integer) 3"));
@@ -254,4 +265,31 @@ fn output_that_leaves_something_open_holds_back_no_command() {
         commands(SystemKind::Redis, "make sure it's up\nSET a 1\nthat's it")[1],
         "SET a 1"
     );
+}
+
+#[test]
+fn nothing_runs_after_a_block_that_might_have_ended_the_script() {
+    for (system, write) in [
+        (SystemKind::Etcd, "etcdctl put k v"),
+        (SystemKind::Redis, "SET k v"),
+    ] {
+        for guard in [
+            "if ! healthy; then\necho no\nexit 1\nfi",
+            "if a; then return; fi",
+            "[ -f x ] || exit 1",
+            "healthy || { warn; exit 1; }",
+            "die() {\nexit 1\n}",
+            "case $1 in\n*) exec other ;;\nesac",
+        ] {
+            let mut console = BlockingConsole::new(Setup::of_system(system), 1).unwrap();
+            assert_eq!(run(&mut console, &format!("{guard}\n{write}\n{write}")), "");
+            let refusal = console.finish().unwrap();
+            assert!(
+                refusal.contains("might have ended")
+                    && refusal.contains("(2 left)")
+                    && !refusal.contains("OK"),
+                "{refusal}"
+            );
+        }
+    }
 }

@@ -31,6 +31,11 @@ pub(crate) enum ShellError {
     TooMany(&'static str, usize),
     /// An arithmetic expression, and what is wrong with it.
     Arithmetic(String, &'static str),
+    /// A refused block has no clear end, or might have ended the script, so this many lines were left.
+    RestLeft {
+        has_end: bool,
+        left: usize,
+    },
     /// A feature of real shells, and what to type instead.
     NotSimulated(String, &'static str),
 }
@@ -70,6 +75,18 @@ impl fmt::Display for ShellError {
             Self::Unexpected(token) => write!(f, "syntax error near unexpected token `{token}'"),
             Self::TooMany(what, limit) => write!(f, "too many {what}; the limit is {limit}"),
             Self::Arithmetic(expression, why) => write!(f, "{expression}: {why}"),
+            Self::RestLeft { has_end, left } => {
+                let why = if *has_end {
+                    "this one might have ended the script"
+                } else {
+                    "the first line seems to begin one that never ends"
+                };
+                write!(
+                    f,
+                    "a loop, a conditional or a group is not simulated; {why}, so none of the later lines was run \
+                     ({left} left). Remove it, or put # before it."
+                )
+            }
             Self::NotSimulated(what, instead) => write!(f, "{what} is not simulated; {instead}"),
         }
     }
@@ -77,7 +94,10 @@ impl fmt::Display for ShellError {
 
 impl From<ShellError> for CommandOutput {
     fn from(error: ShellError) -> Self {
-        let is_missing = matches!(error, ShellError::NotSimulated(..));
+        let is_missing = matches!(
+            error,
+            ShellError::NotSimulated(..) | ShellError::RestLeft { .. }
+        );
         Self::failure(
             format!("bash: {error}"),
             if is_missing { NOT_FOUND } else { 2 },

@@ -1,6 +1,6 @@
 //! Finds the commands that `;`, `&&` and `||` join, and refuses the rest of a shell's grammar before anything runs.
 
-use super::continuation::lacks_end;
+use super::continuation::Continuation;
 use super::error::ShellError;
 use super::lexer::{self, Lexeme, Source};
 
@@ -33,12 +33,8 @@ pub(crate) struct Line {
 impl Line {
     pub(crate) fn parse(typed: &str) -> Result<Self, ShellError> {
         let read = lexer::read(typed);
-        if read.is_err() && lacks_end(typed) {
-            return Err(ShellError::NotSimulated(
-                "a loop, a conditional or a group".to_owned(),
-                "the first line seems to begin one that never ends, so none of the later lines was run. \
-                 Remove that line, or put # before it.",
-            ));
+        if typed.contains('\n') {
+            check_end(typed)?;
         }
         if let Err(ShellError::SeveralLines) = read {
             // They may be a loop, for which there is better advice.
@@ -69,6 +65,23 @@ impl Line {
         });
         texts.collect()
     }
+}
+
+/// Refuses a command that has taken the rest of its text with it, and says how many lines that is.
+fn check_end(typed: &str) -> Result<(), ShellError> {
+    let (mut open, mut lines) = (Continuation::default(), typed.trim_end().lines());
+    let mut left = lines.clone().skip(1).count();
+    let has_end = lines.any(|line| {
+        open.read(line, &|_| true);
+        !(open.is_unclosed() || open.is_joined() || open.ends_with_pipe)
+    });
+    if has_end {
+        left = lines.count();
+    }
+    if left > 0 && open.holds_back_rest() {
+        return Err(ShellError::RestLeft { has_end, left });
+    }
+    Ok(())
 }
 
 pub(super) fn commands(lexemes: Vec<Lexeme>) -> Result<Vec<Command>, ShellError> {
@@ -141,11 +154,7 @@ fn inner_job() -> ShellError {
 }
 
 fn check(lexeme: &Lexeme, is_first: bool) -> Result<(), ShellError> {
-    let word = if is_first && lexeme.quotes.is_empty() {
-        &lexeme.token.text
-    } else {
-        ""
-    };
+    let word = if is_first { lexeme.bare() } else { "" };
     let (what, instead) = match lexeme.token.operator {
         Some('`') => ("substitution with backquotes", "write $(COMMAND) instead"),
         Some('(' | ')') => (

@@ -51,13 +51,22 @@ pub(super) struct Lexeme {
     pub(super) token: Token,
     /// In the order of their places in the token's text.
     pub(super) expansions: Vec<Expansion>,
-    /// The places in the text where quotes begin. They make a word even if they are empty.
+    /// The places in the text where quotes or escapes begin. They make a word even if they are empty.
     pub(super) quotes: Vec<usize>,
     /// Whether it is the text of a here-document.
     pub(super) is_document: bool,
 }
 
 impl Lexeme {
+    /// The text to compare with keywords and operators. Any word with quotes is just a quotation mark.
+    pub(super) fn bare(&self) -> &str {
+        if self.quotes.is_empty() {
+            &self.token.text
+        } else {
+            "\""
+        }
+    }
+
     fn note(&mut self, note: &'static str) {
         let end = self.token.text.len();
         self.expansions.push(Expansion {
@@ -122,13 +131,6 @@ pub(crate) struct HereDocument {
 }
 
 impl HereDocument {
-    /// The document that the text after `<<` asks for.
-    pub(super) fn named_by(text: &str) -> Option<Self> {
-        let mut lexer = Lexer::new(text);
-        lexer.read_delimiter(0).ok()?;
-        lexer.document
-    }
-
     pub(crate) fn is_ended_by(&self, line: &str) -> bool {
         self.strip(line) == self.delimiter
     }
@@ -216,6 +218,33 @@ pub(super) fn read_lines(text: &str) -> Result<Vec<Lexeme>, ShellError> {
     Ok(lexemes)
 }
 
+/// One line of a command that may have more.
+pub(super) struct Fragment {
+    pub(super) lexemes: Vec<Lexeme>,
+    pub(super) documents: Vec<HereDocument>,
+    /// If the line ends within a word, the text that opens the same quotes again before the next line.
+    pub(super) reopening: Option<String>,
+}
+
+/// Reads a line only to find where its command ends, so nothing is refused, and an unquoted `$(` is an ordinary parenthesis.
+pub(super) fn read_fragment(line: &str) -> Fragment {
+    let (mut lexer, mut lexemes) = (Lexer::new(line), Vec::new());
+    lexer.is_fragment = true;
+    let innermost = match lexer.read_line(&mut lexemes) {
+        Err(ShellError::UnclosedQuote('\'')) => Some("'"),
+        Err(ShellError::UnclosedQuote(quote)) if quote == '"' || lexer.nesting == 0 => Some("\""),
+        Err(_) if line.trim_end_matches([' ', '\\']).ends_with("<<") => Some("<<"),
+        Err(ShellError::UnclosedQuote(_) | ShellError::UnfinishedEscape) => Some(""),
+        _ => None,
+    };
+    let outer = "\"".repeat(lexer.nesting.min(1)) + &"$(".repeat(lexer.nesting);
+    Fragment {
+        lexemes,
+        documents: lexer.documents,
+        reopening: innermost.map(|quote| outer + quote),
+    }
+}
+
 /// Whether a line ends with `|`, `||` or `&&`.
 fn awaits_command(lexemes: &[Lexeme]) -> bool {
     let mut operators = lexemes.iter().rev().map(|lexeme| lexeme.token.operator);
@@ -244,7 +273,7 @@ fn is_special(character: char) -> bool {
     }
 }
 
-#[derive(Debug)]
+#[derive(Debug, Default)]
 struct Lexer<'a> {
     /// The text that is not read yet.
     rest: &'a str,
@@ -252,17 +281,17 @@ struct Lexer<'a> {
     position: usize,
     /// How many substitutions are open.
     nesting: usize,
-    /// The here-document that follows the line.
-    document: Option<HereDocument>,
+    /// The here-documents that follow the line.
+    documents: Vec<HereDocument>,
+    /// Whether it reads for [`read_fragment`].
+    is_fragment: bool,
 }
 
 impl<'a> Lexer<'a> {
     fn new(line: &'a str) -> Self {
         Self {
             rest: line,
-            position: 0,
-            nesting: 0,
-            document: None,
+            ..Self::default()
         }
     }
 
@@ -305,7 +334,7 @@ impl<'a> Lexer<'a> {
                     self.next();
                     break;
                 }
-                '\n' if self.document.is_some() && self.nesting == 0 => {
+                '\n' if !self.documents.is_empty() && self.nesting == 0 => {
                     let what = "a command that continues after its here-document".to_owned();
                     return Err(ShellError::NotSimulated(
                         what,
@@ -328,6 +357,7 @@ impl<'a> Lexer<'a> {
                 }
                 // A backslash at the end continues the command on the next line.
                 '\\' if self.take("\\\n") => continue,
+                '<' if self.is_fragment && self.take("<<<") => {}
                 '<' if self.take("<<") => {
                     self.read_delimiter(lexeme.token.place)?;
                     lexeme.is_document = true;
@@ -363,7 +393,7 @@ impl<'a> Lexer<'a> {
             let instead = "use a here-document, as in <<'EOF'";
             return Err(ShellError::NotSimulated("`<<<'".to_owned(), instead));
         }
-        if self.nesting > 0 {
+        if self.nesting > 0 && !self.is_fragment {
             let what = "a here-document inside $(…)".to_owned();
             return Err(ShellError::NotSimulated(
                 what,
@@ -376,23 +406,24 @@ impl<'a> Lexer<'a> {
         let mut word = Lexeme::at(place, false);
         self.read_word(&mut word)?;
         let delimiter = word.token.text;
-        if delimiter.is_empty() {
-            return Err(ShellError::NoDelimiter(place));
+        match (delimiter.is_empty(), self.is_fragment) {
+            (true, true) => {}
+            (true, false) => return Err(ShellError::NoDelimiter(place)),
+            (false, false) if !self.documents.is_empty() => {
+                return Err(ShellError::SecondDocument(place));
+            }
+            (false, _) => self.documents.push(HereDocument {
+                delimiter,
+                is_literal,
+                strip_tabs,
+            }),
         }
-        let first = self.document.replace(HereDocument {
-            delimiter,
-            is_literal,
-            strip_tabs,
-        });
-        match first {
-            Some(_) => Err(ShellError::SecondDocument(place)),
-            None => Ok(()),
-        }
+        Ok(())
     }
 
     /// Reads the here-document of the line. Returns whether it has one.
     fn read_document(&mut self, lexemes: &mut [Lexeme]) -> Result<bool, ShellError> {
-        let Some(document) = self.document.take() else {
+        let Some(document) = self.documents.pop() else {
             return Ok(false);
         };
         let (text, rest) = document.read(self.rest)?;
@@ -423,7 +454,7 @@ impl<'a> Lexer<'a> {
         word.token.text.push_str(&unquoted);
         while let Some(character @ ('\'' | '"' | '\\' | '$')) = self.peek() {
             self.next();
-            if matches!(character, '\'' | '"') {
+            if character != '$' && (character != '\\' || self.peek() != Some('\n')) {
                 word.quotes.push(word.token.text.len());
             }
             match character {
@@ -452,7 +483,9 @@ impl<'a> Lexer<'a> {
     /// Reads what follows a `$`.
     fn read_expansion(&mut self, word: &mut Lexeme, is_quoted: bool) -> Result<(), ShellError> {
         let (written, start) = (self.rest, word.token.text.len());
-        let found = if self.take("((") {
+        let found = if self.is_fragment && !is_quoted && self.nesting == 0 {
+            None
+        } else if self.take("((") {
             Some(self.read_arithmetic()?)
         } else if self.take("(") {
             Some(self.read_commands()?)

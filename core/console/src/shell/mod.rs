@@ -11,6 +11,7 @@
 
 mod advice;
 mod arithmetic;
+mod blocks;
 mod containers;
 mod continuation;
 mod echo;

@@ -7,7 +7,7 @@ use glassraft_base::stdio::displayed;
 use glassraft_run::systems::is_request_name;
 use glassraft_world::SystemKind;
 
-use super::continuation::{Continuation, is_json_member};
+use super::continuation::Continuation;
 use super::prompt::{hides_command, is_commented_command};
 use super::session::is_session_line;
 use super::start::is_command;
@@ -35,13 +35,11 @@ pub(super) struct SampleOutput {
 impl SampleOutput {
     pub(super) fn read(&mut self, system: SystemKind, line: &str) -> Reading {
         let is_typed = looks_typed(system, line);
-        let outer = self
-            .open
-            .take()
-            .filter(|it| !(it.follows_brace && is_json_member(line)));
-        let is_in_body = outer.as_ref().is_some_and(|it| {
-            it.is_in_block() || it.is_in_quote() || it.is_joined() || it.ends_with_pipe
-        });
+        let outer = self.open.take().filter(|it| !it.is_json(line));
+        // A line such as "if so" is no reason to skip a command.
+        let is_in_body = outer
+            .as_ref()
+            .is_some_and(|it| !matches!(it.blocks.awaited[..], ["then" | "do"]) || it.is_joined());
         if is_typed && !is_in_body {
             return Reading::Command;
         }
@@ -51,7 +49,7 @@ impl SampleOutput {
             let has_quoted_body =
                 open.is_in_quote() && (is_in_body || line.ends_with(" \"") || line.ends_with(" '"));
             self.open = (has_quoted_body
-                || open.is_in_construct()
+                || !open.blocks.awaited.is_empty()
                 || open.is_joined()
                 || open.ends_with_pipe)
                 .then_some(open);
@@ -105,6 +103,16 @@ fn begins_block(system: SystemKind, line: &str) -> bool {
         Some(body) => {
             body.starts_with(' ') && (is_command(system, body) || begins_with_request(system, body))
         }
-        None => open.is_code || is_assignment(line) && (open.is_unclosed() || line.contains("$(")),
+        None => {
+            let has_head = match line.trim_start().split_once(' ') {
+                Some(("if" | "while", test)) => {
+                    test.starts_with(['[', '!']) || is_command(system, test)
+                }
+                _ => open.blocks.awaited == ["do"],
+            };
+            has_head
+                || open.blocks.is_code
+                || is_assignment(line) && (open.is_unclosed() || line.contains("$("))
+        }
     }
 }

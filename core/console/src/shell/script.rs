@@ -223,7 +223,11 @@ impl OpenCommand {
         self.awaited
             .read(line, &|text| is_command(self.system, text));
         let open = &self.awaited;
-        if open.is_unclosed() || open.is_joined() || open.ends_with_pipe && self.takes_pipes {
+        if open.is_unclosed()
+            || open.holds_back_rest()
+            || open.is_joined()
+            || open.ends_with_pipe && self.takes_pipes
+        {
             Err(self)
         } else {
             Ok(self.command)
@@ -234,7 +238,7 @@ impl OpenCommand {
     /// takes the rest of the text instead, so that its body never runs.
     fn is_unclosed(&self) -> bool {
         let open = &self.awaited;
-        open.is_unclosed() && !(open.is_code && open.is_in_block())
+        open.is_unclosed() && !open.holds_back_rest()
     }
 
     fn add(&mut self, line: &str) {

@@ -1,7 +1,7 @@
 //! Tells the lines for a client program's session, such as `SET a 1`, from those for the shell.
 
 use glassraft_run::systems::{self, is_request_name};
-use glassraft_world::SystemKind;
+use glassraft_world::{KeyAccess, SystemKind};
 
 use crate::lab;
 
@@ -10,8 +10,9 @@ use super::grammar::refused_keyword;
 use super::start::{is_command, program_name};
 
 /// The requests that are also commands of a real shell.
-const SHARED_NAMES: [&str; 11] = [
-    "command", "echo", "eval", "exec", "ls", "ping", "read", "select", "sort", "stat", "time",
+const SHARED_NAMES: [&str; 12] = [
+    "command", "echo", "eval", "exec", "function", "ls", "ping", "read", "select", "sort", "stat",
+    "time",
 ];
 
 /// Whether a command is for the session that a client program has at each node. A session takes one line at a time, and
@@ -34,27 +35,34 @@ pub(crate) fn is_session_line(system: SystemKind, command: &str) -> bool {
     let mut open = Continuation::default();
     open.read(line, &|text| is_command(system, text));
     let is_request = is_request_name(system, name);
-    // In `echo a<<b`, the symbols are a part of the only argument.
-    let has_shell_syntax = line.split_whitespace().nth(2).is_some()
-        || [" <<", " '", " \""].iter().any(|it| line.contains(it));
-    let may_be_shell =
-        has_shell_syntax && (SHARED_NAMES.contains(&name) || line.starts_with("set -"));
-    if is_request && !may_be_shell {
-        // A value can contain any symbol, so the block must be evident.
-        let may_take_list = system == SystemKind::Redis && !name.eq_ignore_ascii_case("get");
-        let is_joined = line.contains(" && ") || line.contains(" || ");
-        let is_evident = open.has_head || name == "function" || is_joined && !may_take_list;
-        return !(is_evident && open.is_code && open.is_in_block());
+    let words = info
+        .split_line
+        .and_then(|split| split(line).ok())
+        .filter(|_| is_request && !line.ends_with(" \""));
+    let is_shared = SHARED_NAMES.contains(&name) || line.starts_with("set -");
+    let has_one_argument = words.as_ref().is_some_and(|all| all.len() < 3) && !line.contains(" <<");
+    if is_request && (!is_shared || has_one_argument) {
+        // A value can contain any symbol, and a write to Redis can have any number of values.
+        let reads = words.is_some_and(|all| {
+            matches!(
+                (info.operation)(&all[..all.len().min(2)]),
+                Some(KeyAccess::Read(_))
+            )
+        });
+        let may_be_values = system == SystemKind::Redis && !reads && !line.contains("; ");
+        return may_be_values
+            || !(open.blocks.has_plain_body && open.holds_back_rest())
+            || line.split_whitespace().count() < 4;
     }
-    let has_own_quotes = is_request && info.split_line.is_some_and(|split| split(line).is_ok());
     // An apostrophe within a word is more likely to be prose.
-    let has_quote = [" '", " \"", "='", "=\"", "=`", " `"]
-        .iter()
-        .any(|quote| line.ends_with(quote) || !has_own_quotes && line.contains(quote));
-    let is_for_shell = !is_request && (open.is_code || refused_keyword(name).is_some())
-        || open.is_in_construct()
+    let opens_quote = open.is_in_quote()
+        && [" '", " \"", "='", "=\""]
+            .iter()
+            .any(|quote| line.contains(quote));
+    let is_for_shell = !open.blocks.awaited.is_empty()
+        || open.blocks.is_code
         || open.is_joined()
-        || open.is_unclosed() && has_quote
-        || open.ends_with_pipe && !line.starts_with('|');
+        || open.ends_with_pipe && !line.starts_with('|')
+        || words.is_none() && (opens_quote || refused_keyword(name).is_some());
     !is_for_shell
 }

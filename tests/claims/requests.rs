@@ -33,6 +33,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (4, "partition n1 n2 | rest", "No side has a quorum"),
     (5, "partition n1 n2 | rest; put a; play; n3$ put b; play; heal", "a is lost | b is committed | deletes a | n1 and n2 discarded it"),
     (5, "kill n3 n4 n5; put a; play; restart n3", "at least one more | undecided | a is committed | never told"),
+    (5, "n2$ put a; message from n2 duplicate", "TCP discarded the duplicate of n2 | a is committed"),
     (5, "put a; entry drop", "again what had been dropped"),
     (5, "transfer n3", "hand over | n3 leads"),
     (5, "kill n5; play; etcdctl del /shelf/4 &; play; restart n5", "four of five | deletion | brought n5 up to date"),

@@ -92,6 +92,13 @@ pub enum Change {
     OwnMachine,
     /// Consul reads durations as Go does, answers `status/peers`, and says which paths it does not model.
     ConsulPathsAndDurations,
+    /// A leader of etcd counts only heartbeats that it has sent after a read arrived, and needs them unless it is itself the
+    /// only voter.
+    FreshConfirmations,
+    /// If the network duplicates a request that a member of etcd has forwarded, only the first copy to arrive is handled.
+    ForwardedOnce,
+    /// No rejection makes a leader of etcd lower nextIndex to matchIndex or below.
+    NextIndexAboveMatch,
 }
 
 impl Change {
@@ -126,13 +133,16 @@ impl Change {
             Self::LeaderlessCalls | Self::OwnMachine | Self::ConsulPathsAndDurations => {
                 Behaviour(11)
             }
+            Self::FreshConfirmations | Self::ForwardedOnce | Self::NextIndexAboveMatch => {
+                Behaviour(12)
+            }
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(11);
+    pub const PRESENT: Self = Self(12);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

@@ -13,9 +13,8 @@ pub enum ReadMode {
     /// It confirms its leadership with a majority (thesis §6.4).
     #[default]
     ReadIndex,
-    /// It relies on its clock: no other node can win an election before an election timeout has
-    /// passed since a majority heard from the leader (thesis §6.4.1). Stale reads are possible
-    /// where clock rates differ. Needs `check_quorum`.
+    /// It answers by itself until CheckQuorum deposes it. Unlike the lease of the thesis (§6.4.1), this one has no
+    /// deadline, so reads can be stale even with exact clocks. Needs `check_quorum`.
     Lease,
 }
 

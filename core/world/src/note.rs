@@ -20,6 +20,8 @@ pub enum Note {
     Waiting(RaftMessage),
     /// The node has rejected an append, because its log does not match.
     Rejected(NodeId),
+    /// TCP has discarded the message of this event at its receiver, because another copy had arrived before.
+    Discarded,
     /// A leader's progress has changed.
     Progress {
         leader: NodeId,

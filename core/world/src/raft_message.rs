@@ -50,6 +50,11 @@ impl super::Message for Message {
         })
     }
 
+    /// A forwarded request would take effect twice. Raft's own messages may be repeated, so a class can watch it cope.
+    fn is_delivered_once(&self) -> bool {
+        matches!(self.get_msg_type(), MessageType::MsgPropose | LEASE_REQUEST)
+    }
+
     fn size(&self) -> u64 {
         self.encoded_len() as u64
     }

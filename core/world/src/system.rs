@@ -82,6 +82,12 @@ pub trait Message: Clone + Default + Debug {
         0
     }
 
+    /// Whether the system relies on TCP to deliver this message at most once. Of its copies, only the first to arrive
+    /// reaches the receiver's program.
+    fn is_delivered_once(&self) -> bool {
+        false
+    }
+
     /// What the machine of a program that does not run answers.
     fn refusal(&self) -> Option<Self> {
         None

@@ -5,7 +5,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    Action, Event, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
+    Action, Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
 };
 
 use super::reach::{can_win, is_stuck, leader, leads, reached, talks};
@@ -396,6 +396,23 @@ pub(super) const CLAIMS: &[Claim] = &[
             "{node} handled {node}'s delayed {text} like any other.",
         ],
         holds: |moment, args| has_ended(moment, [args.node(1), args.node(0)], true),
+    },
+    Claim {
+        says: &[
+            "TCP discarded the duplicate of {node}'s {text} before Raft could see it, so {node} received the request only once.",
+        ],
+        holds: |moment, args| {
+            [(moment.id, moment.event)]
+                .into_iter()
+                .chain(moment.earlier())
+                .any(|(id, event)| {
+                    let next = moment.run.trace().get(EventId(id.0 + 1));
+                    matches!(event.kind, EventKind::Delivered { packet, .. }
+                    if matches!(packet.kind, MessageKind::Proposal | MessageKind::LeaseRequest)
+                        && (packet.from, packet.to) == (args.node(0), args.node(2)))
+                        && next.is_none_or(|later| later.cause() != Some(id))
+                })
+        },
     },
     Claim {
         says: &["{node}'s {text} to {node} is still being held."],

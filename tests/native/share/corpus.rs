@@ -7,7 +7,7 @@
 //! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
-//! `first/` to `tenth/` are the corpora of behaviours 1 to 10. They never change.
+//! `first/` to `eleventh/` are the corpora of behaviours 1 to 11. They never change.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -32,8 +32,9 @@ const AFTER_US: u64 = 5_000_000;
 const FOREIGN: [&str; 2] = ["by-hand", "first-session"];
 
 /// The folders of behaviours that are still simulated.
-const EXACT: [(&str, Behaviour); 9] = [
+const EXACT: [(&str, Behaviour); 10] = [
     ("", Behaviour::PRESENT),
+    ("eleventh", Behaviour(11)),
     ("tenth", Behaviour(10)),
     ("ninth", Behaviour(9)),
     ("eighth", Behaviour(8)),

@@ -168,3 +168,6 @@ snapshot = Statt der schon verworfenen Einträge hat er einen Snapshot gesendet.
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = { CAPITAL($entries) } sind committet, weil eine Mehrheit sie gespeichert hat.
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = TCP hat { $message } noch vor Raft verworfen, sodass { $to } die Anfrage nur einmal erhielt.

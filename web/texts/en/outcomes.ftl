@@ -59,6 +59,7 @@ delayed = { $from }'s delayed { $kind }
 acknowledgement = acknowledgement
 vote = vote
 message-lost = { CAPITAL($message) } never reached { $to }.
+message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
 message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
 message-handled = { $to } handled { $message } like any other.

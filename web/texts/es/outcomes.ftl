@@ -168,3 +168,6 @@ snapshot = Envió un snapshot en lugar de las entradas que ya había descartado.
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = Se han confirmado { $entries }, porque una mayoría guardó las entradas.
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = TCP descartó { $message } antes de que llegara a Raft, así que { $to } recibió la petición una sola vez.

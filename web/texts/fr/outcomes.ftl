@@ -168,3 +168,6 @@ snapshot = Il a envoyé un snapshot à la place des entrées qu’il avait suppr
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = Le cluster a validé { $entries }, car une majorité a stocké ces entrées.
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = TCP a écarté { $message } avant que Raft ne le voie, donc { $to } n’a reçu la requête qu’une fois.

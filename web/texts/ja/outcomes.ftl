@@ -168,3 +168,6 @@ snapshot = 破棄済みのエントリの代わりに、スナップショット
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = 過半数が保存したので、{ $entries }はコミットされました。
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = Raftに届く前にTCPが{ $message }を破棄したため、{ $to }はリクエストを1回だけ受け取りました。

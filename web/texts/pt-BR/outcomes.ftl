@@ -168,3 +168,6 @@ snapshot = Ele enviou um snapshot no lugar das entradas que já havia descartado
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = O cluster efetivou { $entries }, pois uma maioria gravou as entradas.
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = O TCP descartou { $message } antes que o Raft a visse, então { $to } recebeu a requisição só uma vez.

@@ -168,3 +168,6 @@ snapshot = 领导者发送了快照，以代替已丢弃的条目。
 
 # all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
 all-committed = 多数节点已存储，因此 { $entries } 已提交。
+
+# message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
+message-discarded = TCP 在 Raft 看到之前就丢弃了 { $message }，所以 { $to } 只收到一次请求。

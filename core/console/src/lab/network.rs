@@ -185,7 +185,8 @@ pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
         return hold_next(args);
     }
     let event = "the number of an event that sent a message (see `messages')";
-    let messages = if args.take("from") {
+    let is_by_sender = args.take("from");
+    let mut messages: Vec<EventId> = if is_by_sender {
         let sender = args.node()?;
         let flights = args.frame().in_flight.iter();
         let own = flights.filter(|flight| flight.packet.from == sender);
@@ -206,6 +207,21 @@ pub(crate) fn message(args: &mut Arguments<'_>) -> LabResult {
         other => return Err(LabError::invalid(other, expected)),
     };
     args.end()?;
+    if is_by_sender {
+        let in_flight = &args.frame().in_flight;
+        let is_held = |sent| {
+            in_flight
+                .get(sent)
+                .is_some_and(|flight| flight.arrives_at.is_none())
+        };
+        messages.retain(|sent| match fault {
+            MessageFault::Deliver | MessageFault::Drop => true,
+            MessageFault::Release => is_held(*sent),
+            MessageFault::Hold | MessageFault::Delay(_) | MessageFault::Duplicate => {
+                !is_held(*sent)
+            }
+        });
+    }
     let change = |sent| Action::Message { sent, fault };
     Ok(LabCommand::act(messages.into_iter().map(change)))
 }

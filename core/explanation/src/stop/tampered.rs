@@ -22,6 +22,8 @@ pub struct Tampered {
 pub enum Effect {
     /// It never arrives.
     Lost,
+    /// TCP discards it, because another copy of the same request has arrived.
+    Discarded,
     /// It changes no role, vote, log or count.
     Nothing,
     /// The same for a vote or an acknowledgement whose sender the receiver has already counted.
@@ -52,7 +54,8 @@ impl Tampered {
                 Some(Action::Message { .. })
             )
         };
-        let is_copy = flight.is_copy && is_by_user();
+        // Of two copies, the later one is the duplicate, whichever was sent first.
+        let is_copy = flight.is_copy && is_by_user() || is_discarded(event);
         (is_copy || flight.is_delayed || flight.arrives_at.is_none()).then(|| Self {
             packet,
             is_copy,
@@ -61,11 +64,21 @@ impl Tampered {
     }
 }
 
+fn is_discarded(event: &Event) -> bool {
+    event
+        .notes()
+        .iter()
+        .any(|note| matches!(note, Note::Discarded))
+}
+
 fn effect(trace: &Trace, event: &Event, packet: &Packet, before: &Frame) -> Effect {
     let (EventKind::Delivered { .. }, Some(receiver)) = (&event.kind, before.node(packet.to))
     else {
         return Effect::Lost;
     };
+    if is_discarded(event) {
+        return Effect::Discarded;
+    }
     let mut after = before.clone();
     after.apply(event);
     let is_change = |later: &Event| {

@@ -162,8 +162,14 @@ fn ends_message_step(trace: &Trace, id: EventId) -> bool {
     if trace.get(next).is_some() && trace.trigger(next) == trigger {
         return false;
     }
-    let mut step = trace.since(trigger).take_while(|(each, _)| *each <= id);
-    step.any(|(each, event)| is_new_message(trace, each, event))
+    // The messages that a resumed node handles are steps of their own, between the events of its resumption.
+    let earlier = (trigger.0..=id.0).rev().map(EventId);
+    let mut step = earlier.take_while(|each| trace.trigger(*each) == trigger);
+    step.any(|each| {
+        trace
+            .get(each)
+            .is_some_and(|event| is_new_message(trace, each, event))
+    })
 }
 
 /// Whether a message arrives, is lost, or is sent. Responses count when they arrive.

@@ -71,8 +71,7 @@ impl<S: System> World<S> {
             MessageFault::Drop => environment.lose_message(slot, LossReason::Dropped),
             MessageFault::Duplicate => {
                 if let Some(mut copy) = environment.network.copy(slot) {
-                    let transmission = Transmission::undisturbed(message.arrives_at);
-                    environment.send_message(message.packet, &transmission, &mut copy);
+                    environment.send_copy(slot, message.packet, message.arrives_at, &mut copy);
                 }
             }
             MessageFault::Delay(us) => {

@@ -3,9 +3,10 @@
 use crate::environment::Environment;
 use crate::nodes::Node as _;
 use crate::simulation::{System, World};
-use crate::{EventId, EventKind, LossReason, Message as _, Packet, Parts, Slot};
-use glassraft_base::{Micros, NodeId};
+use crate::{EventId, EventKind, LossReason, Message as _, Note, Packet, Parts, Slot};
+use glassraft_base::{Change, Micros, NodeId};
 
+use super::in_flight::Copies;
 use super::{InFlight, Transmission, TransmissionOutcome};
 
 impl<S: System> World<S> {
@@ -77,7 +78,7 @@ impl<S: System> World<S> {
         let Some((in_flight, mut message)) = environment.network.remove(slot) else {
             return;
         };
-        let (sent, packet) = (in_flight.sent, in_flight.packet);
+        let (sent, packet, copies) = (in_flight.sent, in_flight.packet, in_flight.copies);
         if let Some(measured) = &mut environment.measurements {
             let link = (packet.from, packet.to);
             *measured.received_bytes.entry(link).or_default() += message.size();
@@ -87,7 +88,15 @@ impl<S: System> World<S> {
             &message,
             EventKind::Delivered { sent, packet, slot },
         );
-        member.deliver(packet.from, &mut message, &mut environment.host(to));
+        if let Copies::UnderWay(original) = copies {
+            environment.network.mark_copies_delivered(original);
+        }
+        if copies == Copies::Delivered {
+            environment.host(to).note(Note::Discarded);
+            environment.end_raft_step(to);
+        } else {
+            member.deliver(packet.from, &mut message, &mut environment.host(to));
+        }
         environment.network.recycle(message);
     }
 
@@ -140,11 +149,27 @@ impl<S: Parts> Environment<S> {
         let bytes = message.size();
         let transmission = self.network.links.send(self.now, &packet, bytes, false);
         let copy = transmission.copy_arrives_at.map(|at| (at, message.clone()));
+        let original = self.network.next_slot();
         let sent = self.send_message(packet, &transmission, message);
         if let Some((arrives_at, mut copy)) = copy {
             let cause = self.cause.replace(sent);
-            self.send_message(packet, &Transmission::undisturbed(arrives_at), &mut copy);
+            self.send_copy(original, packet, arrives_at, &mut copy);
             self.cause = cause;
+        }
+    }
+
+    /// Sends a duplicate of the message in the slot `original`.
+    pub(crate) fn send_copy(
+        &mut self,
+        original: Slot,
+        packet: Packet,
+        arrives_at: Micros,
+        copy: &mut S::Message,
+    ) {
+        let slot = self.network.next_slot();
+        self.send_message(packet, &Transmission::undisturbed(arrives_at), copy);
+        if self.behaviour.has(Change::ForwardedOnce) {
+            self.network.track_copy(original, slot);
         }
     }
 

@@ -31,6 +31,18 @@ pub(crate) struct InFlight {
     /// The time at which the message arrives or is lost, [`HELD`] or [`ARRIVED`]. An arrival
     /// that the queue holds for another time is obsolete.
     ends_at: Micros,
+    pub(crate) copies: Copies,
+}
+
+/// What is known about the copies of a message that is [delivered once](Message::is_delivered_once).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Copies {
+    /// There are none, or they do not matter.
+    Untracked,
+    /// None of them has arrived. They share the event that sent the original.
+    UnderWay(EventId),
+    /// One of them has arrived, so the others will be discarded.
+    Delivered,
 }
 
 impl InFlight {
@@ -45,6 +57,7 @@ impl InFlight {
             packet,
             arrives_at,
             ends_at,
+            copies: Copies::Untracked,
         }
     }
 
@@ -55,6 +68,7 @@ impl InFlight {
             packet,
             arrives_at,
             ends_at: arrives_at,
+            copies: Copies::Untracked,
         }
     }
 
@@ -266,6 +280,31 @@ impl<M: Message> Network<M> {
     pub(crate) fn copy(&self, slot: Slot) -> Option<M> {
         let message = self.slots.get(slot as usize)?.message.as_deref();
         message.cloned()
+    }
+
+    /// Records that the messages in two slots are copies, unless one of them was lost as it was sent.
+    pub(crate) fn track_copy(&mut self, original: Slot, copy: Slot) {
+        let both = self
+            .slots
+            .get_disjoint_mut([original as usize, copy as usize]);
+        if let Ok([first, second]) = both
+            && first.message.as_deref().is_some_and(M::is_delivered_once)
+        {
+            if first.in_flight.copies == Copies::Untracked {
+                first.in_flight.copies = Copies::UnderWay(first.in_flight.sent);
+            }
+            second.in_flight.copies = first.in_flight.copies;
+        }
+    }
+
+    /// Records that one of the copies of the message that this event sent has arrived.
+    #[cold]
+    pub(crate) fn mark_copies_delivered(&mut self, original: EventId) {
+        for slot in &mut self.slots {
+            if slot.in_flight.copies == Copies::UnderWay(original) {
+                slot.in_flight.copies = Copies::Delivered;
+            }
+        }
     }
 
     /// Removes a message and frees its slot.

@@ -339,11 +339,16 @@ fn a_lease_is_not_revoked_before_its_time() {
     history.assert_only_violation(Promise::LeaseLifetime, event);
 }
 
-/// Raft tolerates messages that arrive twice, but a proposal that a follower forwards is appended
-/// twice then. (etcd sends its messages over TCP, where that does not happen.)
+/// Up to behaviour 11, a duplicated proposal was appended twice.
 #[test]
-fn a_proposal_that_arrives_twice_takes_effect_twice() {
-    let mut lab = Lab::with_leader(3, 4);
+fn a_write_that_takes_effect_twice_is_not_linearizable() {
+    let setup = glassraft_world::Setup {
+        nodes: 3,
+        behaviour: glassraft_base::Behaviour(11),
+        ..Default::default()
+    };
+    let mut lab = Lab::with_setup(setup, 4);
+    lab.run_for(5_000_000);
     let leader = lab.leader();
     let follower = (1..=3)
         .map(n)

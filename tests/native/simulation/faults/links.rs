@@ -2,8 +2,8 @@
 
 use glassraft_tests::{Lab, n, put};
 use glassraft_world::{
-    EventId, EventKind, Latency, LatencyShape, LinkChange, LossReason, MessageFault, MessageKind,
-    Setup,
+    Action, EventId, EventKind, Latency, LatencyShape, LinkChange, LossReason, MessageFault,
+    MessageKind, Setup,
 };
 
 use super::{
@@ -89,18 +89,36 @@ fn duplicate_messages_are_applied_once() {
 /// Raft does not recognize duplicate proposals (thesis §6.3). etcd relies on TCP, which does not
 /// duplicate messages.
 #[test]
-fn a_duplicate_of_a_forwarded_proposal_is_applied_twice() {
-    let mut lab = Lab::with_leader(3, 5);
-    let node = lab.follower();
-    let id = lab.request(node, put("a", "1"));
-    let proposal = wait_for_message(&mut lab, "the proposal", |packet| {
-        packet.kind == MessageKind::Proposal
-    });
-    change_message(&mut lab, proposal.sent, MessageFault::Duplicate);
-    assert!(lab.outcome(id).is_ok());
-    lab.run_for(1_000_000);
-    let frame = lab.run.frame();
-    assert!(frame.nodes.iter().all(|other| other.revision == 3));
+fn a_forwarded_proposal_takes_effect_once_whichever_copy_arrives() {
+    use MessageFault::{Delay, Deliver, Drop, Duplicate, Hold};
+    for fate in [Duplicate, Drop, Deliver, Hold, Delay(500_000)] {
+        for is_paused in [false, true] {
+            let mut lab = Lab::with_leader(3, 5);
+            let node = lab.leader();
+            let follower = lab.follower();
+            let id = lab.request(follower, put("a", "1"));
+            let proposal = wait_for_message(&mut lab, "the proposal", |packet| {
+                packet.kind == MessageKind::Proposal
+            });
+            if is_paused {
+                lab.act(Action::Pause { node });
+            }
+            change_message(&mut lab, proposal.sent, Duplicate);
+            change_message(&mut lab, proposal.sent, fate);
+            lab.run_for(200_000);
+            lab.type_line(n(1), &format!("resume {node}"));
+            assert!(lab.outcome(id).is_ok(), "{fate:?}");
+            lab.run_for(1_000_000);
+            assert!(
+                lab.run
+                    .frame()
+                    .nodes
+                    .iter()
+                    .all(|other| other.revision == 2),
+                "{fate:?}"
+            );
+        }
+    }
 }
 
 #[test]

@@ -30,6 +30,7 @@ pub(super) fn tampered(
     };
     match effect {
         Effect::Lost => phrase!(outcomes::MessageLost, message, to),
+        Effect::Discarded => phrase!(outcomes::MessageDiscarded, message, to),
         Effect::Nothing => phrase!(outcomes::MessageIdle, message, to),
         Effect::AlreadyCounted => phrase!(outcomes::MessageCounted, message, to),
         Effect::Usual => phrase!(outcomes::MessageHandled, message, to),

@@ -1,7 +1,7 @@
 //! A running node: the raft crate, the catalog and the service for clients (etcd's `EtcdServer`).
 //!
-//! Begin with `node_loop.rs`, which drives Raft, and which every input passes. `raft_node.rs` is the only
-//! file that touches the fields of the raft crate. Most other files have the methods of [`Server`] for one
+//! Begin with `node_loop.rs`, which drives Raft, and which every input passes. `raft_node/` is the only
+//! module that touches the fields of the raft crate. Most other files have the methods of [`Server`] for one
 //! subject, and `state/` has what the server remembers about it.
 
 mod apply;

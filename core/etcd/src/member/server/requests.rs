@@ -18,6 +18,7 @@ use glassraft_catalog::{hash_password, request_cost_bytes};
 use glassraft_world::NodeEvent;
 
 use super::Server;
+use super::raft_node::batch_of;
 use super::state::open_requests::{IncomingRequest, Proposal, Waiter};
 
 impl Server {
@@ -244,8 +245,7 @@ impl Server {
     /// now.
     pub(super) fn serve_reads(&mut self, read_states: &[ReadState], host: &mut Host<'_>) {
         for state in read_states {
-            if let Ok(context) = state.request_ctx[..].try_into() {
-                let context = u64::from_be_bytes(context);
+            if let Some(context) = batch_of(state) {
                 self.requests.confirm_reads(context, state.index);
                 self.cluster.on_read_index(context, state.index);
             }

@@ -1,6 +1,6 @@
 //! The raft crate's node, with access to its log (etcd's `raftNode`, `etcdserver/raft.go`).
 //!
-//! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
+//! No other module of this crate touches the fields of the raft crate, so this is the one to check when that
 //! crate is updated, along with the helper [`campaign_as_only_voter`] that etcd and Consul share.
 //!
 //! The node's loop goes through `RawNode::ready`, because bypassing it would gain only a few per cent in
@@ -13,6 +13,8 @@
 //! `core/raft/src/adjusted/`, `core/raft/src/changes/levers.rs`, and
 //! `election.rs` and `copy.rs` in `core/world/src/raft_log/`.
 
+mod reads;
+
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -21,14 +23,13 @@ use raft::{Config, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 
 use crate::member::identity::Identity;
 use crate::member::snapshot::{Log, SnapshotState};
-use glassraft_base::{BrokenRule, Change, NodeId, Role, TimerKind};
+use glassraft_base::{Behaviour, BrokenRule, Change, NodeId, Role, TimerKind};
 use glassraft_world::raft_log::{
     Entries, EntryPool, OwnSnapshot, blank_of, campaign_as_only_voter, copy_raft,
 };
-use glassraft_world::{Note, PeerProgress, ProgressState};
+use glassraft_world::{PeerProgress, ProgressState};
 
-/// The maximum number of read index requests that a new leader keeps. It drops others, and their senders repeat them.
-const MAX_EARLY_READS: usize = 1_000;
+pub(super) use reads::batch_of;
 
 pub(crate) struct RaftNode {
     raw: RawNode<Log>,
@@ -40,9 +41,11 @@ pub(crate) struct RaftNode {
     timeout_chosen_in: Option<u64>,
     /// A term and its election timeout in ticks.
     election_timeout: (u64, usize),
-    keeps_early_reads: bool,
-    /// See [`Self::keep_early_read`]; at most [`MAX_EARLY_READS`].
+    behaviour: Behaviour,
+    /// The ReadIndex requests that wait until this leader has committed an entry of its term.
     early_reads: Vec<Message>,
+    /// The number of heartbeat rounds that this node has begun for reads.
+    read_rounds: u64,
 }
 
 /// What becomes durable with a write of the log.
@@ -120,7 +123,8 @@ impl RaftNode {
             timeout_chosen_in: None,
             writes: VecDeque::new(),
             election_timeout: (term, identity.election_timeout_ticks(term)),
-            keeps_early_reads: identity.behaviour.has(Change::KeptReads),
+            behaviour: identity.behaviour,
+            read_rounds: 0,
             early_reads: Vec::new(),
             raw,
         }
@@ -319,74 +323,6 @@ impl RaftNode {
         }
     }
 
-    /// Requests the index for a batch of reads. The raft crate returns `context` with the response.
-    pub(super) fn read_index(&mut self, context: u64) {
-        let entry = Entry {
-            data: context.to_be_bytes().to_vec().into(),
-            ..Entry::default()
-        };
-        let mut read = Message {
-            entries: vec![entry],
-            ..Message::default()
-        };
-        read.set_msg_type(MessageType::MsgReadIndex);
-        if !self.keep_early_read(&mut read) {
-            let _dropped = self.raw.step(read);
-        }
-    }
-
-    /// The note for a heartbeat reply that is about to count towards the majority for a read.
-    pub(super) fn confirmation(&self, reply: &Message) -> Option<Note> {
-        let raft = &self.raw.raft;
-        if reply.context.is_empty() || reply.term != raft.term {
-            return None;
-        }
-        raft.prs().get(reply.from)?;
-        let read = raft.read_only.pending_read_index.get(&reply.context[..])?;
-        if read.acks.contains(&reply.from) {
-            return None;
-        }
-        let mut earlier = Vec::from_iter(read.acks.iter().copied());
-        earlier.sort_by_key(|id| (*id != raft.id, *id));
-        Some(Note::Confirmed {
-            reader: NodeId::from_raft(read.req.from).or(NodeId::from_raft(raft.id))?,
-            by: earlier
-                .into_iter()
-                .chain([reply.from])
-                .filter_map(NodeId::from_raft)
-                .collect(),
-        })
-    }
-
-    /// Keeps a request for a read index that came before the leader had committed an entry of its term: until then it
-    /// does not know what is committed. The raft crate would drop it; etcd's raft keeps it, too
-    /// (`raft.go`, `pendingReadIndexMessages`). Returns whether it was such a request.
-    pub(super) fn keep_early_read(&mut self, message: &mut Message) -> bool {
-        let is_early = self.keeps_early_reads && self.is_early_leader();
-        if is_early && self.early_reads.len() < MAX_EARLY_READS {
-            self.early_reads.push(std::mem::take(message));
-        }
-        is_early
-    }
-
-    fn is_early_leader(&self) -> bool {
-        self.is_leader() && !self.raw.raft.commit_to_current_term()
-    }
-
-    /// Handles the kept requests, once the leader can answer them. A node that no longer leads drops them, and their
-    /// senders ask again.
-    #[inline]
-    pub(super) fn answer_early_reads(&mut self) {
-        if self.early_reads.is_empty() || self.is_early_leader() {
-            return;
-        }
-        for read in std::mem::take(&mut self.early_reads) {
-            if self.is_leader() {
-                let _dropped = self.raw.step(read);
-            }
-        }
-    }
-
     /// Replaces the election timeout that the raft crate has drawn from the thread's random
     /// numbers, so that it is a function of (seed, node, term). Must run after every call of the
     /// crate.
@@ -434,9 +370,50 @@ impl RaftNode {
 
     /// Steps the raft crate with a message, which is moved out of `message`.
     pub(super) fn step(&mut self, message: &mut Message) {
-        // The crate drops the responses of nodes that are not members, and a forwarded proposal while there is
-        // no leader, as etcd does.
-        let _dropped = self.raw.step(std::mem::take(message));
+        let message = std::mem::take(message);
+        if message.get_msg_type() == MessageType::MsgReadIndex {
+            self.step_read(message);
+        } else if self.backs_up_too_far(&message) {
+            self.probe_after_match(message.from);
+        } else {
+            // The crate drops the responses of nodes that are not members, and a forwarded proposal while there is
+            // no leader, as etcd does.
+            let _dropped = self.raw.step(message);
+        }
+    }
+
+    /// Whether a late rejection would make the crate lower nextIndex to an entry that the follower has since acknowledged.
+    /// The crate has been corrected after version 0.7.0 (tikv/raft-rs#557).
+    fn backs_up_too_far(&self, reply: &Message) -> bool {
+        let raft = &self.raw.raft;
+        let is_rejection = reply.reject && reply.get_msg_type() == MessageType::MsgAppendResponse;
+        if !is_rejection || !self.is_leader() || reply.term != raft.term {
+            return false;
+        }
+        let hint = match reply.log_term {
+            0 => reply.reject_hint,
+            term => {
+                raft.raft_log
+                    .find_conflict_by_term(reply.reject_hint, term)
+                    .0
+            }
+        };
+        self.behaviour.has(Change::NextIndexAboveMatch)
+            && raft.prs().get(reply.from).is_some_and(|progress| {
+                progress.state != raft::ProgressState::Replicate
+                    && progress.next_idx == reply.index + 1
+                    && reply.index.min(hint + 1) <= progress.matched
+            })
+    }
+
+    /// Sends a follower the entries after the last one that it has acknowledged.
+    fn probe_after_match(&mut self, follower: u64) {
+        if let Some(progress) = self.raw.raft.mut_prs().get_mut(follower) {
+            progress.recent_active = true;
+            progress.next_idx = progress.matched + 1;
+            progress.resume();
+            self.raw.raft.send_append(follower);
+        }
     }
 
     pub(super) fn has_ready(&self) -> bool {

@@ -1,6 +1,6 @@
 //! The promises of Consul.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId, Role, text};
@@ -25,6 +25,8 @@ pub struct ConsulChecker {
     newest: State,
     /// The keys whose holders were invalidated, and when their lock delay ends.
     delayed: BTreeMap<Rc<str>, Micros>,
+    /// The live sessions whose clients have asked to release a lock, each with its key.
+    releasing: BTreeSet<(String, String)>,
 }
 
 impl Checker for ConsulChecker {
@@ -44,6 +46,16 @@ impl Checker for ConsulChecker {
                 if let Some(first) = self.leaders.other(term, node, *node, report.event) {
                     report.two_leaders(*term, first, *node);
                 }
+            }
+            NodeEvent::Appended { entries } => {
+                let unlocks = entries.iter().filter_map(|entry| {
+                    entry
+                        .as_command()?
+                        .strip_prefix("unlock ")?
+                        .rsplit_once(' ')
+                });
+                self.releasing
+                    .extend(unlocks.map(|(key, session)| (session.to_owned(), key.to_owned())));
             }
             NodeEvent::Updated(contents) => {
                 if let Some(contents) = LazyContents::<ConsulContents>::unlisted(contents) {
@@ -115,8 +127,18 @@ impl ConsulChecker {
         for session in ended {
             let free_at = now + session.lock_delay_ms() * 1_000;
             let held = self.newest.keys.held_by(&session.id).into_iter();
-            self.delayed.extend(held.map(|(key, _)| (key, free_at)));
+            // Entries that are applied together can release a lock before they end its session, which causes no delay.
+            let is_batch = state.index > self.newest.index + 1;
+            let lost = held.filter(|(key, _)| {
+                !is_batch
+                    || !self
+                        .releasing
+                        .contains(&(session.id.to_string(), key.to_string()))
+            });
+            self.delayed.extend(lost.map(|(key, _)| (key, free_at)));
         }
+        self.releasing
+            .retain(|(session, _)| state.sessions.contains_key(session.as_str()));
         self.delayed.retain(|_, free_at| *free_at > now);
         self.newest = state.clone();
     }

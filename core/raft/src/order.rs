@@ -9,7 +9,7 @@ use std::fmt;
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_logs::{Table, TableError};
-use glassraft_world::{Action, ORDER_PROGRAM};
+use glassraft_world::{Action, ActionClass, Fault, ORDER_PROGRAM, OutsideFault};
 
 use crate::deferral::Deferral;
 use crate::row::LoadedNode;
@@ -129,6 +129,31 @@ impl Order {
     #[must_use]
     pub fn hold(to: NodeId, copies: u64) -> Self {
         Self::Hold { to, copies }
+    }
+
+    /// What the order means for Raft's guarantees.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn class(&self) -> ActionClass {
+        use ActionClass::{NoFault, OutsideModel, Tolerated};
+        match self {
+            Self::Hand { .. } => OutsideModel(OutsideFault::ForgedMessage),
+            Self::Stand { .. } => Tolerated(Fault::ForcedElection),
+            Self::Hold { .. } => Tolerated(Fault::HeldMessage),
+            Self::CrashInSnapshot => Tolerated(Fault::CrashInSnapshot),
+            Self::Timeouts(_) => Tolerated(Fault::ChangedTimeout),
+            Self::Reconfigure(_) | Self::AddMember(_) | Self::RemoveMember(_) => {
+                Tolerated(Fault::MembershipChange)
+            }
+            Self::Load(_)
+            | Self::Members(_)
+            | Self::Set(_)
+            | Self::Defer(_)
+            | Self::Propose { .. }
+            | Self::ProposeRival
+            | Self::Replicate { .. }
+            | Self::Snapshot(_) => NoFault,
+        }
     }
 
     /// The order to start from a table, with its unknown logs filled in and its defaults resolved.

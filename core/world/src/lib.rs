@@ -81,6 +81,7 @@ pub use clients::{
     ProgramEvent, Topology, Workload,
 };
 pub use event::{Event, EventKind, LossReason, StreamEvent};
+pub use faults::model::{ActionClass, Fault, OutsideFault};
 pub use ids::{EventId, Slot};
 pub use measurements::Measurements;
 pub use new_cluster::{NewCluster, founded_cluster};

@@ -237,7 +237,7 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
     let is_cut = |from, to| frame.links.get(from, to).cut;
     let is_reached = !is_cut(leader.node, node.node) && !is_cut(node.node, leader.node);
     let term = |of: &NodeFrame, at| of.entry(at).map(LogEntry::term);
-    let differs = (node.commit + 1..=index).any(|at| {
+    let differs = ((node.commit + 1).max(node.first_index)..=index).any(|at| {
         let newer = term(leader, at);
         newer.is_some() && newer != term(node, at)
     });

@@ -6,7 +6,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_run::NodeState;
 use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, EventKind, LossReason, MessageFault, MessageKind,
-    NewCluster,
+    NewCluster, NodeEvent, ProgramEvent, TimeoutRange,
 };
 
 use crate::claims::claim::{Args, Claim};
@@ -95,8 +95,54 @@ pub(super) const CLAIMS: &[Claim] = &[
             let node = moment.shown.node(args.node(0));
             let timer = node.and_then(|node| node.election_timer);
             let tick_us = moment.run.setup().options.tick_us;
-            timer.is_none_or(|timer| timer.duration().abs_diff(args.number(1) * tick_us) <= tick_us)
+            // The ticks since the timer last restarted count, too.
+            let mut before = moment
+                .earlier()
+                .filter(|(_, event)| event.at < moment.event.at);
+            let restart = before.find(|(_, event)| matches!(event.kind, EventKind::Node { node: at, event: NodeEvent::TimerReset { .. } } if at == args.node(0)));
+            timer.is_none_or(|timer| {
+                let mut starts = restart
+                    .iter()
+                    .map(|(_, event)| event.at)
+                    .chain([timer.reset_at]);
+                starts
+                    .any(|at| (timer.expires_at - at).abs_diff(args.number(1) * tick_us) <= tick_us)
+            })
         },
+    },
+    Claim {
+        says: &["All election timeouts are back to normal."],
+        holds: |moment, _| {
+            moment
+                .action()
+                .and_then(TimeoutRange::of)
+                .is_some_and(|order| (order.node, order.range) == (None, None))
+        },
+    },
+    Claim {
+        says: &["From now on, {node} picks its election timeout between {text} and {text}."],
+        holds: |moment, args| {
+            let order = moment.action().and_then(TimeoutRange::of);
+            order
+                .and_then(|it| it.node.zip(it.range))
+                .is_some_and(|(node, range)| {
+                    node == args.node(0)
+                        && is_time(args.text(1), range.min_us)
+                        && is_time(args.text(2), range.max_us)
+                })
+        },
+    },
+    Claim {
+        says: &["{node} will use the new settings the next time it starts."],
+        holds: |moment, args| moment.node(args.node(0)).next_options.is_some(),
+    },
+    Claim {
+        says: &["A client at {node} is paused."],
+        holds: |moment, args| matches!(moment.event.kind, EventKind::Program { node, event: ProgramEvent::Paused, .. } if node == args.node(0)),
+    },
+    Claim {
+        says: &["The client at {node} resumes."],
+        holds: |moment, args| matches!(moment.event.kind, EventKind::Program { node, event: ProgramEvent::Resumed, .. } if node == args.node(0)),
     },
     Claim {
         says: &["{node} has free disk space again."],
@@ -374,6 +420,13 @@ fn lost(moment: &Moment<'_>, ends: [NodeId; 2], said: &str) -> Option<MessageKin
                 is_new,
             )
         }
+        LossReason::ReceiverDown => (
+            &[
+                "lost because the receiver is down",
+                "lost because the recipient's desk is closed",
+            ],
+            moment.shown.nodes[packet.to.index()].role().is_none(),
+        ),
         LossReason::Chance => (&["lost in transit"], true),
         LossReason::Dropped => (&["dropped"], true),
         LossReason::NetworkFull => (

@@ -148,10 +148,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["{node} appends a no-op entry."],
         holds: |moment, args| {
-            moment
-                .node(args.node(0))
-                .entry(first_appended(moment))
-                .is_some_and(|entry| matches!(Subject::of_entry(entry), Subject::Empty(_)))
+            // A full disk can halt the node, and so lose the entry, within the same stop.
+            stop(moment).any(|event| matches!(&event.kind, EventKind::Node { node, event: NodeEvent::Appended { entries } }
+                if *node == args.node(0) && matches!(Subject::of_entry(&entries[0]), Subject::Empty(_))))
         },
     },
     Claim {

@@ -306,17 +306,20 @@ fn the_past_reads_as_it_did_at_the_time() {
     }
 }
 
-/// In this run, n2's acknowledgement commits entry 3, which removes n2 itself, so n3 forgets it within the same step.
+/// The follower's acknowledgement commits the entry that removes it, so the leader forgets it within the same step.
 #[test]
 fn a_member_counts_towards_its_own_removal() {
-    let recording = soak(28, SoakOptions::of_system(SystemKind::Etcd, 5_000)).recording;
-    let run = Run::replay(&recording).unwrap();
-    let frame = run.frame_after(326).unwrap();
-    assert_eq!(frame.node(n(3)).unwrap().commit, 3);
-    let mut stories = Stories::new(&run);
-    stories.read(&run, frame.events);
+    let (mut lab, leader) = settled(2);
+    let follower = lab.follower();
+    lab.type_line(leader, &format!("reconfigure {leader}"));
+    lab.until("the commit", |frame| frame.max_commit() == 2);
+    assert_eq!(lab.run.frame().progress(leader, follower), None);
+    let mut frames = (1..).map_while(|events| lab.run.frame_after(events).ok());
+    let frame = &frames.find(|it| it.max_commit() == 2).unwrap();
+    let mut stories = Stories::new(&lab.run);
+    stories.read(&lab.run, frame.events);
     let recent = stories.recent(frame.events);
-    assert_eq!(acknowledged(&recent, &frame, n(3), 3), [n(3), n(2)]);
+    assert_eq!(acknowledged(&recent, frame, leader, 2), [leader, follower]);
 }
 
 /// The panel holds a story for its reading time, although a busy cluster has begun the next one.

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::Role;
 use glassraft_lessons::scene::Scene;
-use glassraft_run::check::RunObserver;
+use glassraft_run::check::{RunObserver, classify};
 use glassraft_run::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
 use glassraft_run::{Recording, Replay, ReplayTarget, Run, systems};
 use glassraft_sample::sample_size;
@@ -12,7 +12,7 @@ use glassraft_tests::chaos::{self, XorShift};
 use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
-    Action, DiskChange, EventId, EventKind, Exercise, LinkChange, MessageFault, NodeEvent, Setup,
+    Action, ActionClass, DiskChange, EventId, EventKind, Exercise, Fault, NodeEvent, Setup,
     SystemKind,
 };
 
@@ -56,6 +56,66 @@ fn every_system_keeps_its_promises() {
             assert_eq!(anomalies == 0, is_promised, "{name}");
         }
     }
+}
+
+#[test]
+fn random_runs_draw_every_tolerated_fault_and_no_other() {
+    use Fault::*;
+    let without_own_raft = [
+        CrashInSnapshot,
+        EarlyMessage,
+        DuplicatedMessage,
+        DelayedMessage,
+        HeldMessage,
+        ForcedElection,
+        ChangedTimeout,
+        LeadershipTransfer,
+        MembershipChange,
+        ChangedOptions,
+    ];
+    for (system, left_out) in [
+        (SystemKind::Etcd, vec![CrashInSnapshot]),
+        (SystemKind::Raft, vec![LeadershipTransfer, ChangedOptions]),
+        (SystemKind::Redis, without_own_raft.to_vec()),
+        (SystemKind::ZooKeeper, without_own_raft.to_vec()),
+        (
+            SystemKind::Consul,
+            [&without_own_raft[..], &[ClockJump]].concat(),
+        ),
+    ] {
+        let mut missing = Fault::ALL.to_vec();
+        missing.retain(|fault| !left_out.contains(fault));
+        for seed in 0..40 {
+            for recorded in soak_system(seed, options(system)).recording.actions {
+                match classify(system, &recorded.action) {
+                    ActionClass::Tolerated(drawn) => missing.retain(|fault| *fault != drawn),
+                    ActionClass::OutsideModel(fault) => {
+                        panic!("{system:?}, seed {seed}: {fault:?}")
+                    }
+                    ActionClass::NoFault => {}
+                }
+            }
+            if missing.is_empty() {
+                break;
+            }
+        }
+        assert_eq!(missing, [], "{system:?}");
+    }
+}
+
+/// In this run, a paused client's connection breaks between two requests for watchers.
+#[test]
+fn a_response_that_waited_for_a_paused_client_is_not_judged_by_a_later_request() {
+    assert_eq!(soak_system(501_229, options(SystemKind::Etcd)).broken, None);
+}
+
+/// In this run, a new leader applies the release of a lock together with the end of its session.
+#[test]
+fn a_released_lock_has_no_lock_delay() {
+    assert_eq!(
+        soak_system(501_143, options(SystemKind::Consul)).broken,
+        None
+    );
 }
 
 fn options(system: SystemKind) -> SoakOptions {
@@ -205,7 +265,6 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
     };
     let mut run = Run::new(setup, seed).expect("the setup is valid");
     let mut observer = RunObserver::new();
-    let messages_may_arrive_twice = seed % 2 == 1;
     if disks == Disks::Lying {
         // Every disk lies, until a random fault changes that.
         for node in (1..=nodes).map(n) {
@@ -234,9 +293,6 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
         if is_lying_disk && disks != Disks::Lying {
             continue;
         }
-        if !messages_may_arrive_twice && duplicates_messages(&action) {
-            continue;
-        }
         if disks == Disks::Wiped && matches!(action, Action::Restart { .. }) && random.roll(3) == 0
         {
             let _refused = run.act(Action::Wipe { node });
@@ -247,8 +303,7 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
         let advanced = observer.advance(&mut run, until);
         assert_eq!(advanced, Ok(()), "seed {seed}");
         for (promise, verdict) in observer.verdicts() {
-            let is_excused = disks != Disks::Honest
-                || promise == Promise::Linearizability && messages_may_arrive_twice;
+            let is_excused = disks != Disks::Honest;
             if let (Verdict::Violated { at, evidence, .. }, false) = (verdict, is_excused) {
                 let name = promise.name();
                 panic!(
@@ -259,21 +314,6 @@ fn soak(seed: u64, disks: Disks) -> RunObserver {
         }
     }
     observer
-}
-
-/// Whether the action can duplicate a proposal on its way to the leader. Raft tolerates that, but
-/// the write takes effect twice.
-fn duplicates_messages(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Message {
-            fault: MessageFault::Duplicate,
-            ..
-        } | Action::Link {
-            change: LinkChange::Duplicate(1..),
-            ..
-        }
-    )
 }
 
 #[test]

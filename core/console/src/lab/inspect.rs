@@ -257,7 +257,11 @@ fn promises(run: &Run, observer: &RunObserver) -> String {
         kept if kept == all => format!("promises: all {all} kept{checked}\n"),
         kept => format!("promises: {}; {kept} kept{checked}\n", others.join(", ")),
     };
-    promises + &not_promised
+    let faults = observer
+        .first_violation()
+        .and_then(|(_, at)| observer.outside_faults.describe(at));
+    let outside = faults.map_or_else(String::new, |text| format!("outside the model: {text}\n"));
+    promises + &not_promised + &outside
 }
 
 /// `log NODE [COUNT]`: the last entries of a log.

@@ -158,12 +158,12 @@ impl Checker for EtcdChecker {
                 let led_since = cluster.led_since();
                 cluster.leases.observe_stream(event, now, led_since);
             }
+            EventKind::Program { id, event, .. } => self.watches.observe_client(*id, event),
             EventKind::Rerouted { .. }
             | EventKind::Sent { .. }
             | EventKind::Delivered { .. }
             | EventKind::Lost { .. }
-            | EventKind::Responded { .. }
-            | EventKind::Program { .. } => {}
+            | EventKind::Responded { .. } => {}
         }
     }
 

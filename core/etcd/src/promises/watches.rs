@@ -7,15 +7,15 @@
 //! A watcher is judged from the response that creates it to the end of its connection. The client
 //! then creates it again, with the revision after the last one that it has received, and it is judged from there.
 
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::etcd_api::{
     ALL_WATCHERS, Event, EventType, FilterType, KeyRange, KeyValue, StreamRequest, StreamResponse,
     Version, WatchCreateRequest, WatchRequestUnion, WatchResponse,
 };
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::StreamEvent;
 use glassraft_world::promises::{Promise, Reporter};
+use glassraft_world::{ProgramEvent, StreamEvent};
 
 use super::revisions::RevisionLog;
 
@@ -43,9 +43,20 @@ struct Stream {
 #[derive(Clone, Debug, Default)]
 pub(super) struct WatchChecker {
     streams: BTreeMap<RequestId, Stream>,
+    /// The streams whose clients are paused. These may yet read responses from a connection that has since broken, which
+    /// must not be taken for responses to later requests.
+    paused: BTreeSet<RequestId>,
 }
 
 impl WatchChecker {
+    pub(super) fn observe_client(&mut self, id: RequestId, event: &ProgramEvent) {
+        if *event == ProgramEvent::Paused {
+            self.paused.insert(id);
+        } else {
+            self.paused.remove(&id);
+        }
+    }
+
     pub(super) fn observe(
         &mut self,
         id: RequestId,
@@ -59,6 +70,7 @@ impl WatchChecker {
             StreamEvent::Opened(request) | StreamEvent::Sent(request) => {
                 if let StreamRequest::Watch(request) = &**request
                     && let Some(WatchRequestUnion::Create(create)) = &request.request
+                    && !self.paused.contains(&id)
                 {
                     let stream = self.streams.entry(id).or_default();
                     stream.requested.push((now, create.clone()));
@@ -82,7 +94,11 @@ impl WatchChecker {
                     report.violation(Promise::ReliableWatch, evidence);
                 }
             }
-            StreamEvent::Broke(_) | StreamEvent::Closed(_) => {
+            StreamEvent::Broke(_) => {
+                self.streams.remove(&id);
+            }
+            StreamEvent::Closed(_) => {
+                self.paused.remove(&id);
                 self.streams.remove(&id);
             }
         }

@@ -40,7 +40,9 @@ pub(super) fn narrate_append(
     at: Micros,
 ) -> Option<Sentence> {
     if first.index() <= was.last_index() {
-        let replaced = last_written(was, first.index(), was.last_index())?;
+        // ZooKeeper reports a truncation by repeating the last entry that it keeps.
+        let kept = u64::from(was.entry(first.index()) == Some(first));
+        let replaced = last_written(was, first.index() + kept, was.last_index())?;
         return Some(Sentence::TruncatedLog {
             node: is.node,
             subject: Subject::of_entry(replaced),

@@ -7,8 +7,8 @@ use glassraft_run::{Frame, NodeFrame};
 
 use super::difference::{first_conflict, first_difference};
 
-/// A changed rule can let two logs agree again after a conflict, so this many of their last entries are compared one by one.
-const MAX_COMPARED: u64 = 16;
+/// Redis or a changed rule can let two logs agree again after a conflict, so this many of their last entries are compared one by one.
+const MAX_COMPARED: u64 = 64;
 
 /// The rows of all logs, which together cover every index from 1 to the end of the longest log.
 #[derive(Clone, Debug)]

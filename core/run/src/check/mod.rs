@@ -15,6 +15,7 @@ mod explanation;
 mod history;
 mod linearizability;
 mod observer;
+mod outside_faults;
 mod programs;
 pub mod spread;
 
@@ -30,3 +31,4 @@ pub use linearizability::{
     Pair, Step, smallest_conflict,
 };
 pub use observer::{MissedEvents, RunObserver};
+pub use outside_faults::{OutsideFaults, classify};

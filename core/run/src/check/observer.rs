@@ -14,6 +14,7 @@ use glassraft_world::{Event, EventId, EventKind, SystemKind};
 use super::chronicle::Chronicle;
 use super::history::ClientHistory;
 use super::linearizability::{ClientChecker, Linearizability};
+use super::outside_faults::OutsideFaults;
 use super::programs::{Observed, ProgramOperations};
 
 /// The checks of one run, from its first event on.
@@ -29,6 +30,9 @@ pub struct RunObserver {
     /// What conditions count.
     #[doc(hidden)]
     pub chronicle: Chronicle,
+    /// The faults that the guarantees do not cover.
+    #[doc(hidden)]
+    pub outside_faults: OutsideFaults,
     /// The operations of the clients.
     pub history: ClientHistory,
     /// Whether these are linearizable.
@@ -76,6 +80,7 @@ impl RunObserver {
             checker: systems::checker(system),
             programs: ProgramOperations::default(),
             chronicle: Chronicle::default(),
+            outside_faults: OutsideFaults::default(),
             history: ClientHistory::default(),
             linearizability: ClientChecker::default(),
             seen: 0,
@@ -228,6 +233,9 @@ impl RunObserver {
             return;
         }
         self.seen = id.0 + 1;
+        if self.outside_faults.observe(self.system, id, event) {
+            self.verdicts.outside_faults = self.outside_faults.describe(id);
+        }
         self.chronicle.observe(self.system, id, event);
         let mut report = Reporter {
             event: id,

@@ -129,6 +129,13 @@ impl ProgramOperations {
                     unknown: outcome == Outcome::Unknown,
                 }
             }
+            // The request of a client that was killed may or may not take effect.
+            ProgramEvent::Ended(_) => EventKind::Responded {
+                id: self.open.remove(program)?.0,
+                node: *node,
+                result: Rc::new(Err(Error::ConnectionClosed)),
+                unknown: true,
+            },
             _ => return None,
         };
         let event = Event::new(event.at, event.cause(), kind);

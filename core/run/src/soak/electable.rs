@@ -31,6 +31,13 @@ pub(super) fn has_electable_node(run: &Run, connected: &[NodeId]) -> bool {
         .filter_map(|node| run.frame().node(*node).map(AsRef::as_ref))
         .filter(|node| matches!(node.state, NodeState::Up(_)))
         .collect();
+    if run.setup().system_kind() == SystemKind::Raft {
+        // Each node uses the latest configuration in its own log (§6).
+        let runs = |node| running.iter().any(|other| other.node == node);
+        return running
+            .iter()
+            .all(|node| is_quorum(&node.configuration, runs));
+    }
     if run.setup().system_kind() != SystemKind::Etcd {
         return 2 * running.len() > run.setup().nodes.into();
     }

@@ -11,23 +11,40 @@ use glassraft_base::etcd_api::{
     MemberAddRequest, MemberPromoteRequest, MemberRemoveRequest, Request, member_id, peer_url,
 };
 use glassraft_base::{MAX_NODES, NodeId};
-use glassraft_world::Action;
+use glassraft_raft::Order;
+use glassraft_world::{Action, SystemKind};
+
+use super::requests::ask;
 
 /// The maximum number of members that a cluster gets by requests.
 const MAX_MEMBERS: u8 = 7;
 
-/// One change, or two at once: the second is requested while the first is pending. `ask` sends a request.
-pub(super) fn random_membership(
-    random: &mut Pcg32,
-    run: &Run,
-    ask: impl Fn(Request) -> Action,
-) -> Vec<Action> {
+/// One change, or in etcd two at once: the second is requested while the first is pending. Requests go to `node`.
+pub(super) fn random_membership(random: &mut Pcg32, run: &Run, node: NodeId) -> Vec<Action> {
     let Some(leader) = run.frame().leader() else {
         return Vec::new();
     };
+    match run.setup().system_kind() {
+        SystemKind::Etcd => {}
+        SystemKind::Raft => return vec![random_order(random, run, leader, node).at(leader.node)],
+        _ => return Vec::new(),
+    }
+    let ask = |request| ask(node, request);
     let changes =
-        (0..random.gen_range(1..=2)).flat_map(|_| random_change(random, run, leader, &ask));
+        (0..random.gen_range(1..=2)).flat_map(|_| random_change(random, run, leader, ask));
     changes.collect()
+}
+
+/// A change in the paper's Raft: of any number of nodes by joint consensus, or of this one alone.
+fn random_order(random: &mut Pcg32, run: &Run, leader: &NodeFrame, node: NodeId) -> Order {
+    if random.gen_ratio(1, 2) {
+        let all = NodeId::first(run.setup().nodes);
+        Order::Reconfigure(all.filter(|_| random.gen_ratio(4, 5)).collect())
+    } else if leader.configuration.is_voter(node) {
+        Order::RemoveMember(node)
+    } else {
+        Order::AddMember(node)
+    }
 }
 
 fn random_change(

@@ -6,9 +6,9 @@
 //!
 //! # What a run consists of
 //! - **A cluster** of one to seven voters, with random latencies and options, and clients that read and write.
-//! - **Disturbances** at random times (`actions.rs`): crashes of some and of all nodes, pauses, partitions,
-//!   slow, lossy and reordering links, lost and late messages, slow and full disks, clocks that drift and jump,
-//!   new leaders. Others end these faults, so that clients get answers.
+//! - **Disturbances** at random times (`actions.rs`): every [`Fault`](glassraft_world::Fault) (`faults.rs`), requests of
+//!   further clients (`requests.rs`), and the ends of faults (`repairs.rs`), so that clients get answers.
+//! - **Absences** (`absence.rs`), after which a node receives old messages and a read.
 //! - **Other members** (`members.rs`): the cluster shrinks to one voter and grows again, with learners, through
 //!   joint consensus, and with a change while another is pending. New machines take the place of removed ones.
 //! - **Strikes.** Some nodes crash or are cut off right after their role, vote or configuration has changed. Their disk
@@ -17,16 +17,19 @@
 //! With all of them, every promise must be kept. [`check_recovery`] then checks that a majority makes progress once they stop.
 //!
 //! # What is left out
-//! Faults that Raft does not tolerate: disks that lie or are wiped, and proposals that arrive twice. So are
-//! lease reads, which trust the clocks.
+//! The faults outside a system's model, which [`OutsideFault`](glassraft_world::OutsideFault) lists with their reasons.
 //!
 //! A cluster that removes members can lose its majority, and then stands still. That breaks no promise.
 
+mod absence;
 mod actions;
 mod electable;
 mod fault_plan;
+mod faults;
 mod members;
 mod recovery;
+mod repairs;
+mod requests;
 mod shrink;
 
 use std::collections::BTreeMap;
@@ -34,7 +37,7 @@ use std::collections::BTreeMap;
 use rand::Rng as _;
 use rand_pcg::Pcg32;
 
-use crate::check::{Linearizability, RunObserver};
+use crate::check::{Linearizability, RunObserver, classify};
 use crate::{Recording, Run};
 use glassraft_base::etcd_api::StreamResponse;
 use glassraft_base::{BrokenRule, BrokenRules, Micros, NodeId, NodeOptions, Role};
@@ -42,13 +45,16 @@ use glassraft_raft::{Order, RuleChange, RuleChanges, Setting};
 use glassraft_redis::Process;
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
-    Action, DiskSetup, DurationRange, Event, EventId, EventKind, Latency, LatencyShape,
-    NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, SystemKind, Workload,
+    Action, ActionClass, DiskSetup, DurationRange, Event, EventId, EventKind, Latency,
+    LatencyShape, NetworkSetup, NodeEvent, Setup, StreamEvent, SystemId, SystemKind, Workload,
 };
 
-use actions::{random_actions, strike};
+use absence::Absence;
+use actions::random_actions;
 pub use fault_plan::{AWAIT_END, FINISH, FaultClass, FaultPlan, PlanOptions, PlannedFault};
+use faults::strike;
 pub use recovery::{RecoveryReport, Standstill, check_recovery};
+use requests::start_program;
 pub use shrink::shrink;
 
 /// The stream of random numbers for a soak. The run itself has other streams.
@@ -62,6 +68,9 @@ const STEP_US: Micros = 5_000;
 
 /// On average, one in this many of these changes is followed by a strike.
 const CHANGES_PER_STRIKE: u32 = 20;
+
+/// On average, one in this many disturbances is an [`Absence`].
+const DISTURBANCES_PER_ABSENCE: u32 = 50;
 
 /// The size of a soak.
 #[derive(Clone, Copy, Debug)]
@@ -187,30 +196,7 @@ pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) 
     for action in preparations(system, judged.run.setup().nodes, &mut random) {
         judged.run.act(action).expect("the node is up");
     }
-    let mut disturbances = BTreeMap::new();
-    let mut next_at = random.gen_range(0..MAX_PAUSE_US);
-    while judged.run.trace().len() < options.events && judged.observer.first_violation().is_none() {
-        let step_end = judged.run.now() + STEP_US;
-        let changed = judged.advance(step_end.min(next_at));
-        let (kind, actions) = if let Some(node) = changed
-            && random.gen_range(0..CHANGES_PER_STRIKE) == 0
-        {
-            judged.advance(judged.run.now() + random_delay(&mut random));
-            strike(&mut random, judged.run.frame(), node)
-        } else if judged.run.now() >= next_at {
-            next_at = judged.run.now() + random.gen_range(0..MAX_PAUSE_US);
-            random_actions(&mut random, system, &judged.run)
-        } else {
-            continue;
-        };
-        // An action that is impossible at this moment is refused.
-        let done = actions
-            .into_iter()
-            .filter(|action| judged.run.act(action.clone()).is_ok());
-        if done.count() > 0 {
-            *disturbances.entry(kind).or_insert(0) += 1;
-        }
-    }
+    let disturbances = judged.disturb(&mut random, options.events);
     let JudgedRun { run, observer, .. } = &judged;
     SoakReport {
         events: run.trace().len(),
@@ -236,6 +222,55 @@ struct JudgedRun {
 }
 
 impl JudgedRun {
+    /// Disturbs the run until it has this many events, or a promise is broken. Returns the number of disturbances of each kind.
+    fn disturb(&mut self, random: &mut Pcg32, events: u64) -> BTreeMap<&'static str, u64> {
+        let mut disturbances = BTreeMap::new();
+        let mut next_at = random.gen_range(0..MAX_PAUSE_US);
+        let mut absence: Option<Absence> = None;
+        while self.run.trace().len() < events && self.observer.first_violation().is_none() {
+            let changed = self.advance((self.run.now() + STEP_US).min(next_at));
+            if let Some(ongoing) = &mut absence {
+                self.act(ongoing.proceed(random, &self.run));
+            }
+            let (kind, actions) = if let Some(ended) = absence.take_if(|it| it.is_over(&self.run)) {
+                ("absences", ended.end(random, &self.run))
+            } else if let Some(node) = changed
+                && random.gen_ratio(1, CHANGES_PER_STRIKE)
+            {
+                self.advance(self.run.now() + random_delay(random));
+                ("strikes", strike(random, self.run.frame(), node))
+            } else if self.run.now() >= next_at {
+                next_at = self.run.now() + random.gen_range(0..MAX_PAUSE_US);
+                if absence.is_none() && random.gen_ratio(1, DISTURBANCES_PER_ABSENCE) {
+                    absence = Some(Absence::random(random, &self.run));
+                }
+                // Repairs would cut most absences short.
+                if absence.is_some() && random.gen_ratio(4, 5) {
+                    continue;
+                }
+                random_actions(random, &self.run)
+            } else {
+                continue;
+            };
+            if self.act(actions) > 0 {
+                *disturbances.entry(kind).or_insert(0) += 1;
+            }
+        }
+        // The last actions may have had effects at once.
+        self.advance(self.run.now());
+        disturbances
+    }
+
+    /// Takes those of the actions that are possible at this moment and within the system's model, and counts them.
+    fn act(&mut self, mut actions: Vec<Action>) -> usize {
+        let system = self.run.setup().system_kind();
+        actions.retain(|action| !matches!(classify(system, action), ActionClass::OutsideModel(_)));
+        actions
+            .into_iter()
+            .filter_map(|action| self.run.act(action).ok())
+            .count()
+    }
+
     /// Advances to the time `at`. Returns the last node whose role, vote or configuration has changed.
     fn advance(&mut self, at: Micros) -> Option<NodeId> {
         let first = EventId(self.run.trace().len());
@@ -354,6 +389,7 @@ fn preparations(system: SystemKind, nodes: u8, random: &mut Pcg32) -> Vec<Action
         let settings = [
             Setting::NoOp(random.gen_range(0..2) == 0),
             Setting::FastBackUp(random.gen_range(0..2) == 0),
+            Setting::ReadIndex(random.gen_range(0..2) == 0),
             Setting::MaxEntries((random.gen_range(0..4) == 0).then_some(1)),
         ];
         return settings.map(|setting| Order::Set(setting).action()).into();
@@ -365,10 +401,7 @@ fn preparations(system: SystemKind, nodes: u8, random: &mut Pcg32) -> Vec<Action
         let port = Process::Sentinel.port(node);
         let words =
             format!("redis-cli -p {port} SENTINEL SET mymaster down-after-milliseconds 500");
-        Action::StartProgram {
-            node,
-            words: words.split(' ').map(str::to_owned).collect(),
-        }
+        start_program(node, &words)
     });
     actions.collect()
 }

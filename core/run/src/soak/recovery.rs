@@ -13,13 +13,13 @@ use rand_pcg::Pcg32;
 use crate::{Frame, NodeState, Recording, Replay, ReplayTarget, Run};
 use glassraft_base::etcd_api::{PutRequest, Request};
 use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
-use glassraft_world::{
-    Action, ClockChange, DiskChange, EventId, EventKind, MessageFault, NodeEvent, SystemKind,
-    Workload,
-};
+use glassraft_world::{Action, EventId, EventKind, NodeEvent, SystemKind, Workload};
 
-use super::actions::repair_links;
 use super::electable::{has_electable_node, is_quorum};
+use super::repairs::{
+    release_messages, repair_clocks, repair_disks, repair_links, repair_options, resume_nodes,
+};
+use super::requests::start_program;
 
 /// The stream of random numbers for the choice of moments and majorities.
 const RANDOM_STREAM: u64 = 0x50a5;
@@ -145,13 +145,13 @@ fn moments(run: &Run, random: &mut Pcg32) -> Vec<(EventId, NodeId)> {
 
 /// Ends the faults, and waits for a write: first in a bare majority, which has the `needed` node, then among all members.
 fn recover(run: &mut Run, needed: Option<NodeId>, random: &mut Pcg32) -> Outcome {
-    let majority = bare_majority(run.frame(), needed, random);
+    let majority = bare_majority(run, needed, random);
     for action in repairs(run) {
         let _refused = run.act(action);
     }
     match await_write(run, &majority) {
         Outcome::Excused => {
-            let all = members(run.frame());
+            let all = members(run);
             await_write(run, &all)
         }
         outcome => outcome,
@@ -164,7 +164,8 @@ fn newest_configuration(frame: &Frame) -> &Configuration {
     &newest.expect("a cluster has nodes").configuration
 }
 
-fn members(frame: &Frame) -> Vec<NodeId> {
+fn members(run: &Run) -> Vec<NodeId> {
+    let frame = run.frame();
     let configuration = newest_configuration(frame);
     let present = frame
         .nodes
@@ -172,13 +173,18 @@ fn members(frame: &Frame) -> Vec<NodeId> {
         .filter(|node| node.state != NodeState::Removed);
     present
         .map(|node| node.node)
-        .filter(|node| configuration.is_voter(*node) || configuration.learners.contains(node))
+        // In the paper's Raft, a node may act on a configuration that no other has heard of.
+        .filter(|node| {
+            run.setup().system_kind() == SystemKind::Raft
+                || configuration.is_voter(*node)
+                || configuration.learners.contains(node)
+        })
         .collect()
 }
 
 /// Leaves out members for as long as the others are a majority.
-fn bare_majority(frame: &Frame, needed: Option<NodeId>, random: &mut Pcg32) -> Vec<NodeId> {
-    let mut kept = members(frame);
+fn bare_majority(run: &Run, needed: Option<NodeId>, random: &mut Pcg32) -> Vec<NodeId> {
+    let (frame, mut kept) = (run.frame(), members(run));
     let mut order = kept.clone();
     order.shuffle(random);
     let leader = frame.leader().filter(|_| random.gen_range(0..4) > 0);
@@ -195,35 +201,17 @@ fn bare_majority(frame: &Frame, needed: Option<NodeId>, random: &mut Pcg32) -> V
 /// The actions that stop the workload, and end all faults except crashes. Those about removed nodes are refused.
 fn repairs(run: &Run) -> Vec<Action> {
     let frame = run.frame();
-    let mut actions = repair_links(frame);
-    actions.push(Action::Workload {
-        workload: Workload::default(),
-    });
-    for message in frame.in_flight.by_age() {
-        if message.arrives_at.is_none() {
-            actions.push(Action::Message {
-                sent: message.sent,
-                fault: MessageFault::Release,
-            });
-        }
-    }
-    for shown in &frame.nodes {
-        let (node, machine) = (shown.node, &shown.machine);
-        let disk = |change| Action::Disk { node, change };
-        let needed = [
-            machine.disk_full.then(|| disk(DiskChange::Full(false))),
-            machine
-                .sync_latency
-                .map(|_| disk(DiskChange::Sync(run.setup().disk.sync))),
-            (machine.clock_ppm != 0).then_some(Action::Clock {
-                node,
-                change: ClockChange::Rate(0),
-            }),
-            matches!(shown.state, NodeState::Paused(_)).then_some(Action::Resume { node }),
-        ];
-        actions.extend(needed.into_iter().flatten());
-    }
-    actions
+    let workload = Workload::default();
+    [
+        repair_links(frame),
+        vec![Action::Workload { workload }],
+        release_messages(frame),
+        repair_disks(run),
+        repair_clocks(frame),
+        resume_nodes(frame),
+        repair_options(run),
+    ]
+    .concat()
 }
 
 /// Starts and connects these nodes, isolates all others, and asks the nodes in turn for a write while one of them leads.
@@ -232,9 +220,7 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
     if run.act(Action::Partition { groups }).is_err() {
         return Outcome::Excused;
     }
-    for &node in connected {
-        let _is_running = run.act(Action::Restart { node });
-    }
+    restart(run, connected);
     let (events, time) = (run.trace().len(), run.now());
     let mut asked = connected.iter().cycle();
     let mut writes = Vec::new();
@@ -249,6 +235,10 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
             next_write_at = run.now() + WRITE_TIMEOUT_US;
         }
         run.advance(run.now() + STEP_US);
+        // An order to crash in the next snapshot cannot be taken back.
+        if run.setup().system_kind() == SystemKind::Raft {
+            restart(run, connected);
+        }
         if writes.iter().any(|write| has_succeeded(run, *write)) {
             return Outcome::Recovered;
         }
@@ -277,6 +267,12 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
     }))
 }
 
+fn restart(run: &mut Run, nodes: &[NodeId]) {
+    for &node in nodes {
+        let _is_running = run.act(Action::Restart { node });
+    }
+}
+
 fn has_leader(frame: &Frame, connected: &[NodeId]) -> bool {
     let mut nodes = connected.iter().filter_map(|node| frame.node(*node));
     nodes.any(|node| node.role() == Some(Role::Leader))
@@ -294,10 +290,7 @@ fn write_command(system: SystemKind) -> Option<&'static str> {
 
 fn write_at(node: NodeId, system: SystemKind) -> Action {
     match write_command(system) {
-        Some(line) => Action::StartProgram {
-            node,
-            words: line.split(' ').map(str::to_owned).collect(),
-        },
+        Some(line) => start_program(node, line),
         None => Action::Request {
             node,
             request: Request::Put(PutRequest {

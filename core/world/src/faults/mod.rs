@@ -16,6 +16,7 @@ mod clocks;
 mod disks;
 mod links;
 mod messages;
+pub(crate) mod model;
 mod pause;
 
 pub(crate) use backlog::Backlog;

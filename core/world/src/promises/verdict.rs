@@ -46,6 +46,8 @@ pub struct Verdicts {
     pub undecided: BTreeSet<Promise>,
     /// The number of violations of any promise.
     pub violations: u64,
+    /// What has happened outside the model of the system so far. The evidence of a violation ends with it.
+    pub outside_faults: Option<String>,
 }
 
 impl Verdicts {
@@ -76,7 +78,10 @@ impl Reporter<'_> {
             Verdict::Held => {
                 *verdict = Verdict::Violated {
                     at: self.event,
-                    evidence,
+                    evidence: match &self.verdicts.outside_faults {
+                        Some(faults) => format!("{evidence}. Before that, {faults}"),
+                        None => evidence,
+                    },
                     later: 0,
                 }
             }

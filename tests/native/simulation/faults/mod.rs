@@ -1,8 +1,10 @@
 //! Faults of disks, links, processes and clocks, and their typical effects on a cluster.
 
 mod disks;
+mod late_messages;
 mod links;
 mod messages;
+mod outside_model;
 mod partitions;
 mod processes;
 

@@ -258,6 +258,13 @@ impl Session {
                 at: *at,
                 time: self.run().trace().get(*at).map_or(0, |event| event.at),
                 evidence: evidence.to_string(),
+                outside_faults: self
+                    .console
+                    .observer()
+                    .outside_faults
+                    .until(*at)
+                    .into_keys()
+                    .collect(),
             }),
             _ => None,
         };

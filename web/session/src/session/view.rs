@@ -395,6 +395,8 @@ pub struct Violation {
     pub at: EventId,
     pub time: Micros,
     pub evidence: String,
+    /// The earlier faults that the guarantees do not cover.
+    pub outside_faults: Vec<glassraft_world::OutsideFault>,
 }
 
 /// An event in a list.

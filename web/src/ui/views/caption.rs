@@ -134,6 +134,7 @@ fn Broken() -> Html {
         <button type="button" class={classes!("broken", is_past.then_some("earlier"))} data-testid="broken"
             title={violation.evidence} {onclick}>
             { label.text() }
+            { for violation.outside_faults.iter().map(|fault| format!(" ({})", texts::told(&fault.label()))) }
         </button>
     }
 }

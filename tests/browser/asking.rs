@@ -1,6 +1,9 @@
 //! The picture as the control: catalogs, the menus of nodes, and presenting without a keyboard.
 
 use anyhow::{Result, ensure};
+use glassraft_console::BlockingConsole;
+use glassraft_share::link;
+use glassraft_world::Setup;
 use serde_json::json;
 
 use crate::keyboard::{press, retype, tab_to, wait_for_focus};
@@ -15,32 +18,97 @@ fn a_catalog_is_asked_by_pointer_and_by_keyboard() -> Result<()> {
         page.leader_after(0)?;
         page.click("catalog-3")?;
         page.check_accessibility()?;
-        page.click("ask-write")?;
+        page.wait_for_text("try-put", "Replace")?;
+        page.click("try-put")?;
         // The first write has not reached any log yet.
         page.click("picture-logs")?;
         page.click("catalog-4")?;
-        page.wait_for_attribute("ask-value", "placeholder", "solaris")?;
+        page.wait_for_attribute("try-put", "title", "etcdctl put /shelf/4 solaris")?;
         page.click("ask-own")?;
-        page.wait_for_text("drawer", "etcdctl get --consistency=s /shelf/4")?;
+        page.wait_for_text("client-answers", "read /shelf/4 at n4")?;
 
+        page.click("picture-cluster")?;
         tab_to(page, "node-2")?;
         press(page, "ArrowDown")?;
-        wait_for_focus(page, "ask-read")?;
-        press(page, "x")?;
-        wait_for_focus(page, "ask-value")?;
-        retype(page, "x=")?;
+        wait_for_focus(page, "own-value")?;
+        retype(page, "E=mc2")?;
+        press(page, "Shift+Tab")?;
+        retype(page, "x")?;
         press(page, "Enter")?;
-        page.wait_for_text("ask-status", "missing")?;
-        press(page, "5")?;
-        press(page, "Enter")?;
-        page.wait_for_text("drawer", "etcdctl put x 5")?;
-        wait_for_focus(page, "node-2")?;
+        page.wait_for_text("drawer", "etcdctl put x 'E=mc2'")?;
 
-        press(page, "Enter")?;
-        page.click("catalog-2")?;
-        page.wait_for_text("ask-note", "n2 is not running")?;
-        page.click("ask-history")?;
+        page.click("node-2")?;
+        page.wait_for_text("ask-status", "n2 is not running")?;
+        page.wait_for_attribute("ask-delete", "aria-disabled", "true")?;
+        page.click("key-history")?;
         page.wait_for_text("history-dialog", "dune")
+    })
+}
+
+#[test]
+fn a_refused_write_keeps_its_text_and_a_new_run_offers_the_way_back() -> Result<()> {
+    with_page("refused-write", "#nodes=3&seed=7", |page| {
+        page.leader_after(0)?;
+        page.click("own-value")?;
+        retype(page, "<b>Alice's</b>")?;
+        for key in ["Shift+Tab", "Backspace", "Enter"] {
+            press(page, key)?;
+        }
+        page.wait_for_text("ask-status", "key is not provided")?;
+        retype(page, "k")?;
+        press(page, "Enter")?;
+        page.wait_for_text("client-answers", "write k ← <b>Alice's</b> OK")?;
+        page.choose_in_menu("run-menu", "nodes", "7")?;
+        page.wait_for_text("notice", "A new run has begun")?;
+        page.click("back-to-run")?;
+        page.wait_for_text("catalogs", "<b>Alice's</b>, entry 2")
+    })
+}
+
+#[test]
+fn enlarged_catalogs_scroll_and_filter_and_fill_each_screen() -> Result<()> {
+    let mut console = BlockingConsole::new(Setup::default(), 7)?;
+    console.run_line("until leader");
+    for shelf in 10..40 {
+        console.run_line(&format!("etcdctl put /shelf/{shelf} dune"));
+    }
+    console.run_line("sleep 1; kill n5; etcdctl put /shelf/10 emma; sleep 1; heal");
+    let address = format!("#{}", link::encode(console.run().recording())?);
+    with_page("enlarged", &address, |page| {
+        page.wait_for_text("catalog-heading", "of 30 keys; the nodes differ on 1")?;
+        page.click("enlarge")?;
+        page.wait_for("the address", "location.hash.includes('&catalog=all')")?;
+        page.check_accessibility()?;
+        page.session()
+            .eval("document.querySelector('.catalog-scroller').scrollTop = 9999")?;
+        page.wait_for_text("catalogs", "/shelf/39")?;
+        page.click("catalog-prefix")?;
+        retype(page, "/shelf/1")?;
+        page.wait_for_text("catalogs", "dune, entry 2, stale")?;
+        page.click("only-differences")?;
+        page.wait_for(
+            "one row",
+            "document.querySelectorAll('.key-name').length === 1",
+        )?;
+        for (width, height, view, keys, font) in [
+            (1440, 900, "", 12, 15),
+            (1280, 720, "&view=present", 8, 20),
+            (1366, 650, "", 6, 11),
+            (390, 664, "", 6, 11),
+        ] {
+            let size = json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
+            page.session()
+                .developer_tools("Emulation.setDeviceMetricsOverride", &size)?;
+            page.open(&format!("{address}{view}&catalog=all"))?;
+            let legible = format!(
+                "[...document.querySelectorAll('.key-name, .turns text')].filter(it => it.getAttribute('font-size') >= {font})"
+            );
+            page.wait_for(
+                &format!("{keys} keys at {width}×{height}"),
+                &format!("{legible}.length >= 6 * {keys}"),
+            )?;
+        }
+        Ok(())
     })
 }
 

@@ -27,12 +27,13 @@ fn ensure_at_most(page: &Page, limit: usize, script: &str) -> Result<()> {
 }
 
 #[test]
-fn the_first_screen_has_at_most_28_controls_besides_the_nodes() -> Result<()> {
+fn the_first_screen_has_at_most_27_controls_besides_the_nodes_and_the_form() -> Result<()> {
     with_page("first-screen", "", |page| {
         page.leader_after(0)?;
         for view in VIEWS {
             resize(page, view)?;
-            ensure_at_most(page, 28 + page.nodes()?.len(), CONTROLS).context(view.name)?;
+            let form = if page.count("ask")? > 0 { 7 } else { 0 };
+            ensure_at_most(page, 27 + form + page.nodes()?.len(), CONTROLS).context(view.name)?;
         }
         Ok(())
     })
@@ -76,7 +77,7 @@ fn no_action_unpauses_the_run() -> Result<()> {
         };
         page.leader_after(0)?;
         pause(page)?;
-        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo tab-lab split-minority try-heal node-1 restart catalog-2 ask-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
+        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo tab-lab split-minority try-heal node-1 restart catalog-2 own-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
         retype(page, "pizza")?;
         press(page, "Enter")?;
         ensure_paused("a custom write")?;
@@ -109,11 +110,11 @@ fn the_drawer_is_remembered_and_an_old_tab_is_ignored() -> Result<()> {
 const INVENTORY: [(&str, &str); 24] = [
     (
         "",
-        "present picture-logs picture-sequence try-put step-write step-back play step timeline start-here",
+        "present picture-logs picture-sequence enlarge try-put step-write step-back play step timeline start-here",
     ),
     (
         "run-menu",
-        "system-etcd system-raft system-redis system-zookeeper system-consul nodes seed new-run restart",
+        "system-etcd system-raft system-redis system-zookeeper system-consul nodes add-node seed new-run restart",
     ),
     ("app-menu", "language theme voice sessions help"),
     (
@@ -137,7 +138,7 @@ const INVENTORY: [(&str, &str); 24] = [
         "drawer-toggle tab-lab",
         "split-minority heal timing-minimum all-options-pre-vote address-of put-file",
     ),
-    ("drawer-toggle tab-tables", "catalog promise"),
+    ("drawer-toggle tab-tables", "promise"),
     ("drawer-toggle tab-events", "event-list event-detail"),
     ("drawer-toggle tab-streams", "watches"),
     ("drawer-toggle tab-time", "to-start go-to until branches"),

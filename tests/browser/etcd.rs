@@ -55,7 +55,7 @@ fn succeed(page: &Page, line: &str) -> Result<String> {
 
 /// Waits until no node has the key.
 fn wait_until_gone(page: &Page, key: &str) -> Result<()> {
-    let row = format!("document.querySelector('[data-testid=\"catalog\"] [data-key=\"{key}\"]')");
+    let row = format!("document.querySelector('[data-key=\"{key}\"] [data-held=true]')");
     page.wait_for(&format!("{key} to be deleted"), &format!("{row} === null"))
         .map(drop)
 }
@@ -106,13 +106,10 @@ fn an_expired_lease_deletes_its_key() -> Result<()> {
             .collect();
         succeed(page, &format!("etcdctl put --lease={lease} /service up"))?;
         page.wait_for_key("/service", &ALL, 0)?;
-        let sign = page.session().eval(
-            "document.querySelector('[data-key=\"/service\"] [data-testid=\"key-lease\"]').title",
+        page.wait_for(
+            "the bar of the lease",
+            "!!document.querySelector('.leases .lease-left')",
         )?;
-        ensure!(
-            sign.as_str().is_some_and(|sign| sign.contains(&lease)),
-            "{sign}"
-        );
 
         page.show_tab("tab-streams")?;
         let row = format!("document.querySelector('[data-lease=\"{lease}\"]')");
@@ -128,8 +125,8 @@ fn an_expired_lease_deletes_its_key() -> Result<()> {
         )?;
         page.set_pace(FASTEST)?;
         page.wait_for("the lease to expire", &format!("{row} === null"))?;
-        page.show_tab("tab-tables")?;
         wait_until_gone(page, "/service")?;
+        page.wait_for_text("catalogs", "deleted, entry")?;
         let get = succeed(page, "etcdctl get /service")?;
         ensure!(!get.contains("up"), "the key still exists: {get}");
         Ok(())
@@ -146,8 +143,7 @@ fn the_history_of_a_key_leads_to_the_events_of_its_versions() -> Result<()> {
         succeed(page, "etcdctl put /shelf/5 emma")?;
         page.wait_for_key("/shelf/4", &ALL, 2)?;
         page.wait_for_key("/shelf/5", &ALL, 3)?;
-        let key = "[data-key=\"/shelf/4\"] [data-testid=\"key\"]";
-        page.session().click(key)?;
+        page.click("key-history")?;
         let rows = all_with_testid("history-row");
         page.wait_for("two versions", &format!("{rows}.length === 2"))?;
         let history = page.session().eval(&format!(
@@ -160,8 +156,7 @@ fn the_history_of_a_key_leads_to_the_events_of_its_versions() -> Result<()> {
         wait_until_playing(page, false)?;
         page.wait_for(
             "the state after the first put",
-            "[...document.querySelectorAll('[data-key=\"/shelf/4\"] [data-mod]')].every(cell => cell.dataset.mod === '2')
-                && document.querySelector('[data-key=\"/shelf/4\"] td.value').textContent === 'solaris'
+            "document.querySelector('[data-held=true]')?.textContent === 'solaris, entry 2'
                 && document.querySelector('[data-key=\"/shelf/5\"]') === null",
         )
         .map(drop)
@@ -187,7 +182,8 @@ fn a_transaction_can_be_typed_interactively() -> Result<()> {
         keys(page, &format!("put /shelf/4 lost{ENTER}{ENTER}"))?;
         wait_for_running(page, 0)?;
         page.wait_for_key("/shelf/4", &ALL, revision)?;
-        let value = "document.querySelector('[data-key=\"/shelf/4\"] td.value').textContent";
+        let value =
+            "document.querySelector('[data-key=\"/shelf/4\"] td').textContent.split(',')[0]";
         ensure!(
             page.session().eval(value)? == "emma",
             "the comparison succeeds"

@@ -20,6 +20,7 @@ pub(crate) fn press(page: &Page, key: &str) -> Result<()> {
         _ => (key, 0),
     };
     let (code, text) = match key {
+        "Backspace" => (8, None),
         "Tab" => (9, None),
         "ArrowLeft" => (37, None),
         "ArrowRight" => (39, None),
@@ -119,13 +120,13 @@ fn the_history_of_a_key_can_be_used_by_keyboard() -> Result<()> {
             page.command(1, &format!("etcdctl put /shelf/4 {value}"))?;
         }
         page.wait_for_key("/shelf/4", &[1, 2, 3, 4, 5], 2)?;
-        press_until(page, "Tab", "key")?;
+        press_until(page, "Shift+Tab", "key-history")?;
         check_focus_ring(page, "the key")?;
         press(page, "Enter")?;
         let rows = "document.querySelectorAll('[data-testid=\"history-row\"]').length";
         page.wait_for("two versions", &format!("{rows} === 2"))?;
         press(page, "Escape")?;
-        wait_for_focus(page, "key")?;
+        wait_for_focus(page, "key-history")?;
 
         press(page, "Enter")?;
         page.wait_for("two versions", &format!("{rows} === 2"))?;
@@ -133,7 +134,7 @@ fn the_history_of_a_key_can_be_used_by_keyboard() -> Result<()> {
         check_focus_ring(page, "the link to an event")?;
         press(page, "Enter")?;
         wait_until_playing(page, false)?;
-        wait_for_focus(page, "key")
+        wait_for_focus(page, "key-history")
     })
 }
 

@@ -43,7 +43,7 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
         page.wait_for("the deployment in all catalogs", &format!("{cards} === 5"))?;
         let label = showing(".names .kind-name", "Deployment");
         page.wait_for("its kind beside them", &format!("{label} === 1"))?;
-        let note = count(".keys-note[data-background=\"2\"]");
+        let note = count(".catalog-heading[data-background=\"2\"]");
         page.wait_for("the others in a number", &format!("{note} === 1"))?;
 
         let command = showing(".story .kubectl", "kubectl create deployment web …");
@@ -67,13 +67,13 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
         let entries = count("[data-row=\"1\"] .cell:not(.no-op) .written");
         page.wait_for("the entries of the user", &format!("{entries} === 2"))?;
 
-        page.show_tab("tab-tables")?;
+        page.click("picture-cluster")?;
         let row = format!(
-            "document.querySelector('[data-testid=catalog] [data-key=\"{}\"]')",
+            "document.querySelector('[data-testid=catalogs] [data-key=\"{}\"]')",
             KEYS[0]
         );
         page.wait_for("the objects of the user", &format!("{row} === null"))?;
-        page.click("background-keys")?;
+        page.click("enlarge")?;
         page.wait_for("all objects", &format!("{row} !== null"))?;
         Ok(())
     })

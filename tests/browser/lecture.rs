@@ -18,9 +18,9 @@ fn begin(page: &Page) -> Result<u64> {
     Ok(page.leader_after(0)?.id)
 }
 
-/// Waits until this many catalogs have a value in their last row.
+/// Waits until this many catalogs show a value.
 fn wait_for_catalogs(page: &Page, value: &str, count: usize) -> Result<()> {
-    let rows = "[...document.querySelectorAll('.column:not(.down)')].map(it => it.querySelector('.card-row:last-child .value text')?.textContent)";
+    let rows = "[...document.querySelectorAll('.column:not(.down) .turns text')].map(it => it.textContent)";
     let condition = format!("{rows}.filter(text => text === '{value}').length === {count}");
     page.wait_for(&format!("{value} in {count} catalogs"), &condition)
         .map(drop)
@@ -60,12 +60,10 @@ fn a_typed_value_is_written_and_can_be_recalled() -> Result<()> {
         begin(page)?;
         press(page, "t")?;
         wait_for_focus(page, "own-value")?;
-        press(page, "Enter")?;
-        page.wait_for_text("own-line", "Type a value")?;
         retype(page, "pad thai")?;
         press(page, "Tab")?;
         retype(page, "/lunch")?;
-        page.wait_for_text("own-line", "etcdctl put /lunch 'pad thai'")?;
+        page.wait_for_attribute("try-put", "title", r"etcdctl put /lunch \'pad thai\'")?;
         wait_for_catalogs(page, "none", 5)?;
         page.check_accessibility()?;
         press(page, "Enter")?;
@@ -74,7 +72,7 @@ fn a_typed_value_is_written_and_can_be_recalled() -> Result<()> {
         page.click("sentence")?;
         wait_for_focus(page, "own-value")?;
         press(page, "ArrowUp")?;
-        page.wait_for_text("own-line", "pad thai")?;
+        page.wait_for_attribute("try-put", "title", r"etcdctl put /lunch \'pad thai\'")?;
         press(page, "Shift+Enter")?;
         let seed = "document.querySelector('[data-testid=\"app\"]').dataset.seed";
         page.wait_for("another run", &format!("{seed} !== '7'"))?;
@@ -131,7 +129,7 @@ fn the_whole_page_has_buttons_for_the_same() -> Result<()> {
     with_page("what-if-buttons", "#nodes=5&seed=7", |page| {
         let leader = page.leader_after(0)?;
         page.click("catalog-2")?;
-        page.click("ask-value")?;
+        page.click("own-value")?;
         retype(page, "pizza")?;
         press(page, "Enter")?;
         wait_for_catalogs(page, "pizza", 5)?;

@@ -86,8 +86,7 @@ fn a_large_saved_run_is_shown() -> Result<()> {
         with_page_at(url, "saved", |page| {
             page.wait_until_crashed(leader, true)?;
             page.wait_for_key("/shelf/4", &[1 + leader % 3], 0)?;
-            let header = page.text("cluster")?.unwrap_or_default();
-            ensure!(header.contains("Saved run"), "the header: {header:?}");
+            page.wait_for_text("cluster", "Saved run")?;
             // A user can try something else from there on.
             page.click(&format!("node-{leader}"))?;
             page.wait_until_crashed(leader, false)

@@ -495,17 +495,14 @@ impl Page {
         .map(drop)
     }
 
-    /// Waits until all these nodes have the key at the same mod revision, greater than `after`.
-    /// Returns the revision.
+    /// Waits until all these nodes have the key from the same entry, later than `after`, and returns its index.
+    /// A real cluster has revisions instead, and a value from a backup counts as the first.
     pub(crate) fn wait_for_key(&self, key: &str, nodes: &[u64], after: u64) -> Result<u64> {
-        if self.count("tab-tables")? > 0 {
-            self.show_tab("tab-tables")?;
-        }
         let condition = format!(
             "(() => {{
                 const cells = {nodes:?}.map(node => document.querySelector(
-                    `[data-testid=\"catalog\"] [data-key=\"{key}\"] [data-node=\"${{node}}\"]`));
-                const revisions = cells.map(cell => Number(cell?.dataset.mod || 0));
+                    `[data-testid^=\"catalog\"] [data-key=\"{key}\"] [data-node=\"${{node}}\"]`));
+                const revisions = cells.map(cell => Number(cell?.dataset.held === 'true' ? cell.dataset.entry ?? 1 : cell?.dataset.mod || 0));
                 const same = revisions.every(revision => revision === revisions[0]);
                 return same && revisions[0] > {after} ? revisions[0] : null;
             }})()"

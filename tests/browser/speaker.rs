@@ -85,7 +85,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
         press(page, "t")?;
         wait_for_focus(page, "own-value")?;
         retype(page, "pizza")?;
-        wait_for_projector(page, ".own-value", "/shelf/4 pizza")?;
+        wait_for_projector(page, "[name=try-put][title$=\"/shelf/4 pizza\"]", "Replace")?;
         press(page, "Escape")?;
 
         // Closing the window ends neither the lecture nor its clock.

@@ -270,6 +270,11 @@ fn check_run(seed: u64, rules: &mut BTreeSet<Rule>, findings: &mut Findings) {
                 check_picture(&store, screen, &at, findings);
             }
         }
+        if let Some(enlarged) = screen {
+            store.enlarge_still(true);
+            check_picture(&store, enlarged, &at, findings);
+            store.enlarge_still(false);
+        }
     }
 }
 

@@ -15,15 +15,15 @@ use super::marks::{self, element::texts};
 const STEPS: [(&str, &str, &str); 7] = [
     ("put s dune", "dune", "s"),
     ("put y 7", "y←7", "s y"),
-    ("put x 5", "x←5", "s y x"),
-    ("del y", "del y", "s y x"),
-    ("put a 1", "a←1", "s a x"),
-    ("put x 6", "x←6", "s a x"),
-    ("put b 2", "b←2", "b a x"),
+    ("put x 5", "x←5", "s x y"),
+    ("del y", "del y", "s x y"),
+    ("put y 1", "y←1", "s x y"),
+    ("put x 6", "x←6", "s x y"),
+    ("del s", "del s", "s x y"),
 ];
 
 #[test]
-fn entries_name_their_keys_and_rows_keep_their_places() {
+fn entries_name_their_keys_and_rows_are_sorted() {
     for (system, client) in [(SystemKind::Etcd, "etcdctl"), (SystemKind::Raft, "kv")] {
         let mut console = BlockingConsole::new(Setup::of_system(system), 7).expect("it is valid");
         console.run_line("until leader");

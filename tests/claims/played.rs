@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::mem::discriminant;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Sentence, has_several_keys};
+use glassraft_explanation::narration::{Sentence, writes_need_keys};
 use glassraft_explanation::outcome::Finding;
 use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
@@ -188,7 +188,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             let part = words::outcome::finding(
                 view.setup.system_kind(),
                 finding,
-                has_several_keys(&view.frame),
+                writes_need_keys(&view.frame),
             )
             .text();
             let events = match finding {

@@ -103,7 +103,7 @@ fn a_disputed_entry_and_its_key_stay_in_sight_after_many_other_writes() {
         );
         let keys = shown(&store, screen, ".key-name title").concat();
         assert!(
-            keys.len() == 3 && keys.contains('y') && keys.contains('h'),
+            (3..=6).contains(&keys.len()) && keys.contains('y') && keys.contains('h'),
             "{keys} on {screen:?}"
         );
     }

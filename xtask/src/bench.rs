@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: the measurements that the project's figures come from.
 
 mod frames;
+mod keys;
 mod loading;
 mod views;
 
@@ -17,7 +18,7 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 14] = [
+const PARTS: [&str; 15] = [
     "world",
     "catalog",
     "memory",
@@ -31,6 +32,7 @@ const PARTS: [&str; 14] = [
     "class",
     "wasm",
     "loading",
+    "keys",
     "frames",
 ];
 
@@ -120,7 +122,9 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     let is_wanted = |part: &str| wanted.is_empty() || wanted.iter().any(|each| each == part);
     let mut needed = vec![Tool::WasmTarget];
-    let has_browser = ["wasm", "loading", "frames"].into_iter().any(is_wanted);
+    let has_browser = ["wasm", "loading", "keys", "frames"]
+        .into_iter()
+        .any(is_wanted);
     needed.extend(has_browser.then_some(Tool::Chromium));
     needed.extend(is_wanted("wasm").then_some(Tool::WasmRunner));
     needed.extend(is_wanted("live").then_some(Tool::Etcd));
@@ -155,6 +159,9 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     }
     if is_wanted("loading") {
         loading::measure(&tools)?;
+    }
+    if is_wanted("keys") {
+        keys::measure(&tools, url.as_deref())?;
     }
     if is_wanted("frames") {
         if url.is_none() {

@@ -54,7 +54,7 @@ Builds, tests and measures Glassraft. The commands are:
   bench [PART …] [--url URL]
                          Measure the download size and run the benchmarks, both natively
                          and in the browser. `loading` times a first visit, and --url
-                         sets the app that `frames` measures.
+                         sets the app that `frames` and `keys` measure.
   fuzz [--inputs N] [--seed S]
                          Parse N corrupted links and files (1000000 by default), and
                          print the input and seed of any failure.

@@ -4,6 +4,8 @@ use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
+use bytes::Bytes;
+
 use super::Wording;
 
 /// What the program on a node holds, as frames show it. Each system has a type of its own, whose
@@ -29,6 +31,22 @@ pub trait NodeContents: Any + fmt::Debug {
     fn in_full(&self) -> Option<&dyn NodeContents> {
         None
     }
+
+    /// The keys that clients have written; `None` if the node has no store.
+    #[doc(hidden)]
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        None
+    }
+}
+
+/// The keys of a node of another system than etcd.
+pub trait KeyStore: Any {
+    /// The keys that may have changed since an earlier state of this store, or all of them if there is none. States share
+    /// their memory, so this costs little more than the changes.
+    fn keys_changed_since(&self, earlier: Option<&dyn Any>) -> Vec<Bytes>;
+
+    /// The index of the entry that has written the value of a key.
+    fn written_at(&self, key: &str) -> Option<u64>;
 }
 
 /// Something that a node holds, in the words of its system.
@@ -64,6 +82,13 @@ impl Contents {
         Self(Rc::new(contents))
     }
 
+    /// Whether the contents are of this type. Unlike [`Self::get`], this never builds contents that are made on demand.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is<T: NodeContents>(&self) -> bool {
+        (&*self.0 as &dyn Any).is::<T>()
+    }
+
     /// The contents, if they are of this type.
     #[must_use]
     pub fn get<T: NodeContents>(&self) -> Option<&T> {
@@ -81,6 +106,13 @@ impl Contents {
     #[must_use]
     pub fn facts(&self, max: usize) -> Vec<Fact> {
         self.0.facts(max)
+    }
+
+    /// The keys that clients have written; `None` if the node has no store.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn key_store(&self) -> Option<&dyn KeyStore> {
+        self.0.key_store()
     }
 
     /// The keys among these facts. The others describe the server and its clients.

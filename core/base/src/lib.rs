@@ -31,7 +31,7 @@ mod wording;
 
 pub use behaviour::{Behaviour, Change};
 pub use clock::{Clock, LocalTime, MAX_TIME_US, Micros, shown_us, virtual_us};
-pub use contents::{Contents, Fact, NodeContents};
+pub use contents::{Contents, Fact, KeyStore, NodeContents};
 pub use date::Date;
 pub use invariant::CHECKS_INVARIANTS;
 pub use node::{HaltReason, MAX_NODES, MAX_PROGRAM_NODES, NodeId};

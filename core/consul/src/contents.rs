@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::text::tenths;
-use glassraft_base::{Fact, Micros, NodeContents, NodeId, Wording, wording};
+use glassraft_base::{Fact, KeyStore, Micros, NodeContents, NodeId, Wording, wording};
 use glassraft_world::ListsDeadlines;
 
 use super::message::Liveness;
@@ -138,6 +138,10 @@ impl NodeContents for ConsulContents {
             Fact::new(wording!("Server"), wording!("last contact"), contact),
         ]);
         facts
+    }
+
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        Some(&self.state.keys)
     }
 
     fn value(&self, key: &str) -> Option<String> {

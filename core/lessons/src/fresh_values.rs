@@ -44,6 +44,14 @@ pub fn fresh_values(run: &Run) -> impl Iterator<Item = String> + use<> {
     all.filter(move |value| !used.contains(value.as_bytes()))
 }
 
+/// Whether an automatic write could have this value.
+pub(crate) fn is_automatic(value: &[u8]) -> bool {
+    let mut numbers = BOOKS
+        .iter()
+        .filter_map(|book| value.strip_prefix(book.as_bytes()));
+    numbers.any(|number| number.iter().all(u8::is_ascii_digit))
+}
+
 /// What an action may write. Each client program has its own syntax, so all of its words count.
 fn values_of(action: &Action) -> Vec<&[u8]> {
     match action {

@@ -1,7 +1,7 @@
 //! What teaches with a run: scenes, tasks and lectures.
 //!
 //! - [`advance`] brings a run to the app's next stop, or to the first stop of a write;
-//! - [`fresh_values`] chooses values that a run has not written yet;
+//! - [`fresh_values`] chooses values that a run has not written yet, and [`shelves`] the keys for them;
 //! - [`harm`] has the verdict on each change to the paper's Raft, and a run that shows it;
 //! - [`in_sight`] chooses the entries and keys that a picture has to show;
 //! - [`lecture`] puts slides, lessons and votes in the order in which they are presented;
@@ -24,6 +24,7 @@ pub mod paper;
 pub mod questions;
 pub mod scene;
 pub mod search;
+pub mod shelves;
 pub mod sides;
 pub mod task;
 pub mod timing;

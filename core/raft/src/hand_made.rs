@@ -109,7 +109,7 @@ fn snapshot_at(world: &World<PaperRaft>, receiver: NodeId, index: u64, term: u64
     // Made-up entries write their keys in turn, so only the last few leave a trace.
     let overwritten = index.saturating_sub(TABLE_KEYS.len() as u64);
     for at in applied.max(overwritten) + 1..=index {
-        store.apply(&Proposal::made_up(at, term));
+        store.apply_at(at, &Proposal::made_up(at, term));
     }
     let configuration = server
         .raft

@@ -63,7 +63,7 @@ impl Snapshot {
             if let Some(later) = configuration_of(entry) {
                 configuration = Rc::new(later);
             } else if let Some(proposal) = Proposal::of(entry) {
-                store.apply(&proposal);
+                store.apply_at(entry.index(), &proposal);
             }
         }
         Some(Self::new(index, term, configuration, store))

@@ -555,7 +555,7 @@ impl Server {
             let logged = self.raft.log().entry(index).and_then(Proposal::of);
             self.before_applying(index, logged.as_ref(), host);
             if let Some(proposal) = logged.filter(|_| index > self.machine.executed) {
-                let response = self.store.apply(&proposal);
+                let response = self.store.apply_at(index, &proposal);
                 responses.extend(proposal.origin.zip(response));
             }
             let changes = Changes::new();

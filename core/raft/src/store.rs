@@ -1,12 +1,15 @@
 //! The state machine: a key-value store that executes each command of a client once (§8).
 
+use std::any::Any;
 use std::fmt;
 use std::rc::Rc;
 
 use imbl::OrdMap;
 use serde::{Deserialize, Serialize};
 
-use glassraft_base::{Fact, NodeContents, wording};
+use bytes::Bytes;
+use glassraft_base::{Fact, KeyStore, NodeContents, wording};
+use glassraft_world::keys_changed;
 use glassraft_world::raft_log::LogEntry;
 
 use crate::status::{PendingQuery, SnapshotInfo, Status};
@@ -90,7 +93,16 @@ pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
             command: Command::Get(key),
             ..
         }) => return LogEntry::read(entry.index(), entry.term(), "get", &key),
-        Some(proposal) => proposal.command.to_string(),
+        Some(Proposal {
+            command:
+                ref command @ (Command::Put(ref key, _)
+                | Command::Append(ref key, _)
+                | Command::Del(ref key)),
+            ..
+        }) => {
+            return LogEntry::command(entry.index(), entry.term(), command.to_string())
+                .with_key(key);
+        }
         None if entry.data().is_empty() => "noop".to_owned(),
         None => String::from_utf8_lossy(entry.data()).into_owned(),
     };
@@ -101,11 +113,26 @@ pub(crate) fn shown(entry: &LogEntry) -> LogEntry {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct RaftContents {
     keys: OrdMap<Rc<str>, Rc<str>>,
+    /// The index of the entry that has written each key.
+    written_at: OrdMap<Rc<str>, u64>,
     /// The latest serial number of each client, and the response to it.
     clients: OrdMap<Rc<str>, (u64, Response)>,
     duplicates: u64,
     /// It is filled in only in the copies that events carry.
     status: Rc<Status>,
+}
+
+impl KeyStore for RaftContents {
+    fn keys_changed_since(&self, earlier: Option<&dyn Any>) -> Vec<Bytes> {
+        let before = earlier.and_then(|store| store.downcast_ref::<Self>());
+        keys_changed(before.map(|store| &store.keys), &self.keys, |key| {
+            key.as_bytes()
+        })
+    }
+
+    fn written_at(&self, key: &str) -> Option<u64> {
+        self.written_at.get(key).copied()
+    }
 }
 
 impl RaftContents {
@@ -184,7 +211,23 @@ impl RaftContents {
         keys.chain(clients).sum::<usize>() as u64
     }
 
-    /// Applies a committed entry. A client that got no response sends its command again, so the log can have it twice.
+    /// Applies the committed entry at an index, and notes that index with the key that it writes.
+    pub(crate) fn apply_at(&mut self, index: u64, proposal: &Proposal) -> Option<Response> {
+        let duplicates = self.duplicates;
+        let response = self.apply(proposal);
+        if self.duplicates == duplicates && response != Some(Response::TooLong) {
+            match &proposal.command {
+                Command::Put(key, _) | Command::Append(key, _) => {
+                    self.written_at.insert(key.as_str().into(), index)
+                }
+                Command::Del(key) => self.written_at.remove(key.as_str()),
+                Command::Get(_) => None,
+            };
+        }
+        response
+    }
+
+    /// Applies a proposal. A client that got no response sends its command again, so the log can have it twice.
     /// Only here, in the order of the log, can every node tell which of the two is the duplicate.
     pub(crate) fn apply(&mut self, proposal: &Proposal) -> Option<Response> {
         let Some((client, serial)) = &proposal.origin else {
@@ -217,6 +260,7 @@ impl RaftContents {
     pub(crate) fn only_keys(&self) -> Self {
         Self {
             keys: self.keys.clone(),
+            written_at: self.written_at.clone(),
             ..Self::default()
         }
     }
@@ -260,6 +304,10 @@ impl NodeContents for RaftContents {
         keys.chain(clients).collect()
     }
 
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        Some(self)
+    }
+
     fn value(&self, key: &str) -> Option<String> {
         self.keys.get(key).map(ToString::to_string)
     }
@@ -269,7 +317,7 @@ impl NodeContents for RaftContents {
     }
 
     fn equals(&self, other: &dyn NodeContents) -> bool {
-        let other: &dyn std::any::Any = other;
+        let other: &dyn Any = other;
         other.downcast_ref() == Some(self)
     }
 }

@@ -1,6 +1,6 @@
 //! What frames show of a node.
 
-use glassraft_base::{Fact, NodeContents, NodeId, Wording, wording};
+use glassraft_base::{Fact, KeyStore, NodeContents, NodeId, Wording, wording};
 
 use super::data::Keyspace;
 use super::long_id::LongId;
@@ -211,6 +211,10 @@ impl NodeContents for RedisContents {
             ),
         ]);
         facts
+    }
+
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        Some(&self.server.as_ref()?.data)
     }
 
     fn value(&self, key: &str) -> Option<String> {

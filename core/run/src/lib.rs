@@ -52,11 +52,12 @@ pub use events::{
 };
 pub use follow::{Checkpoint, FollowError, Follower};
 pub use frame::{
-    Catalogs, ClusterReport, ElectionTimer, Frame, InFlightMessage, InFlightMessages, Keyspace,
-    LOSS_SHOWN_US, LeaseTimer, LeaseTimers, LinkOverride, LinkOverrides, LostMessage, Machine,
-    MemberCatalog, MemberMetrics, MemberReport, News, NodeComparison, NodeFrame, NodeState,
-    OpenRequest, ProgramFrame, ProgramFrames, SharedKeyspace, SharedLog, StreamFrame, StreamFrames,
-    StreamUse, Votes, compare_nodes, read_report, report_text,
+    Asked, Catalogs, ClusterReport, ElectionTimer, Exchange, Frame, InFlightMessage,
+    InFlightMessages, KeyIndex, Keyspace, LOSS_SHOWN_US, LeaseTimer, LeaseTimers, LinkOverride,
+    LinkOverrides, LostMessage, Machine, MemberCatalog, MemberMetrics, MemberReport, News,
+    NodeComparison, NodeFrame, NodeState, OpenRequest, ProgramFrame, ProgramFrames, SharedKeyspace,
+    SharedLog, StreamFrame, StreamFrames, StreamUse, Told, Votes, compare_nodes, read_report,
+    report_text,
 };
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{

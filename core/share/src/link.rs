@@ -166,7 +166,7 @@ pub fn encode(recording: &Recording) -> Result<String, LinkError> {
 pub fn fragment_of(address: &str) -> String {
     let mut kept = parameters(address);
     kept.retain(|parameter| {
-        ![LANGUAGE, PICTURE, SEEN_BY]
+        ![LANGUAGE, PICTURE, SEEN_BY, WHOLE_CATALOG]
             .iter()
             .any(|name| parameter.starts_with(name))
     });
@@ -213,6 +213,23 @@ pub fn witness_of(address: &str) -> Option<NodeId> {
 #[must_use]
 pub fn with_witness(fragment: &str, node: NodeId) -> String {
     format!("{fragment}&{SEEN_BY}{node}")
+}
+
+/// The parameter that enlarges the catalogs.
+const WHOLE_CATALOG: &str = "catalog=all";
+
+/// Whether an address asks for enlarged catalogs, as `seed=7&catalog=all` does.
+#[doc(hidden)]
+#[must_use]
+pub fn has_whole_catalog(address: &str) -> bool {
+    parameters(address).iter().any(|it| it == WHOLE_CATALOG)
+}
+
+/// Lets a fragment ask for enlarged catalogs.
+#[doc(hidden)]
+#[must_use]
+pub fn with_whole_catalog(fragment: &str) -> String {
+    format!("{fragment}&{WHOLE_CATALOG}")
 }
 
 /// A fragment without the view of the page at its end: `&view=present`.

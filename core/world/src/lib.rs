@@ -49,6 +49,7 @@ mod environment;
 mod event;
 mod faults;
 mod ids;
+mod key_stores;
 mod measurements;
 mod network;
 mod new_cluster;
@@ -83,6 +84,7 @@ pub use clients::{
 pub use event::{Event, EventKind, LossReason, StreamEvent};
 pub use faults::model::{ActionClass, Fault, OutsideFault};
 pub use ids::{EventId, Slot};
+pub use key_stores::{EntryIndexes, keys_changed};
 pub use measurements::Measurements;
 pub use new_cluster::{NewCluster, founded_cluster};
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};

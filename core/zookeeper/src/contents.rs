@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use glassraft_base::text::tenths;
-use glassraft_base::{Fact, LocalTime, Micros, NodeContents, NodeId, Wording, wording};
+use glassraft_base::{Fact, KeyStore, LocalTime, Micros, NodeContents, NodeId, Wording, wording};
 use glassraft_world::{LazyContents, ListsDeadlines};
 
 use super::ids::SessionId;
@@ -142,6 +142,10 @@ impl NodeContents for ZooKeeperContents {
             ),
         ]);
         facts
+    }
+
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        Some(&self.tree)
     }
 
     fn value(&self, path: &str) -> Option<String> {

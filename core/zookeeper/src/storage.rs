@@ -11,7 +11,7 @@ use glassraft_world::DurableState;
 use glassraft_world::raft_log::{Entries, LogEntry};
 
 use super::ids::Zxid;
-use super::tree::{Change, DataTree};
+use super::tree::{Change, DataTree, Operation};
 
 /// The limit of changes in the log (`snapCount`).
 const MAX_LOG: usize = 100_000;
@@ -224,5 +224,11 @@ impl Storage {
 
 /// A change as frames show it.
 pub(super) fn entry(index: u64, change: &Change) -> LogEntry {
-    LogEntry::command(index, change.zxid.epoch(), change.to_string())
+    let entry = LogEntry::command(index, change.zxid.epoch(), change.to_string());
+    match &change.operation {
+        Operation::Create { path, .. } | Operation::SetData(path, _) | Operation::Delete(path) => {
+            entry.with_key(path)
+        }
+        _ => entry,
+    }
 }

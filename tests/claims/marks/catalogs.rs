@@ -5,10 +5,11 @@ use std::borrow::Cow;
 use glassraft_base::Role;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, EventKind, NodeEvent, RestoredState, SystemKind};
 use scraper::ElementRef;
 
-use super::element::{ensure, has_class, inside, is_part_of, node_in, text, texts};
+use super::element::{attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts};
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
@@ -21,6 +22,9 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         }
     }
     let are_services = !rendered.peek(".names.services").is_empty();
+    ensure(are_services || keys.is_sorted(), || {
+        format!("{keys:?} are not sorted")
+    })?;
     for column in rendered.read(".column") {
         let node = node_in(column, "data-column")
             .and_then(|node| rendered.frame.node(node))
@@ -84,7 +88,9 @@ fn check_value(
     let own = held(node, key);
     let shown = texts(element, ".turns text").concat();
     let is_so = match (shown.as_str(), &own) {
-        ("none", None) => true,
+        (_, None) if !node.has_catalog() => shown.is_empty(),
+        ("none", None) => !has_class(element, "old"),
+        ("missing", None) => has_class(element, "old"),
         ("deleted", None) => was_deleted(rendered.run, frame, node, key),
         ("empty", Some(value)) if value.is_empty() => true,
         ("locked", Some(_)) => node.has_lock(key) == Some(true),
@@ -101,35 +107,127 @@ fn check_value(
     ensure(has_class(element, "absent") == own.is_none(), || {
         format!("“{shown}” looks as if it were a value")
     })?;
-    // Colours compare the nodes that run.
-    let runs = node.role().is_some();
-    let running = frame.nodes.iter().filter(|other| other.role().is_some());
+    check_source(element, key, rendered, node)?;
+    let runs = node.role().is_some() && node.has_catalog();
+    let holders = frame.nodes.iter().filter(|other| other.has_catalog());
     let newest_node = match rendered.run.setup().system_kind() {
         // The primary with the highest epoch overwrites all others.
-        SystemKind::Redis => running.clone().max_by_key(|other| {
+        SystemKind::Redis => holders.clone().max_by_key(|other| {
             let is_primary = other.role() == Some(Role::Leader);
-            (other.term, is_primary, other.applied_index())
+            (
+                other.role().is_some(),
+                other.term,
+                is_primary,
+                other.applied_index(),
+            )
         }),
-        _ => running.clone().max_by_key(|other| other.applied_index()),
+        _ => holders
+            .clone()
+            .max_by_key(|other| (other.applied_index(), other.role().is_some())),
     };
     let newest = newest_node.map(|other| held(other, key));
-    let differ = running
+    let differ = holders
         .clone()
-        .any(|other| Some(held(other, key)) != newest);
+        .any(|other| other.role().is_some() && Some(held(other, key)) != newest);
+    let own_entry = own
+        .as_ref()
+        .and(attribute(element, "data-source").parse().ok());
     let is_newest = Some(own) == newest;
-    let is_old = runs && differ && !is_newest;
+    let is_ahead = rendered.run.setup().system_kind() != SystemKind::Redis
+        && own_entry > newest_node.map(|other| other.applied_index());
+    let is_old = node.has_catalog() && !is_ahead && !is_newest;
     ensure(has_class(element, "old") == is_old, || {
         format!("“{shown}” is shown as old: {}", !is_old)
     })?;
     ensure(
-        has_class(element, "new") == (runs && differ && is_newest),
+        has_class(element, "new") == (runs && differ && is_newest && !is_ahead),
         || format!("“{shown}” is shown as new"),
     )?;
     let tags = texts(element, ".tag");
     ensure(
-        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != is_old,
+        tags.iter().all(|tag| tag == "stale") && tags.is_empty() != (is_old && shown != "missing"),
         || format!("the tags of “{shown}” are {tags:?}"),
     )
+}
+
+/// The mark of a value names an applied entry that has changed its key, in the colour of that entry's term.
+fn check_source(
+    element: ElementRef<'_>,
+    key: &[u8],
+    rendered: &Rendered<'_>,
+    node: &NodeFrame,
+) -> Result<(), String> {
+    let events = (0..rendered.frame.events).filter_map(|id| rendered.run.trace().get(EventId(id)));
+    let version = node.keyspace.get(key);
+    let applied_at = Vec::from_iter(events.filter_map(|event| {
+        match &event.kind {
+            EventKind::Node {
+                event: NodeEvent::Applied { index, changes },
+                ..
+            } => changes
+                .iter()
+                .any(|change| {
+                    version.map_or(change.deleted && change.kv.key == key, |own| own == change)
+                })
+                .then_some(*index),
+            _ => None,
+        }
+    }));
+    let writes = |entry: &LogEntry| Subject::of_entry(entry).written_key() == Some(key);
+    let Ok(index) = attribute(element, "data-source").parse::<u64>() else {
+        let is_in_log = node
+            .log
+            .iter()
+            .any(|entry| entry.index() <= node.applied_index() && writes(entry));
+        return ensure(held(node, key).is_none() || !is_in_log, || {
+            "its entry is not named".to_owned()
+        });
+    };
+    // A node reports its contents at the end of a step, so until then they belong to the log that it has just discarded.
+    let step = (0..rendered.frame.events).rev().map_while(|id| {
+        rendered
+            .run
+            .trace()
+            .get(EventId(id + 1))
+            .filter(|next| !next.is_first_of_step())?;
+        rendered.run.trace().get(EventId(id))
+    });
+    let mut own_events = step.filter(|event| event.node() == node.node);
+    if own_events.any(|event| {
+        matches!(
+            event.kind,
+            EventKind::Node {
+                event: NodeEvent::LogReset { .. },
+                ..
+            }
+        )
+    }) {
+        return Ok(());
+    }
+    let is_so = match (&node.contents, node.entry(index)) {
+        (None, _) => applied_at.contains(&index),
+        (_, None) => index < node.first_index || node.role().is_none(),
+        // A sequential node of ZooKeeper has a longer name than its command says, and a session can release a key of Consul.
+        (_, Some(entry)) => Subject::of_entry(entry)
+            .written_key()
+            .is_none_or(|named| key.starts_with(named)),
+    };
+    let has_colour = node
+        .entry(index)
+        .is_none_or(|entry| has(element, &format!(".source.term-{}", entry.term() % 8)));
+    let has_number = texts(element, ".source text")
+        .iter()
+        .all(|mark| *mark == format!("#{index}"));
+    // A primary of Redis and a starting server of ZooKeeper do not wait for a commit.
+    let last = if rendered.run.setup().system_kind().has_raft_log() {
+        node.applied_index()
+    } else {
+        node.last_index()
+    };
+    let is_applied = index <= last || node.role().is_none();
+    ensure(is_so && has_colour && has_number && is_applied, || {
+        format!("it does not come from entry {index}")
+    })
 }
 
 /// Whether a node has deleted a key that it had.

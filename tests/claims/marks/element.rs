@@ -52,6 +52,7 @@ pub(in crate::claims) fn is_part_of(text: &str, value: &[u8]) -> bool {
 /// The value in a text such as `x←5`, or all of a text without a key. `None` if it names another key.
 pub(in crate::claims) fn after_key<'a>(text: &'a str, key: Option<&[u8]>) -> Option<&'a str> {
     match text.split_once('←') {
+        Some(("", number)) => Some(number),
         Some((named, value)) => is_part_of(named, key?).then_some(value),
         None => Some(text),
     }

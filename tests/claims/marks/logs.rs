@@ -117,7 +117,7 @@ fn check_cell(
     })
 }
 
-/// The arrow to the catalog begins in the row of the last applied entry.
+/// The mark stands in the row of the last applied entry.
 fn check_applied(
     column: ElementRef<'_>,
     cells: &[ElementRef<'_>],
@@ -142,7 +142,7 @@ fn check_applied(
     };
     ensure(is_so, || {
         format!(
-            "the arrow of {} is not at entry {}",
+            "the mark of {} is not at entry {}",
             node.node,
             node.applied_index()
         )
@@ -213,7 +213,7 @@ pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
     match Subject::of_entry(entry) {
         Subject::Empty(_) => text == "no-op",
         Subject::Object(object) => is_part_of(text, object.head.name.as_bytes()),
-        Subject::Command(command) => text.split(['←', ' ']).all(|part| {
+        Subject::Command(command) => text.trim_start_matches('←').split(['←', ' ']).all(|part| {
             command
                 .split(' ')
                 .any(|word| is_part_of(part, word.as_bytes()))

@@ -144,6 +144,10 @@ fn check_fields(
             }),
             "configuration" => is_configuration(&shown, &node.configuration),
             "catalog" => match node.held(keys.next().ok_or("a value without a key")?.as_bytes()) {
+                None if !node.has_catalog() => shown.is_empty(),
+                None if shown == "missing" => rendered.frame.nodes.iter().any(|other| {
+                    other.applied_index() >= node.applied_index() && other.node != node.node
+                }),
                 None => ["none", "deleted"].contains(&&*shown),
                 Some(value) if value.is_empty() => ["empty", "locked", "waits"].contains(&&*shown),
                 Some(value) => is_part_of(&shown, &value) || rendered.frame.has_kubernetes(),

@@ -160,8 +160,8 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
     Ok(())
 }
 
-/// Up to which entry a node's log is committed: as it knows itself or, if it is down, as any node with the same entry has
-/// ever known.
+/// Up to which entry a node's log is committed: as it knows itself or, if it is down, as it knew when it crashed,
+/// provided that its disk has kept those entries.
 pub(super) fn known_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> u64 {
     if node.role().is_some() {
         return node.commit;
@@ -182,7 +182,15 @@ pub(super) fn known_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> u64 {
                     && (is_compacted || term(node, *index) == term(other, *index))
             })
     };
-    let committed = (node.commit + 1..=node.last_index()).take_while(knows);
+    let is_crash = |id: &u64| {
+        let event = rendered.run.trace().get(EventId(*id));
+        matches!(event.map(|it| &it.kind), Some(EventKind::Node { node: at, event: NodeEvent::Crashed(_) }) if *at == node.node)
+    };
+    let before = (0..rendered.frame.events)
+        .rfind(is_crash)
+        .and_then(|id| rendered.run.frame_after(id).ok());
+    let at_crash = before.map_or(0, |then| then.nodes[node.node.index()].commit);
+    let committed = (node.commit + 1..=node.last_index().min(at_crash)).take_while(knows);
     committed.last().unwrap_or(node.commit)
 }
 

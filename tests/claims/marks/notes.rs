@@ -11,8 +11,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     rendered.read(".names");
     check_timers(rendered)?;
     check_leases(rendered)?;
-    check_notes(rendered)?;
-    check_hidden_keys(rendered)?;
+    check_heading(rendered)?;
     for label in rendered.read(".modified") {
         let names = rendered
             .frame
@@ -85,9 +84,9 @@ fn keys(node: &NodeFrame) -> usize {
         .count()
 }
 
-/// Catalogs that show some keys count all the others.
+/// The Logs view counts the keys that it leaves out.
 pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
-    let titles = rendered.peek(".key-name title, .header .key title");
+    let titles = rendered.peek(".header .key title");
     let shown: BTreeSet<String> = titles.into_iter().map(text).collect();
     if shown.is_empty() || rendered.frame.has_kubernetes() {
         return Ok(());
@@ -103,10 +102,7 @@ pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
         .map(|node| keys(node).saturating_sub(seen(node)))
         .max()
         .unwrap_or(0);
-    let mut notes = rendered
-        .peek(".hidden-keys, .keys-note")
-        .into_iter()
-        .map(text);
+    let mut notes = rendered.peek(".hidden-keys").into_iter().map(text);
     let counted = notes.find_map(|note| {
         note.strip_prefix('+')?
             .split_whitespace()
@@ -119,31 +115,62 @@ pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
     })
 }
 
-/// “+ 3 keys, the same everywhere”, or the names of the shown keys on a phone.
-fn check_notes(rendered: &Rendered<'_>) -> Result<(), String> {
-    let frame = rendered.frame;
-    for note in rendered.read(".keys-note").into_iter().map(text) {
-        let most = frame.nodes.iter().map(|node| keys(node)).max().unwrap_or(0);
-        let is_so = match note.strip_prefix("+ ") {
-            Some(more) => {
-                let count: usize = more
-                    .split(' ')
-                    .next()
-                    .and_then(|count| count.parse().ok())
-                    .unwrap_or(0);
-                let mut running = frame.nodes.iter().filter(|node| node.role().is_some());
-                let first = running.next();
-                let are_same =
-                    running.all(|node| Some(&node.keyspace) == first.map(|first| &first.keyspace));
-                count <= most && (are_same || !more.ends_with("the same everywhere"))
+/// “4 of 12 keys; the nodes differ on 3”, or an explanation if all keys are shown.
+fn check_heading(rendered: &Rendered<'_>) -> Result<(), String> {
+    let nodes = || {
+        rendered
+            .frame
+            .nodes
+            .iter()
+            .filter(|node| node.has_catalog())
+    };
+    let all = BTreeSet::from_iter(nodes().flat_map(|node| {
+        match &node.contents {
+            Some(contents) => Vec::from_iter(
+                contents
+                    .keys(usize::MAX)
+                    .into_iter()
+                    .map(String::into_bytes),
+            ),
+            None => node.keyspace.keys().map(|key| key.to_vec()).collect(),
+        }
+    }));
+    let names = BTreeSet::from_iter(
+        rendered
+            .peek(".key-name title")
+            .into_iter()
+            .map(|name| text(name).into_bytes()),
+    );
+    let (shown, total) = (names.intersection(&all).count(), all.len());
+    let compared = match all
+        .iter()
+        .filter(|key| BTreeSet::from_iter(nodes().map(|node| node.held(key))).len() > 1)
+        .count()
+    {
+        0 => "all nodes agree".to_owned(),
+        1 => "the nodes differ on 1 key".to_owned(),
+        count => format!("the nodes differ on {count} keys"),
+    };
+    for summary in rendered
+        .read(".catalog-heading")
+        .into_iter()
+        .flat_map(|heading| texts(heading, ".summary"))
+    {
+        let (count, comparison) = summary.split_once("; ").unwrap_or((&summary, &compared));
+        let is_so = match count {
+            "" => shown == total || !rendered.peek(".names.services").is_empty(),
+            "The catalogs are empty." => total == 0,
+            _ if count.contains("Kubernetes") => rendered.frame.has_kubernetes(),
+            _ if count.starts_with("each node's value")
+                || count.starts_with(&format!("{total} key")) =>
+            {
+                shown == total
             }
-            None if note == "Click a catalog to read or write." => {
-                !rendered.peek(".askable").is_empty()
-            }
-            None if note == "The catalogs are empty." => most == 0,
-            None => note.starts_with("Catalogs: "),
+            _ => count == format!("{shown} of {total} keys") || count == format!("{shown}/{total}"),
         };
-        ensure(is_so, || format!("“{note}”, but a catalog has {most} keys"))?;
+        ensure(is_so && comparison == compared, || {
+            format!("“{summary}”, but {shown} of {total} are shown and {compared}")
+        })?;
     }
     Ok(())
 }

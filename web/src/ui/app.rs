@@ -17,13 +17,13 @@ use crate::texts;
 use crate::ui::assignment::AssignmentPage;
 use crate::ui::changes::{AllChanges, ChangeAlone, ChangePage};
 use crate::ui::class::{ForPhones, Join};
+use crate::ui::client::{self, Request};
 use crate::ui::dated;
 use crate::ui::drawer::Drawer;
 use crate::ui::exam::ExamPage;
 use crate::ui::experiment::{ExperimentPage, TrialBar};
 use crate::ui::explore::ExplorePage;
 use crate::ui::learn::{LearnPage, StorageWarning};
-use crate::ui::lecture::write_draft;
 use crate::ui::playback::Playback;
 use crate::ui::practice::Practice;
 use crate::ui::questions::QuestionsDialog;
@@ -245,21 +245,19 @@ fn listen_to_keys(store: Store, on_dialog: Callback<PageDialog>) -> EventListene
             }
             KeyAction::TypeValue => browser::focus_named("own-value"),
             KeyAction::OpenDialog(dialog) => on_dialog.emit(dialog),
-            KeyAction::WriteDraft => {
-                if let Some(draft) = store.view().draft() {
-                    write_draft(&store, draft, false);
-                }
-            }
+            KeyAction::WriteDraft => client::send(&store, Request::Write),
+            KeyAction::CloseForm => client::close_form(&store),
         }
     })
 }
 
 /// Elements that lose the focus after a click with the pointer, so that keys and slide remotes keep their meaning.
-const WITHOUT_FOCUS: &str = ".quick-actions button, .buttons button, .node, .to-peer, .answer, \
+const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .buttons button, .node, .to-peer, .answer, \
     .scene-buttons button, .scene-text, .story, .broken-promise button, .key-line button, \
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain > .variables, \
-    .lab-buttons button, .time-tools button, .program-output button, .headline .broken, .keys-note button";
+    .lab-buttons button, .time-tools button, .program-output button, .headline .broken, \
+    .catalog-controls :is(button, label)";
 
 fn listen_to_clicks() -> EventListener {
     EventListener::new(&window(), "click", |event| {
@@ -276,7 +274,7 @@ fn listen_to_clicks() -> EventListener {
         let button = target.and_then(|target| target.closest(WITHOUT_FOCUS).ok().flatten());
         // A dialog or a form that the click has opened keeps the focus.
         let has_dialog = matches!(
-            document().query_selector("dialog[open], .own-value, .hand"),
+            document().query_selector("dialog[open], .view-prompt, .hand"),
             Ok(Some(_))
         );
         if is_pointer && button.is_some() && !has_dialog {
@@ -297,7 +295,9 @@ fn NoticeBar() -> Html {
                 let label = texts::branches::back_to(name).text();
                 Some(("back-to-branch", label, SessionCommand::SwitchBranch(*id)))
             }
-            Notice::RunReplaced => Some(("back-to-run", texts::header::run_before().into(), LectureCommand::SwapRuns.into())),
+            Notice::RunReplaced | Notice::RunStarted => {
+                Some(("back-to-run", texts::header::run_before().into(), LectureCommand::SwapRuns.into()))
+            }
             Notice::TaskLeft(task) => {
                 let command = LearnCommand::ReturnToTask(task.clone());
                 Some(("back-to-task", texts::tasks::back().into(), command.into()))

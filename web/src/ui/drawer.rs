@@ -10,7 +10,7 @@ use crate::ui::events::Events;
 use crate::ui::lab::Lab;
 use crate::ui::playback::TimeTools;
 use crate::ui::streams::Streams;
-use crate::ui::tables::{CatalogTable, ContentsTable, LogTable, ProgramOutput, Promises};
+use crate::ui::tables::{ContentsTable, LogTable, ProgramOutput, Promises};
 use crate::ui::widgets::manual_link;
 use crate::ui::workloads::TestFigures;
 use crate::{texts, words};
@@ -60,7 +60,7 @@ pub(super) fn Tool(props: &ToolProps) -> Html {
         (Tab::Events, _) => html! { <Events /> },
         (Tab::Time, _) => html! { <TimeTools /> },
         (Tab::Streams, SystemKind::Etcd) => html! { <Streams /> },
-        (_, SystemKind::Etcd) => html! { <><CatalogTable /><Promises /></> },
+        (_, SystemKind::Etcd) => html! { <Promises /> },
         (_, SystemKind::Maelstrom) => {
             html! { <><TestFigures /><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
         }

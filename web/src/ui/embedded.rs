@@ -7,6 +7,7 @@ use crate::model::PageView;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::lessons::LessonPanel;
+use crate::ui::prompt::Prompted;
 use crate::ui::rules::{RuleLine, RulesPanel};
 use crate::ui::tasks::TaskPanel;
 use crate::ui::views::Views;
@@ -26,7 +27,7 @@ pub(crate) fn Embedded() -> Html {
     html! {
         <main class={classes!("embedded", has_text.then_some("has-text"))}>
             <h1 class="unseen">{ texts::header::name() }</h1>
-            <Views>if !shows_rules { <RuleLine /> }</Views>
+            <Views><Prompted />if !shows_rules { <RuleLine /> }</Views>
             if let Some(scene) = scene {
                 <section class="card embedded-text scroller" tabindex="0"><LessonPanel {scene} embedded=true /></section>
             } else if let Some(task) = task {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use glassraft_base::etcd_api::Operation;
 use glassraft_base::{NodeId, Role};
-use glassraft_explanation::narration::{Subject, Tally, has_several_keys};
+use glassraft_explanation::narration::{Subject, Tally, writes_need_keys};
 use glassraft_raft::configuration_of;
 use glassraft_run::{Frame, LinkOverrides, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
@@ -61,7 +61,7 @@ pub(crate) fn value(entry: &LogEntry, max_chars: usize) -> String {
 
 /// The lengths with which entries may show their keys, the best first. With a single key, they show none.
 pub(crate) fn key_lengths(frame: &Frame) -> &'static [usize] {
-    if has_several_keys(frame) {
+    if writes_need_keys(frame) {
         &[LONG_KEY_CHARS, SHORT_KEY_CHARS]
     } else {
         &[]

@@ -12,7 +12,8 @@ use crate::session::{
     View, use_store, use_view,
 };
 use crate::texts::{self, Piece, Voice, phrase};
-use crate::ui::search::SearchButton;
+use crate::ui::actions::on_click;
+use crate::ui::search::{SearchButton, add_node};
 use crate::ui::widgets::{Button, Dropdown, Select, manual_link, phrase_html};
 use crate::{browser, words};
 
@@ -270,18 +271,19 @@ fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html 
 fn RunMenu() -> Html {
     let store = use_store();
     let (start, has_former) = use_view(|view| (next_start(view), view.has_former));
+    let can_grow = use_view(|view| add_node(view).is_ok());
     html! {
         <>
             if !browser::is_served_live() { <div class="systems">{ system_choices(&store, start.system) }</div> }
             // Without its programs, a run cannot be restarted.
             if start.system != SystemKind::Maelstrom {
                 { nodes(&store, start) }
+                <button type="button" data-testid="add-node" disabled={!can_grow}
+                    onclick={on_click(&store, |view| add_node(view).ok())}>{ texts::header::add_node() }</button>
                 { seed(&store, start.seed) }
             }
-            if has_former {
-                <Button test_id="run-before" title={texts::header::run_before_hint()} label={texts::header::run_before()}
-                    onclick={store.on_click(LectureCommand::SwapRuns)} />
-            }
+            <button type="button" data-testid="run-before" disabled={!has_former} title={texts::header::run_before_hint()}
+                onclick={store.on_click(LectureCommand::SwapRuns)}>{ texts::header::run_before() }</button>
         </>
     }
 }
@@ -328,7 +330,16 @@ fn nodes(store: &Store, start: RunStart) -> Html {
     let command = |nodes| SessionCommand::StartRun(RunStart { nodes, ..start });
     let all = (1..=MAX_NODES).map(|nodes| (nodes.to_string(), nodes.to_string(), command(nodes)));
     let chosen = start.nodes.to_string();
-    field(store, "nodes", texts::header::nodes(), &chosen, all)
+    // After a choice with the pointer, the menu closes, because it would cover the notice about the new run.
+    let onchange = |_| {
+        if matches!(
+            gloo::utils::document().query_selector(".dropdown-panel:hover"),
+            Ok(Some(_))
+        ) {
+            browser::blur();
+        }
+    };
+    html! { <div {onchange}>{ field(store, "nodes", texts::header::nodes(), &chosen, all) }</div> }
 }
 
 fn seed(store: &Store, seed: u64) -> Html {

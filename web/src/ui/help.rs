@@ -74,7 +74,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 28] = [
+    let all: [(&[&'static str], &'static str); 29] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -91,6 +91,7 @@ fn keys() -> Html {
         (&["E"], texts::quick_actions::step_through()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["T", "I"], texts::help::type_or_ask()),
+        (&["M", "↑", "↓"], texts::catalog::help()),
         (&["P"], texts::help::pause_leader()),
         (&["K"], texts::knowledge::key()),
         (&["N", "Z"], texts::help::start_anew()),

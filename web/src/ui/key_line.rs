@@ -95,7 +95,7 @@ pub(super) fn KeyLine() -> Html {
     let may_start = !browser::is_served_live();
     let close = key_button("Escape", keys::escape(), lecture::close());
     let content = match prompt.as_deref() {
-        Some(Prompt::Write(_)) => html! {
+        Some(Prompt::Request) => html! {
             <>
                 <button type="button" class="primary" data-testid="write-own" data-key-of="Enter">
                     <kbd>{ keys::enter() }</kbd>{ lecture::write_it() }

@@ -20,7 +20,7 @@ use crate::session::{
 };
 
 use super::actions::{
-    ask_for_value, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
+    OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
     write_value,
 };
 use super::futures::futures_key;
@@ -52,6 +52,7 @@ pub(crate) enum KeyAction {
     TypeValue,
     /// Write the value that the user has typed.
     WriteDraft,
+    CloseForm,
 }
 
 /// The action of a key; `None` leaves the key to the browser.
@@ -149,7 +150,10 @@ pub(super) fn shown_notice(view: &View) -> Option<Rc<Notice>> {
         .filter(|it| view.seen_by().is_none() || !matches!(**it, Notice::PromiseBroken { .. }))?;
     let is_minor = matches!(
         *notice,
-        Notice::BranchStarted { .. } | Notice::Restored(_) | Notice::RunReplaced
+        Notice::BranchStarted { .. }
+            | Notice::Restored(_)
+            | Notice::RunReplaced
+            | Notice::RunStarted
     );
     (view.page != PageView::Presenting && view.seen_by().is_none() || !is_minor).then_some(notice)
 }
@@ -174,7 +178,8 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         return None;
     }
     Some(match key {
-        "t" | "T" => ask_for_value(view),
+        "t" | "T" => OPEN_FORM,
+        "m" | "M" => SessionCommand::EnlargeCatalogs(!view.picture_choice.has_enlarged_catalogs()),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
         "p" | "P" => pause_or_wake(view)?,
         // The page of a process shows its cluster, and no other.
@@ -200,9 +205,10 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
 fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
     let close = SessionCommand::Lecture(LectureCommand::Ask(None));
     let command = match (view.lecture.prompt()?.as_ref(), key) {
+        (Prompt::Request, "Escape") => return Some(KeyAction::CloseForm),
         (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
-        (Prompt::Write(_), "Enter") => return Some(KeyAction::WriteDraft),
-        (Prompt::Write(_), _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
+        (Prompt::Request, "Enter") => return Some(KeyAction::WriteDraft),
+        (Prompt::Request, _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
         (Prompt::Hand(_), _) => return None,
         (Prompt::WhatIf, _) => ask_by_key(key, view)?,
     };

@@ -5,15 +5,15 @@ use yew::prelude::*;
 use crate::model::PageView;
 use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
-use crate::ui::actions::{ask_for_value, on_click};
+use crate::ui::actions::OPEN_FORM;
 use crate::ui::caption::step_text;
 use crate::ui::class::{Vote, is_voting};
 use crate::ui::console::NothingFollows;
 use crate::ui::futures::FuturesCount;
 use crate::ui::key_line::KeyLine;
-use crate::ui::lecture::Prompted;
 use crate::ui::lessons::LessonQuestion;
 use crate::ui::playback::ThinTimeline;
+use crate::ui::prompt::Prompted;
 use crate::ui::rules::RuleLine;
 use crate::ui::slide::Slide;
 use crate::ui::undo::UndoButtons;
@@ -44,7 +44,7 @@ pub(crate) fn Presenting() -> Html {
         })
         .map(|(scene, class)| html! { <Vote {scene} {class} /> });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
-    let on_sentence = on_click(&store, |view| Some(ask_for_value(view)));
+    let on_sentence = store.on_click(OPEN_FORM);
     let keeps_rule_line =
         use_view(|view| view.setup.system_kind().has_raft_log()) && scene.is_none();
     let told = use_view(step_text);

@@ -4,21 +4,27 @@ use glassraft_lessons::scene::Picture;
 use glassraft_world::{Exercise, SystemKind};
 use yew::prelude::*;
 
+use crate::browser::use_size;
 use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::{
-    cut_or_heal, is_cut, kill_leader, on_click, step_through_write, write_value,
+    OPEN_FORM, cut_or_heal, is_cut, kill_leader, on_click, step_through_write, write_value,
 };
+use crate::ui::client::ClientForm;
 use crate::ui::inspected::{InspectionButtons, inspected, use_inspection};
-use crate::ui::lecture::Prompted;
 use crate::ui::paper::ask_for_message;
 use crate::ui::playback::RoutineSwitch;
+use crate::ui::prompt::Prompted;
 use crate::ui::share::save_as_svg;
 use crate::ui::undo::UndoButtons;
 use crate::ui::views::{Views, is_mesh};
 use crate::ui::widgets::Button;
 
 const FIRST_NUMBER: u64 = 10_000_000;
+
+/// In a narrower row, the client's form opens on request. It needs more for each button that always stands beside it.
+const WIDTH_FOR_FORM_PX: f64 = 850.0;
+const BUTTON_PX: f64 = 85.0;
 
 /// The view of the whole page, with the buttons below it.
 #[component]
@@ -31,8 +37,7 @@ pub(crate) fn ViewsWithActions() -> Html {
     }
     html! {
         <Views {shows_all}>
-            <Prompted />
-            if !has_lesson { <QuickActions /> }
+            if has_lesson { <Prompted /> } else { <QuickActions /> }
         </Views>
     }
 }
@@ -78,8 +83,18 @@ fn QuickActions() -> Html {
         on_click(&store, move |_| command(&writing))
     };
     let act = |command: fn(&View) -> Option<SessionCommand>| on_click(&store, command);
+    let row = use_node_ref();
+    let width = use_size(&row).width;
+    let buttons = f64::from(takes_messages) + f64::from(picture == Picture::Logs);
+    let has_form = width >= WIDTH_FOR_FORM_PX + buttons * BUTTON_PX
+        && picture != Picture::Sequence
+        && !is_mesh
+        && !has_kubernetes;
+    let is_asking = use_view(View::asks_for_request);
     html! {
-        <div class="quick-actions" role="group" aria-label={texts::quick_actions::label()}>
+        <>
+        <Prompted {has_form} />
+        <div class="quick-actions" ref={row} role="group" aria-label={texts::quick_actions::label()}>
             if is_mesh {
                 // Such a program need not know a write, or a leader.
                 if has_broadcasts {
@@ -87,9 +102,12 @@ fn QuickActions() -> Html {
                 }
             } else if has_kubernetes {
                 <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
-            } else {
+            } else if has_form {
+                <ClientForm />
+            } else if width > 0.0 && !is_asking {
                 <Button test_id="try-put" label={texts::quick_actions::write()} onclick={write(write_value)} />
                 <Button test_id="step-write" label={texts::quick_actions::step_through()} onclick={write(step_through_write)} />
+                <Button test_id="open-form" label={texts::ask::open()} onclick={store.on_click(OPEN_FORM)} />
             }
             if takes_messages { <Button test_id="try-hand" label={texts::paper::hand()} onclick={act(ask_for_message)} /> }
             if picture == Picture::Logs {
@@ -109,5 +127,6 @@ fn QuickActions() -> Html {
             if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }
             <UndoButtons />
         </div>
+        </>
     }
 }

@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = Katalog anklicken, um zu lesen oder zu schreiben.
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = Katalog antippen, um zu lesen oder zu schreiben.
-
 # open = Read or write…
 open = Lesen oder schreiben …
-
-# title = Ask { $node }
-title = Anfrage an { $node }
 
 # key = Key
 key = Schlüssel
@@ -16,23 +7,11 @@ key = Schlüssel
 # read = Read { $key }
 read = { $key } lesen
 
-# read-own = Read { $node }'s own copy
-read-own = Lokale Kopie von { $node } lesen
+# read-own = Read { $node }'s own copy of { $key }
+read-own = { $key } lokal bei { $node } lesen
 
-# delete = Delete { $key }
-delete = { $key } löschen
-
-# input = Type a value, or key=value as in x=5.
-input = Gib einen Wert oder Schlüssel=Wert ein, etwa x=5.
-
-# no-key = The key before = is missing.
-no-key = Vor = fehlt der Schlüssel.
-
-# no-value = The value after = is missing.
-no-value = Nach = fehlt der Wert.
-
-# several = Write one key at a time.
-several = Schreibe jeden Schlüssel einzeln.
+# delete = Delete
+delete = Löschen
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = linearisierbar: Eine Mehrheit bestätigt den Leader
@@ -60,3 +39,51 @@ paused = { $node } ist angehalten und kann erst antworten, wenn er weiterläuft.
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node } ist ein Replikat, und nur ein Primary nimmt Schreibzugriffe an.
+
+# form = The client's request
+form = Anfrage des Clients
+
+# value = Value
+value = Wert
+
+# send-to = Send to
+send-to = Senden an
+
+# any-node = any node
+any-node = beliebig
+
+# add = Add
+add = Anlegen
+
+# replace = Replace
+replace = Ersetzen
+
+# in-steps = Write step by step
+in-steps = Schrittweise schreiben
+
+# reads = Read
+reads = Lesen
+
+# answers = What the client was told
+answers = Antworten an den Client
+
+# sent-write = write { $key } ← { $value }
+sent-write = { $key } ← { $value } schreiben
+
+# sent-read = read { $key } at { $node }
+sent-read = { $key } bei { $node } lesen
+
+# sent-delete = delete { $key }
+sent-delete = { $key } löschen
+
+# waiting = waiting
+waiting = wartet
+
+# no-answer = no answer
+no-answer = keine Antwort
+
+# stale = { $value } (stale)
+stale = { $value } (veraltet)
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = ZooKeepers Schlüssel bilden einen Baum, daher muss zuerst { $parent } angelegt werden.

@@ -22,8 +22,8 @@ why-address = Handys erreichen die App auf diesem Rechner nicht. Gib die Adresse
 # too-long = This run has too many actions to fit in a QR code.
 too-long = Dieser Lauf hat zu viele Aktionen für einen QR-Code.
 
-# legend = The log is above the arrow, the catalog below.
-legend = Über dem Pfeil steht das Log, darunter der Katalog.
+# legend = Each node has its log above its catalog.
+legend = Jeder Knoten hat sein Log über seinem Katalog.
 
 # committed = committed
 committed = committet

@@ -132,3 +132,6 @@ teach = Lehren
 
 # menu = Menu
 menu = Menü
+
+# add-node = Add a node to this cluster
+add-node = Knoten zu diesem Cluster hinzufügen

@@ -150,3 +150,6 @@ newest-value = neuester Wert, der manchen Knoten noch fehlt
 
 # stale-value = stale value
 stale-value = veralteter Wert
+
+# source = the entry that wrote a value
+source = der Eintrag, der einen Wert geschrieben hat

@@ -1,9 +1,6 @@
 # title = Key history
 title = Historie des Schlüssels
 
-# open-hint = Click to see this key's history
-open-hint = Klicken, um die Historie dieses Schlüssels zu sehen
-
 # revision = revision
 revision = Revision
 
@@ -39,3 +36,6 @@ newest-first = Wie von { $node } angewendet, Neuestes zuerst.
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = Ältere Versionen sind nicht mehr verfügbar.
+
+# entry = entry
+entry = Eintrag

@@ -10,9 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } interne Kubernetes-Objekte.
 }
 
-# see-catalog = View the catalog
-see-catalog = Zum Katalog
-
 # show-them = Show them
 show-them = Einblenden
 

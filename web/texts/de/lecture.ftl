@@ -1,15 +1,3 @@
-# write = Write
-write = Schreibe
-
-# to-key = to
-to-key = in
-
-# no-value = Type a value and press Enter.
-no-value = Gib einen Wert ein und drücke Enter.
-
-# no-key = Type a key.
-no-key = Schlüssel fehlt.
-
 # no-node = No node is running, so none can take the request.
 no-node = Es läuft kein Knoten, der die Anfrage annehmen könnte.
 

@@ -69,3 +69,6 @@ damaged-session = Die gespeicherte Sitzung ließ sich nicht wiederherstellen ({ 
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = Diese Sprache ließ sich nicht laden. Prüfe deine Verbindung und wähle sie erneut.
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = Ein neuer Lauf hat begonnen. Der vorige behält seine Daten.

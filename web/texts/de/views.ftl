@@ -79,15 +79,6 @@ lease = Lease: { $seconds } s
 # }
 more-keys = + { $keys } Schlüssel
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = + { $keys } weitere, überall gleich
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = Kataloge: { $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = Die Kataloge sind leer.
 

@@ -1,18 +1,11 @@
-# What a click on the catalog of a node offers.
+# The client's form, and the answers that it has received.
 
-invitation = Click a catalog to read or write.
-invitation-to-tap = Tap a catalog to read or write.
 # In the node's menu.
 open = Read or write…
-title = Ask { $node }
 key = Key
 read = Read { $key }
-read-own = Read { $node }'s own copy
-delete = Delete { $key }
-input = Type a value, or key=value as in x=5.
-no-key = The key before = is missing.
-no-value = The value after = is missing.
-several = Write one key at a time.
+read-own = Read { $node }'s own copy of { $key }
+delete = Delete
 
 # Below a read: how it is answered.
 by-majority = linearizable: a majority confirms the leader
@@ -26,3 +19,24 @@ local = quick, but may be stale
 down = { $node } is not running, so it cannot answer.
 paused = { $node } is paused, so it cannot answer until it resumes.
 replica = { $node } is a replica, and only a primary accepts writes.
+
+# The fields and buttons of the form, which have little room.
+form = The client's request
+value = Value
+send-to = Send to
+any-node = any node
+add = Add
+replace = Replace
+in-steps = Write step by step
+reads = Read
+
+# The list of answers.
+answers = What the client was told
+sent-write = write { $key } ← { $value }
+sent-read = read { $key } at { $node }
+sent-delete = delete { $key }
+waiting = waiting
+no-answer = no answer
+stale = { $value } (stale)
+
+needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.

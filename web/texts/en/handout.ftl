@@ -10,7 +10,7 @@ why-address = Phones cannot reach the app on this computer. Enter the address of
 too-long = This run has too many actions to fit in a QR code.
 
 # Below the pictures
-legend = The log is above the arrow, the catalog below.
+legend = Each node has its log above its catalog.
 committed = committed
 # Replaces “committed” for Redis.
 executed = executed

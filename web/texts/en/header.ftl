@@ -62,3 +62,4 @@ learn = Learn
 exam = Exam practice
 teach = Teach
 menu = Menu
+add-node = Add a node to this cluster

@@ -57,3 +57,4 @@ compacted = entry replaced by a snapshot
 applied = last applied entry
 newest-value = newest value, which some nodes still lack
 stale-value = stale value
+source = the entry that wrote a value

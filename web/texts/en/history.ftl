@@ -1,7 +1,6 @@
 # The history of a key.
 
 title = Key history
-open-hint = Click to see this key's history
 
 # The columns
 revision = revision
@@ -17,3 +16,4 @@ deleted = deleted
 go-there-hint = Go to this moment
 newest-first = As applied by { $node }, newest first.
 older-are-gone = Older versions are no longer available.
+entry = entry

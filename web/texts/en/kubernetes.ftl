@@ -8,7 +8,6 @@ background = { $objects ->
     [one] 1 internal Kubernetes object.
    *[other] { GROUPED($objects) } internal Kubernetes objects.
 }
-see-catalog = View the catalog
 show-them = Show them
 hide-them = Hide them
 

@@ -1,10 +1,6 @@
 # What a lecturer tries without the console.
 
-# The form for a value: "Write [pizza] to [/lunch]".
-write = Write
-to-key = to
-no-value = Type a value and press Enter.
-no-key = Type a key.
+# Why the client's form cannot send a request.
 no-node = No node is running, so none can take the request.
 # $character is a character in the key or the value that this form cannot handle.
 character = To use { $character } here, type the command in the console.

@@ -37,3 +37,4 @@ programs-cannot-go-back = Running programs cannot be rewound, so you can change 
 damaged-session = The saved session could not be restored ({ $error }). It is still in your list of sessions.
 
 language-missing = This language could not be loaded. Check your connection and select it again.
+run-started = A new run has begun. The previous one still has its data.

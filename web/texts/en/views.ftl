@@ -57,13 +57,8 @@ more-keys = + { $keys ->
     [one] 1 key
    *[other] { $keys } keys
 }
-more-same-keys = + { $keys ->
-    [one] 1 key
-   *[other] { $keys } keys
-}, the same everywhere
 
 # The keys, where there is no room for them at the catalogs.
-shown-keys = Catalogs: { $keys }
 no-keys = The catalogs are empty.
 
 # What a click on a node does, and the keys.

@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = Haz clic en un catálogo para leer o escribir.
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = Toca un catálogo para leer o escribir.
-
 # open = Read or write…
 open = Leer o escribir…
-
-# title = Ask { $node }
-title = Petición a { $node }
 
 # key = Key
 key = Clave
@@ -16,23 +7,11 @@ key = Clave
 # read = Read { $key }
 read = Leer { $key }
 
-# read-own = Read { $node }'s own copy
-read-own = Leer la copia local de { $node }
+# read-own = Read { $node }'s own copy of { $key }
+read-own = Leer la copia de { $key } en { $node }
 
-# delete = Delete { $key }
-delete = Borrar { $key }
-
-# input = Type a value, or key=value as in x=5.
-input = Escribe un valor, o clave=valor, como x=5.
-
-# no-key = The key before = is missing.
-no-key = Falta la clave antes de =.
-
-# no-value = The value after = is missing.
-no-value = Falta el valor después de =.
-
-# several = Write one key at a time.
-several = Escribe las claves de una en una.
+# delete = Delete
+delete = Borrar
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = linealizable: una mayoría ratifica al líder
@@ -60,3 +39,51 @@ paused = { $node } está en pausa y no puede responder hasta que se reanude.
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node } es una réplica, y solo un primario acepta escrituras.
+
+# form = The client's request
+form = Petición del cliente
+
+# value = Value
+value = Valor
+
+# send-to = Send to
+send-to = Enviar a
+
+# any-node = any node
+any-node = cualquiera
+
+# add = Add
+add = Añadir
+
+# replace = Replace
+replace = Sustituir
+
+# in-steps = Write step by step
+in-steps = Escribir paso a paso
+
+# reads = Read
+reads = Leer
+
+# answers = What the client was told
+answers = Respuestas al cliente
+
+# sent-write = write { $key } ← { $value }
+sent-write = escribir { $key } ← { $value }
+
+# sent-read = read { $key } at { $node }
+sent-read = leer { $key } en { $node }
+
+# sent-delete = delete { $key }
+sent-delete = borrar { $key }
+
+# waiting = waiting
+waiting = esperando
+
+# no-answer = no answer
+no-answer = sin respuesta
+
+# stale = { $value } (stale)
+stale = { $value } (obsoleto)
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = Las claves de ZooKeeper forman un árbol, así que antes hay que añadir { $parent }.

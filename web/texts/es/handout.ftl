@@ -22,8 +22,8 @@ why-address = Los teléfonos no pueden acceder a la aplicación en este equipo. 
 # too-long = This run has too many actions to fit in a QR code.
 too-long = Esta ejecución tiene demasiadas acciones para caber en un código QR.
 
-# legend = The log is above the arrow, the catalog below.
-legend = El log está sobre la flecha, y el catálogo, debajo.
+# legend = Each node has its log above its catalog.
+legend = Cada nodo tiene su log encima de su catálogo.
 
 # committed = committed
 committed = confirmada

@@ -135,3 +135,6 @@ teach = Enseñar
 
 # menu = Menu
 menu = Menú
+
+# add-node = Add a node to this cluster
+add-node = Añadir un nodo a este clúster

@@ -150,3 +150,6 @@ newest-value = valor más reciente, que aún falta en algunos nodos
 
 # stale-value = stale value
 stale-value = valor obsoleto
+
+# source = the entry that wrote a value
+source = la entrada que escribió un valor

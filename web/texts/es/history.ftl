@@ -1,9 +1,6 @@
 # title = Key history
 title = Historial de la clave
 
-# open-hint = Click to see this key's history
-open-hint = Haz clic para ver el historial de esta clave
-
 # revision = revision
 revision = revisión
 
@@ -39,3 +36,6 @@ newest-first = En el orden en que las aplicó { $node }; la última, arriba.
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = Las versiones anteriores ya no están disponibles.
+
+# entry = entry
+entry = entrada

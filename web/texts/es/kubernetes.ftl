@@ -10,9 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objetos internos de Kubernetes.
 }
 
-# see-catalog = View the catalog
-see-catalog = Ver el catálogo
-
 # show-them = Show them
 show-them = Mostrar
 

@@ -1,15 +1,3 @@
-# write = Write
-write = Escribir
-
-# to-key = to
-to-key = en
-
-# no-value = Type a value and press Enter.
-no-value = Escribe un valor y pulsa Enter.
-
-# no-key = Type a key.
-no-key = Escribe una clave.
-
 # no-node = No node is running, so none can take the request.
 no-node = No hay ningún nodo activo que pueda recibir la petición.
 

@@ -69,3 +69,6 @@ damaged-session = No se pudo restaurar la sesión guardada ({ $error }). Sigue e
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = No se pudo cargar este idioma. Revisa tu conexión y vuelve a elegirlo.
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = Ha empezado una nueva ejecución. La anterior conserva sus datos.

@@ -82,18 +82,6 @@ more-keys = + { $keys ->
    *[other] { $keys } claves
 }
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = + { $keys ->
-    [one] 1 clave, igual en todos
-   *[other] { $keys } claves, iguales en todos
-}
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = Catálogos: { $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = Los catálogos están vacíos.
 

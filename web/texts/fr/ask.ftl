@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = Cliquez sur un catalogue pour lire ou écrire.
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = Touchez un catalogue pour lire ou écrire.
-
 # open = Read or write…
 open = Lire ou écrire…
-
-# title = Ask { $node }
-title = Interroger { $node }
 
 # key = Key
 key = Clé
@@ -16,23 +7,11 @@ key = Clé
 # read = Read { $key }
 read = Lire { $key }
 
-# read-own = Read { $node }'s own copy
-read-own = Lire la copie locale de { $node }
+# read-own = Read { $node }'s own copy of { $key }
+read-own = Lire la copie de { $key } sur { $node }
 
-# delete = Delete { $key }
-delete = Supprimer { $key }
-
-# input = Type a value, or key=value as in x=5.
-input = Tapez une valeur, ou clé=valeur comme x=5.
-
-# no-key = The key before = is missing.
-no-key = Il manque la clé avant =.
-
-# no-value = The value after = is missing.
-no-value = Il manque la valeur après =.
-
-# several = Write one key at a time.
-several = Écrivez une seule clé à la fois.
+# delete = Delete
+delete = Supprimer
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = linéarisable : une majorité confirme le leader
@@ -60,3 +39,51 @@ paused = { $node } est en pause et ne pourra répondre qu’à sa reprise.
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node } est un réplica, et seul un primaire accepte les écritures.
+
+# form = The client's request
+form = Requête du client
+
+# value = Value
+value = Valeur
+
+# send-to = Send to
+send-to = Envoyer à
+
+# any-node = any node
+any-node = un nœud
+
+# add = Add
+add = Ajouter
+
+# replace = Replace
+replace = Remplacer
+
+# in-steps = Write step by step
+in-steps = Écrire pas à pas
+
+# reads = Read
+reads = Lire
+
+# answers = What the client was told
+answers = Réponses reçues par le client
+
+# sent-write = write { $key } ← { $value }
+sent-write = écrire { $key } ← { $value }
+
+# sent-read = read { $key } at { $node }
+sent-read = lire { $key } sur { $node }
+
+# sent-delete = delete { $key }
+sent-delete = supprimer { $key }
+
+# waiting = waiting
+waiting = en attente
+
+# no-answer = no answer
+no-answer = pas de réponse
+
+# stale = { $value } (stale)
+stale = { $value } (périmé)
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = Les clés de ZooKeeper forment un arbre, il faut donc d’abord ajouter { $parent }.

@@ -22,8 +22,8 @@ why-address = Les téléphones n’ont pas accès à l’application sur cet ord
 # too-long = This run has too many actions to fit in a QR code.
 too-long = Cette exécution compte trop d’actions pour tenir dans un QR code.
 
-# legend = The log is above the arrow, the catalog below.
-legend = Le journal est au-dessus de la flèche, le catalogue en dessous.
+# legend = Each node has its log above its catalog.
+legend = Chaque nœud a son journal au-dessus de son catalogue.
 
 # committed = committed
 committed = validée

@@ -135,3 +135,6 @@ teach = Enseigner
 
 # menu = Menu
 menu = Menu
+
+# add-node = Add a node to this cluster
+add-node = Ajouter un nœud à ce cluster

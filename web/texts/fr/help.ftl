@@ -150,3 +150,6 @@ newest-value = valeur la plus récente, qui manque encore à certains nœuds
 
 # stale-value = stale value
 stale-value = valeur périmée
+
+# source = the entry that wrote a value
+source = l’entrée qui a écrit une valeur

@@ -1,9 +1,6 @@
 # title = Key history
 title = Historique de la clé
 
-# open-hint = Click to see this key's history
-open-hint = Cliquez pour voir l’historique de cette clé
-
 # revision = revision
 revision = révision
 
@@ -39,3 +36,6 @@ newest-first = Selon { $node }, la plus récente en premier.
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = Les versions plus anciennes ne sont plus disponibles.
+
+# entry = entry
+entry = entrée

@@ -10,9 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objets internes à Kubernetes.
 }
 
-# see-catalog = View the catalog
-see-catalog = Voir le catalogue
-
 # show-them = Show them
 show-them = Afficher
 

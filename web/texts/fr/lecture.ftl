@@ -1,15 +1,3 @@
-# write = Write
-write = Écrire
-
-# to-key = to
-to-key = dans
-
-# no-value = Type a value and press Enter.
-no-value = Tapez une valeur, puis Entrée.
-
-# no-key = Type a key.
-no-key = Tapez une clé.
-
 # no-node = No node is running, so none can take the request.
 no-node = Aucun nœud n’est en marche pour recevoir la requête.
 

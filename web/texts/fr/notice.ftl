@@ -69,3 +69,6 @@ damaged-session = La session enregistrée n’a pas pu être restaurée ({ $erro
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = Cette langue n’a pas pu être chargée. Vérifiez votre connexion et sélectionnez-la de nouveau.
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = Une nouvelle exécution a commencé. La précédente garde ses données.

@@ -82,18 +82,6 @@ more-keys = + { $keys ->
    *[other] { $keys } clés
 }
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = + { $keys ->
-    [one] { $keys } clé, identique partout
-   *[other] { $keys } clés, identiques partout
-}
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = Catalogues : { $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = Les catalogues sont vides.
 

@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = カタログをクリックすると読み書きできます。
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = カタログをタップすると読み書きできます。
-
 # open = Read or write…
 open = 読み書き…
-
-# title = Ask { $node }
-title = { $node }へのリクエスト
 
 # key = Key
 key = キー
@@ -16,23 +7,11 @@ key = キー
 # read = Read { $key }
 read = { $key }を読み取る
 
-# read-own = Read { $node }'s own copy
-read-own = { $node }の手元の値を読み取る
+# read-own = Read { $node }'s own copy of { $key }
+read-own = { $node }の手元の{ $key }を読む
 
-# delete = Delete { $key }
-delete = { $key }を削除
-
-# input = Type a value, or key=value as in x=5.
-input = 値、またはx=5のようにキー=値を入力します。
-
-# no-key = The key before = is missing.
-no-key = =の前にキーがありません。
-
-# no-value = The value after = is missing.
-no-value = =の後に値がありません。
-
-# several = Write one key at a time.
-several = キーは1つずつ書き込んでください。
+# delete = Delete
+delete = 削除
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = 線形化可能：過半数がリーダーを承認
@@ -60,3 +39,51 @@ paused = { $node }は一時停止中のため、再開するまで応答でき�
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node }はレプリカです。書き込みを受け付けるのはプライマリだけです。
+
+# form = The client's request
+form = クライアントのリクエスト
+
+# value = Value
+value = 値
+
+# send-to = Send to
+send-to = 送信先
+
+# any-node = any node
+any-node = 任意
+
+# add = Add
+add = 追加
+
+# replace = Replace
+replace = 置換
+
+# in-steps = Write step by step
+in-steps = 1歩ずつ書き込む
+
+# reads = Read
+reads = 読む
+
+# answers = What the client was told
+answers = クライアントへの応答
+
+# sent-write = write { $key } ← { $value }
+sent-write = 書き込み { $key } ← { $value }
+
+# sent-read = read { $key } at { $node }
+sent-read = { $node }で{ $key }を読み取り
+
+# sent-delete = delete { $key }
+sent-delete = { $key }を削除
+
+# waiting = waiting
+waiting = 待機中
+
+# no-answer = no answer
+no-answer = 応答なし
+
+# stale = { $value } (stale)
+stale = { $value }（古い値）
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = ZooKeeperのキーは木構造なので、先に{ $parent }を追加してください。

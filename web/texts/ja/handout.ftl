@@ -22,8 +22,8 @@ why-address = このコンピューター上のアプリには、スマホから
 # too-long = This run has too many actions to fit in a QR code.
 too-long = この実行は操作が多すぎて、QRコードに収まりません。
 
-# legend = The log is above the arrow, the catalog below.
-legend = 矢印の上がログ、下がカタログです。
+# legend = Each node has its log above its catalog.
+legend = 各ノードの上がログ、下がカタログです。
 
 # committed = committed
 committed = コミット済み

@@ -129,3 +129,6 @@ teach = 教える
 
 # menu = Menu
 menu = メニュー
+
+# add-node = Add a node to this cluster
+add-node = このクラスタにノードを追加

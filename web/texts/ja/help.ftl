@@ -150,3 +150,6 @@ newest-value = 一部のノードにはまだない最新の値
 
 # stale-value = stale value
 stale-value = 古い値
+
+# source = the entry that wrote a value
+source = 値を書き込んだエントリ

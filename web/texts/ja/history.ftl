@@ -1,9 +1,6 @@
 # title = Key history
 title = キーの履歴
 
-# open-hint = Click to see this key's history
-open-hint = クリックでこのキーの履歴を表示
-
 # revision = revision
 revision = リビジョン
 
@@ -39,3 +36,6 @@ newest-first = { $node }が適用した内容（新しい順）。
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = これより古いバージョンは残っていません。
+
+# entry = entry
+entry = エントリ

@@ -7,9 +7,6 @@ first-line = show /registry/deployments/default/web
 # }
 background = Kubernetesの内部オブジェクトが{ GROUPED($objects) }個あります。
 
-# see-catalog = View the catalog
-see-catalog = カタログを見る
-
 # show-them = Show them
 show-them = 表示
 

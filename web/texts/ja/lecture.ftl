@@ -1,15 +1,3 @@
-# write = Write
-write = 書く値
-
-# to-key = to
-to-key = キー
-
-# no-value = Type a value and press Enter.
-no-value = 値を入力してEnterを押してください。
-
-# no-key = Type a key.
-no-key = キーを入力してください。
-
 # no-node = No node is running, so none can take the request.
 no-node = 稼働中のノードがないため、要求を受け付けられません。
 

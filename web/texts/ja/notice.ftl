@@ -69,3 +69,6 @@ damaged-session = 保存したセッションを復元できませんでした�
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = この言語を読み込めませんでした。接続を確認して、もう一度選択してください。
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = 新しい実行が始まりました。前の実行のデータは残っています。

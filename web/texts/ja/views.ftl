@@ -79,15 +79,6 @@ lease = リース{ $seconds }秒
 # }
 more-keys = ほか{ $keys }キー
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = ほか{ $keys }キー（全ノードで同じ）
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = カタログ：{ $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = カタログは空です。
 

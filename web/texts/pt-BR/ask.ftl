@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = Clique em um catálogo para ler ou escrever.
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = Toque em um catálogo para ler ou escrever.
-
 # open = Read or write…
 open = Ler ou escrever…
-
-# title = Ask { $node }
-title = Requisição a { $node }
 
 # key = Key
 key = Chave
@@ -16,23 +7,11 @@ key = Chave
 # read = Read { $key }
 read = Ler { $key }
 
-# read-own = Read { $node }'s own copy
-read-own = Ler a cópia local de { $node }
+# read-own = Read { $node }'s own copy of { $key }
+read-own = Ler a cópia de { $key } em { $node }
 
-# delete = Delete { $key }
-delete = Apagar { $key }
-
-# input = Type a value, or key=value as in x=5.
-input = Digite um valor, ou chave=valor, como x=5.
-
-# no-key = The key before = is missing.
-no-key = Falta a chave antes de =.
-
-# no-value = The value after = is missing.
-no-value = Falta o valor depois de =.
-
-# several = Write one key at a time.
-several = Escreva uma chave de cada vez.
+# delete = Delete
+delete = Excluir
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = linearizável: uma maioria confirma o líder
@@ -60,3 +39,51 @@ paused = { $node } está pausado e só poderá responder quando for retomado.
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node } é uma réplica, e só um primário aceita escritas.
+
+# form = The client's request
+form = Requisição do cliente
+
+# value = Value
+value = Valor
+
+# send-to = Send to
+send-to = Enviar para
+
+# any-node = any node
+any-node = qualquer nó
+
+# add = Add
+add = Adicionar
+
+# replace = Replace
+replace = Substituir
+
+# in-steps = Write step by step
+in-steps = Escrever passo a passo
+
+# reads = Read
+reads = Ler
+
+# answers = What the client was told
+answers = Respostas ao cliente
+
+# sent-write = write { $key } ← { $value }
+sent-write = escrever { $key } ← { $value }
+
+# sent-read = read { $key } at { $node }
+sent-read = ler { $key } em { $node }
+
+# sent-delete = delete { $key }
+sent-delete = excluir { $key }
+
+# waiting = waiting
+waiting = aguardando
+
+# no-answer = no answer
+no-answer = sem resposta
+
+# stale = { $value } (stale)
+stale = { $value } (desatualizado)
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = As chaves do ZooKeeper formam uma árvore, então adicione { $parent } primeiro.

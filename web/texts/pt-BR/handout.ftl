@@ -22,8 +22,8 @@ why-address = Os celulares não conseguem acessar o aplicativo neste computador.
 # too-long = This run has too many actions to fit in a QR code.
 too-long = Esta execução tem ações demais para caber em um QR code.
 
-# legend = The log is above the arrow, the catalog below.
-legend = O log fica acima da seta, e o catálogo, abaixo.
+# legend = Each node has its log above its catalog.
+legend = Cada nó tem seu log acima do catálogo.
 
 # committed = committed
 committed = efetivada

@@ -135,3 +135,6 @@ teach = Ensinar
 
 # menu = Menu
 menu = Menu
+
+# add-node = Add a node to this cluster
+add-node = Adicionar um nó a este cluster

@@ -150,3 +150,6 @@ newest-value = valor mais recente, que ainda falta a alguns nós
 
 # stale-value = stale value
 stale-value = valor obsoleto
+
+# source = the entry that wrote a value
+source = a entrada que escreveu um valor

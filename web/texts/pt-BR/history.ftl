@@ -1,9 +1,6 @@
 # title = Key history
 title = Histórico da chave
 
-# open-hint = Click to see this key's history
-open-hint = Clique para ver o histórico desta chave
-
 # revision = revision
 revision = revisão
 
@@ -39,3 +36,6 @@ newest-first = Aplicadas por { $node }, das mais novas às mais antigas.
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = As versões mais antigas não estão mais disponíveis.
+
+# entry = entry
+entry = entrada

@@ -10,9 +10,6 @@ background = { $objects ->
    *[other] { GROUPED($objects) } objetos internos do Kubernetes.
 }
 
-# see-catalog = View the catalog
-see-catalog = Ver o catálogo
-
 # show-them = Show them
 show-them = Mostrar
 

@@ -1,15 +1,3 @@
-# write = Write
-write = Escrever
-
-# to-key = to
-to-key = em
-
-# no-value = Type a value and press Enter.
-no-value = Digite um valor e tecle Enter.
-
-# no-key = Type a key.
-no-key = Digite uma chave.
-
 # no-node = No node is running, so none can take the request.
 no-node = Nenhum nó está no ar para receber a requisição.
 

@@ -69,3 +69,6 @@ damaged-session = Não foi possível restaurar a sessão salva ({ $error }). Ela
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = Não foi possível carregar este idioma. Verifique a conexão e selecione-o de novo.
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = Uma nova execução começou. A anterior mantém seus dados.

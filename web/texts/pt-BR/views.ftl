@@ -82,18 +82,6 @@ more-keys = + { $keys ->
    *[other] { $keys } chaves
 }
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = + { $keys ->
-    [1] 1 chave, igual em todos
-   *[other] { $keys } chaves, iguais em todos
-}
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = Catálogos: { $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = Os catálogos estão vazios.
 

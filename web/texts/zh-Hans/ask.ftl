@@ -1,14 +1,5 @@
-# invitation = Click a catalog to read or write.
-invitation = 点击目录即可读写。
-
-# invitation-to-tap = Tap a catalog to read or write.
-invitation-to-tap = 轻点目录即可读写。
-
 # open = Read or write…
 open = 读取或写入…
-
-# title = Ask { $node }
-title = 向 { $node } 发请求
 
 # key = Key
 key = 键
@@ -16,23 +7,11 @@ key = 键
 # read = Read { $key }
 read = 读取 { $key }
 
-# read-own = Read { $node }'s own copy
-read-own = 读取 { $node } 的本地副本
+# read-own = Read { $node }'s own copy of { $key }
+read-own = 读取 { $node } 本地的 { $key }
 
-# delete = Delete { $key }
-delete = 删除 { $key }
-
-# input = Type a value, or key=value as in x=5.
-input = 输入一个值，或“键=值”，如 x=5。
-
-# no-key = The key before = is missing.
-no-key = = 前面缺少键。
-
-# no-value = The value after = is missing.
-no-value = = 后面缺少值。
-
-# several = Write one key at a time.
-several = 一次只能写入一个键。
+# delete = Delete
+delete = 删除
 
 # by-majority = linearizable: a majority confirms the leader
 by-majority = 线性一致读：由多数派确认领导者
@@ -60,3 +39,51 @@ paused = { $node } 已暂停，恢复后才能响应。
 
 # replica = { $node } is a replica, and only a primary accepts writes.
 replica = { $node } 是从节点，只有主节点接受写入。
+
+# form = The client's request
+form = 客户端的请求
+
+# value = Value
+value = 值
+
+# send-to = Send to
+send-to = 发送到
+
+# any-node = any node
+any-node = 任一节点
+
+# add = Add
+add = 添加
+
+# replace = Replace
+replace = 替换
+
+# in-steps = Write step by step
+in-steps = 逐步写入
+
+# reads = Read
+reads = 读取
+
+# answers = What the client was told
+answers = 客户端收到的答复
+
+# sent-write = write { $key } ← { $value }
+sent-write = 写入 { $key } ← { $value }
+
+# sent-read = read { $key } at { $node }
+sent-read = 在 { $node } 读取 { $key }
+
+# sent-delete = delete { $key }
+sent-delete = 删除 { $key }
+
+# waiting = waiting
+waiting = 等待中
+
+# no-answer = no answer
+no-answer = 没有答复
+
+# stale = { $value } (stale)
+stale = { $value }（已过时）
+
+# needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
+needs-parent = ZooKeeper 的键构成一棵树，请先添加 { $parent }。

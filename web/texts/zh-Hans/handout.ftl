@@ -22,8 +22,8 @@ why-address = 手机访问不到这台电脑上的应用。填入一个已发布
 # too-long = This run has too many actions to fit in a QR code.
 too-long = 本次运行的操作太多，二维码装不下。
 
-# legend = The log is above the arrow, the catalog below.
-legend = 箭头上方是日志，下方是目录。
+# legend = Each node has its log above its catalog.
+legend = 每个节点的上方是日志，下方是目录。
 
 # committed = committed
 committed = 已提交

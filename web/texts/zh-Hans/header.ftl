@@ -129,3 +129,6 @@ teach = 教学
 
 # menu = Menu
 menu = 菜单
+
+# add-node = Add a node to this cluster
+add-node = 向此集群添加节点

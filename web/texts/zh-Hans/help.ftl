@@ -150,3 +150,6 @@ newest-value = 部分节点还没有的最新值
 
 # stale-value = stale value
 stale-value = 陈旧的值
+
+# source = the entry that wrote a value
+source = 写入该值的条目

@@ -1,9 +1,6 @@
 # title = Key history
 title = 键的历史
 
-# open-hint = Click to see this key's history
-open-hint = 点击查看此键的历史
-
 # revision = revision
 revision = 修订号
 
@@ -39,3 +36,6 @@ newest-first = 以 { $node } 应用的为准，最新的在前。
 
 # older-are-gone = Older versions are no longer available.
 older-are-gone = 更早的版本已无法查看。
+
+# entry = entry
+entry = 条目

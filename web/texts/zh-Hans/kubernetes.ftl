@@ -7,9 +7,6 @@ first-line = show /registry/deployments/default/web
 # }
 background = { GROUPED($objects) } 个 Kubernetes 内部对象。
 
-# see-catalog = View the catalog
-see-catalog = 查看目录
-
 # show-them = Show them
 show-them = 显示
 

@@ -1,15 +1,3 @@
-# write = Write
-write = 写入
-
-# to-key = to
-to-key = 到
-
-# no-value = Type a value and press Enter.
-no-value = 请输入一个值，然后按 Enter。
-
-# no-key = Type a key.
-no-key = 请输入键。
-
 # no-node = No node is running, so none can take the request.
 no-node = 没有节点在运行，无法接收请求。
 

@@ -69,3 +69,6 @@ damaged-session = 无法恢复已保存的会话（{ $error }）。它仍保留�
 
 # language-missing = This language could not be loaded. Check your connection and select it again.
 language-missing = 无法加载此语言。请检查网络连接后重新选择。
+
+# run-started = A new run has begun. The previous one still has its data.
+run-started = 新的运行已开始。上一次运行的数据仍然保留。

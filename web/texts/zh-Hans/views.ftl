@@ -79,15 +79,6 @@ lease = 租约 { $seconds } s
 # }
 more-keys = + { $keys } 个键
 
-# more-same-keys = + { $keys ->
-#     [one] 1 key
-#    *[other] { $keys } keys
-# }, the same everywhere
-more-same-keys = + { $keys } 个键，各节点相同
-
-# shown-keys = Catalogs: { $keys }
-shown-keys = 目录：{ $keys }
-
 # no-keys = The catalogs are empty.
 no-keys = 目录都是空的。
 

@@ -14,7 +14,7 @@ use std::time::Duration;
 pub(super) const LEADER_LIMIT: Duration = Duration::from_secs(30);
 
 /// The number of frames to measure.
-const FRAMES: u32 = 300;
+pub(super) const FRAMES: u32 = 300;
 
 /// The event that starts a frame: its first callback.
 const FRAME: &str = "FireAnimationFrame";
@@ -89,7 +89,7 @@ pub(super) fn next_frames(session: &Session) -> Result<f64> {
 }
 
 /// Waits for the frames and returns the seconds that they took.
-fn pass_frames(session: &Session) -> Result<f64> {
+pub(super) fn pass_frames(session: &Session) -> Result<f64> {
     let script = "let frames = arguments[0];
         const start = performance.now();
         await new Promise(done => {

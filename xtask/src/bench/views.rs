@@ -42,6 +42,9 @@ const SETTLE: &str = "run 5s";
 /// The button that plays and pauses.
 const PLAY: &str = "[data-testid=\"play\"]";
 
+/// The field of the console.
+const INPUT: &str = "[data-testid=\"console-input\"]";
+
 /// The slider that sets the speed.
 const SPEED: &str = "document.querySelector('[data-testid=\"speed\"]')";
 
@@ -70,7 +73,7 @@ pub(super) fn measure(tools: &Tools) -> Result<()> {
 
 /// Runs the lines, and leaves the page playing at its usual speed. Commands play at the chosen speed, so they run at
 /// full speed here. The run is paused meanwhile, or else it would race on between them.
-fn prepare(session: &Session, lines: &[&str]) -> Result<()> {
+pub(super) fn prepare(session: &Session, lines: &[&str]) -> Result<()> {
     let usual = session.eval(&format!("{SPEED}.value"))?;
     session.click(PLAY)?;
     session.click("[data-testid=\"time-menu\"]")?;
@@ -89,12 +92,26 @@ fn prepare(session: &Session, lines: &[&str]) -> Result<()> {
     Ok(())
 }
 
-/// Types a line into the console, and waits until it has succeeded.
+/// Types a line into the console, and waits until it has succeeded unless it is a background job.
 fn command(session: &Session, line: &str) -> Result<()> {
     let ended = "[...document.querySelectorAll('[data-testid=\"console-entry\"]')]";
-    let before = session.eval(&format!("{ended}.length"))?;
-    session.type_into("[data-testid=\"console-input\"]", &format!("{line}{ENTER}"))?;
-    session.wait_for(line, COMMAND_LIMIT, &format!("{ended}.length > {before}"))?;
+    session.run(&format!("window.lastEntry = {ended}.at(-1)"), &[])?;
+    // Typing a long line key by key would take seconds.
+    let paste = "document.querySelector(arguments[0]).value = arguments[1]";
+    session.run(paste, &[INPUT.into(), line.into()])?;
+    session.type_into(INPUT, ENTER)?;
+    if line
+        .lines()
+        .next()
+        .is_some_and(|first| first.ends_with('&'))
+    {
+        return Ok(());
+    }
+    session.wait_for(
+        line,
+        COMMAND_LIMIT,
+        &format!("{ended}.at(-1) !== window.lastEntry"),
+    )?;
     let succeeded = session.eval(&format!(
         "{ended}.every(entry => entry.dataset.exit === '0')"
     ))?;

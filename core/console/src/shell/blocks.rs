@@ -69,7 +69,7 @@ impl Blocks {
                     || innermost == ELEMENT
                     || (innermost, previous) == (")", "(") =>
             {
-                self.awaited.push(ELEMENT)
+                self.awaited.push(ELEMENT);
             }
             // A parenthesis in the middle of a sentence opens nothing.
             ("", "(") if self.is_in_command && !previous.ends_with(['$', '<', '"']) => {
@@ -90,7 +90,7 @@ impl Blocks {
             (_, ["if", ..]) => self.awaited.push("then"),
             // `until` is also a command of the console, and `select` one of Redis, so their loops begin with `do`.
             (_, ["while", ..] | ["for", "(", ..] | ["for", _, "in" | ";", ..]) => {
-                self.awaited.push("do")
+                self.awaited.push("do");
             }
             ("then", ["then", ..]) => self.replace(Some("fi")),
             ("do", ["do", ..]) => self.replace(Some("done")),

@@ -42,8 +42,14 @@ const TRAILING_ENTRIES: u64 = 10_240;
 /// An entry of the log, as events show it.
 fn shown(entry: &LogEntry) -> LogEntry {
     let command = Command::decode(entry.data());
-    let text = command.map_or_else(|| "noop".to_owned(), |command| command.to_string());
-    LogEntry::command(entry.index(), entry.term(), text)
+    let text = command
+        .as_ref()
+        .map_or_else(|| "noop".to_owned(), Command::to_string);
+    let shown = LogEntry::command(entry.index(), entry.term(), text);
+    match command {
+        Some(Command::Key(operation)) => shown.with_key(&operation.key),
+        _ => shown,
+    }
 }
 
 fn report_start(reported: &Reported, nodes: u8, effects: &mut Effects<'_>) {

@@ -1,11 +1,15 @@
 //! The key-value store (`agent/consul/state/kvs.go`).
 
+use std::any::Any;
 use std::ops::Bound;
 use std::rc::Rc;
 
 use imbl::ordmap::DiffItem;
 use imbl::{OrdMap, OrdSet};
 
+use bytes::Bytes;
+use glassraft_base::KeyStore;
+use glassraft_world::keys_changed;
 use glassraft_world::promises::{Replicated, maps_stay_equal};
 
 use super::operation::{KeyOperation, Verb};
@@ -68,6 +72,19 @@ fn require(holds: bool, problem: impl FnOnce() -> String) -> Result<(), Refusal>
         Ok(())
     } else {
         Err(Refusal::Condition(problem()))
+    }
+}
+
+impl KeyStore for Keys {
+    fn keys_changed_since(&self, earlier: Option<&dyn Any>) -> Vec<Bytes> {
+        let before = earlier.and_then(|store| store.downcast_ref::<Self>());
+        keys_changed(before.map(|store| &store.entries), &self.entries, |key| {
+            key.as_bytes()
+        })
+    }
+
+    fn written_at(&self, key: &str) -> Option<u64> {
+        Some(self.entries.get(key)?.modify_index)
     }
 }
 

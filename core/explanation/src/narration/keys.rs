@@ -11,15 +11,16 @@ use glassraft_world::raft_log::LogEntry;
 
 use super::Subject;
 
-/// How many keys of a catalog are compared, if the log does not name enough.
+/// How many objects of Kubernetes are compared, if the log does not name enough.
 const MAX_SEARCHED_KEYS: usize = 1_000;
 
 /// How many of the last entries of a log are searched for a second key.
 const MAX_SEARCHED_ENTRIES: usize = 32;
 
-/// Whether the catalogs and the ends of the logs have more than one key, so that a value alone does not tell what is written.
+/// Whether a value alone would not tell what is written, because the catalogs and the ends of the logs have more than one
+/// key, or because it is a bare number.
 #[must_use]
-pub fn has_several_keys(frame: &Frame) -> bool {
+pub fn writes_need_keys(frame: &Frame) -> bool {
     let mut first: Option<Vec<u8>> = None;
     let mut is_second = |key: &[u8]| first.get_or_insert_with(|| key.to_vec()).as_slice() != key;
     let mut searched = Vec::new();
@@ -31,15 +32,25 @@ pub fn has_several_keys(frame: &Frame) -> bool {
         }
         searched.push(progress);
         let mut names = node.contents.iter().flat_map(|contents| contents.keys(2));
-        let mut versions = node.keyspace.iter().take(2);
+        let mut own = node.keyspace.first_keys(2).into_iter();
         let mut entries = node.newest_entries().take(MAX_SEARCHED_ENTRIES);
         names.any(|name| is_second(name.as_bytes()))
-            || versions.any(|(_, version)| is_second(&version.kv.key))
+            || own.any(|key| is_second(key))
             || entries.any(|entry| {
                 let subject = Subject::of_entry(entry);
-                subject.written_key().is_some_and(&mut is_second)
+                subject.written_key().is_some_and(&mut is_second) || writes_number(&subject)
             })
     })
+}
+
+/// Whether a client writes a number, which could be taken for an index, a term or a count.
+#[must_use]
+pub fn writes_number(subject: &Subject) -> bool {
+    let is_numeric = |byte: &u8| byte.is_ascii_digit() || b"+-.,".contains(byte);
+    subject.place().is_none()
+        && subject
+            .value()
+            .is_some_and(|value| !value.is_empty() && value.iter().all(is_numeric))
 }
 
 /// The keys that were written last, the newest first. While simulated clients write all the time, these
@@ -71,7 +82,7 @@ pub fn recent_keys(frame: &Frame, max: usize) -> Vec<Bytes> {
         }
     }
     let fullest = frame.nodes.iter().max_by_key(|node| node.applied_index());
-    for key in fullest.iter().flat_map(|node| newest_keys(node, is_busy)) {
+    for key in fullest.iter().flat_map(|node| older_keys(node, max)) {
         if keys.len() >= max {
             break;
         }
@@ -87,25 +98,25 @@ fn last_term_and_index(node: &NodeFrame) -> (u64, u64) {
     (node.entry(last).map_or(0, LogEntry::term), last)
 }
 
-/// Keys of a catalog, the newest first if their age is known and wanted.
-fn newest_keys(node: &NodeFrame, by_name: bool) -> Vec<Bytes> {
+/// Keys of a catalog that the log no longer names: the first ones, or the newest objects of Kubernetes.
+fn older_keys(node: &NodeFrame, max: usize) -> Vec<Bytes> {
     if let Some(contents) = &node.contents {
-        let keys = contents.keys(MAX_SEARCHED_KEYS);
-        return keys.into_iter().map(Bytes::from).collect();
+        return contents.keys(max).into_iter().map(Bytes::from).collect();
     }
-    let versions = node.keyspace.iter().take(MAX_SEARCHED_KEYS);
-    let mut kvs: Vec<_> = versions.map(|(_, version)| &version.kv).collect();
-    if !by_name {
-        kvs.sort_by_key(|kv| Reverse(kv.mod_revision));
+    if !node.has_kubernetes() {
+        return node.keyspace.first_keys(max).into_iter().cloned().collect();
     }
-    if node.has_kubernetes() {
-        // What Kubernetes writes for itself is worth showing only while there is nothing else.
-        let is_background = |kv: &&KeyValue| kubernetes::is_background(&kv.key, &kv.value);
-        let (background, users): (Vec<_>, Vec<_>) = kvs.into_iter().partition(is_background);
-        kvs = if users.is_empty() { background } else { users };
-        let is_owned =
-            |kv: &&KeyValue| Head::read(&kv.key, &kv.value).is_some_and(|head| head.is_owned);
-        kvs.sort_by_cached_key(is_owned);
-    }
+    let versions = node.keyspace.values().take(MAX_SEARCHED_KEYS);
+    // What Kubernetes writes for itself is worth showing only while there is nothing else.
+    let is_background = |kv: &&KeyValue| kubernetes::is_background(&kv.key, &kv.value);
+    let (background, users): (Vec<_>, Vec<_>) =
+        versions.map(|version| &version.kv).partition(is_background);
+    let mut kvs = if users.is_empty() { background } else { users };
+    kvs.sort_by_cached_key(|kv| {
+        (
+            Head::read(&kv.key, &kv.value).is_some_and(|head| head.is_owned),
+            Reverse(kv.mod_revision),
+        )
+    });
     kvs.into_iter().map(|kv| kv.key.clone()).collect()
 }

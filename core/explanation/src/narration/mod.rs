@@ -18,7 +18,7 @@ mod tally;
 pub use describe::{describe, describe_message_step};
 pub(crate) use entries::last_written;
 pub use glassraft_world::raft_log::Subject;
-pub use keys::{has_several_keys, recent_keys};
+pub use keys::{recent_keys, writes_need_keys, writes_number};
 pub use narrator::Narrator;
 pub use sentence::{ReadValue, Refusal, Sentence};
 pub use situation::{Situation, has_terms};

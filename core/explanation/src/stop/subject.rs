@@ -17,7 +17,7 @@ use super::highlight::Highlight;
 use super::instant::{appended, earlier, node_event, span, step_end};
 use super::reads::ReadStep;
 use crate::fact::Fact;
-use crate::narration::{Narrator, Sentence, Subject, has_several_keys, last_written};
+use crate::narration::{Narrator, Sentence, Subject, last_written, writes_need_keys};
 
 /// What the world has done at once, and how the app explains it.
 #[derive(Clone, Debug)]
@@ -108,7 +108,7 @@ impl Stop {
             is_step: trace.system_kind().has_raft_log()
                 && (stops_here(StepKind::Change.into()) || stops_here(StepBy::Raft)),
             nodes: after.nodes.len(),
-            names_keys: has_several_keys(&after),
+            names_keys: writes_need_keys(&after),
             events: ids,
             highlights,
             step,

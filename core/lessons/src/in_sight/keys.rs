@@ -1,6 +1,5 @@
 //! Which keys the catalogs show.
 
-use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use glassraft_explanation::narration::{Subject, recent_keys};
@@ -11,27 +10,17 @@ use crate::scene::Named;
 use super::difference::first_conflict;
 use super::entries::add;
 
-/// No picture shows more keys than this.
+/// The most keys that a text can insist on, and that the Logs view shows.
 pub const MAX_KEYS: usize = 3;
 
 /// How many of the newest keys are searched for what a text names.
 const MAX_SEARCHED: usize = 32;
 
-/// The longest log whose writes decide the order of the rows.
-const MAX_REPLAYED: usize = 256;
-
 /// How many keys of other systems than etcd are counted.
 const MAX_COUNTED: usize = 100;
 
-struct Write {
-    key: Rc<[u8]>,
-    deletes: bool,
-}
-
 /// The keys that are worth showing.
 pub struct WantedKeys {
-    /// The oldest first.
-    writes: Vec<Write>,
     /// The most important first.
     by_rank: Vec<Rc<[u8]>>,
     /// The key of the newest write on which the logs conflict.
@@ -54,24 +43,20 @@ impl WantedKeys {
                 2 * MAX_KEYS
             },
         );
-        let mut writes = writes(frame);
-        let typed_key = typed.map(|key| Rc::<[u8]>::from(key.as_bytes()));
-        if let Some(first) = &typed_key {
-            by_age.retain(|key| key != first);
-            by_age.insert(0, Rc::clone(first));
-        }
-        writes.extend(typed_key.map(|key| Write {
-            key,
-            deletes: false,
-        }));
         // From the next write on, a deleted key gives way to those that exist.
         if let [_, older @ ..] = &mut by_age[..] {
-            older.sort_by_cached_key(|key| {
-                writes
-                    .iter()
-                    .rfind(|write| write.key == *key)
-                    .is_some_and(|last| last.deletes)
-            });
+            older.sort_by_cached_key(|key| frame.nodes.iter().all(|node| node.held(key).is_none()));
+        }
+        // No entry names the keys of an expired lease, or all those of a transaction.
+        let mut unnamed = frame.keys_of_last_revision();
+        unnamed.retain(|_| frame.workload.clients == 0 && !frame.has_kubernetes());
+        for first in unnamed
+            .iter()
+            .map(|key| &key[..])
+            .chain(typed.map(str::as_bytes))
+        {
+            by_age.retain(|key| **key != *first);
+            by_age.insert(0, first.into());
         }
         let held = |key: &[u8]| -> Vec<_> {
             let nodes = frame.nodes.iter();
@@ -104,7 +89,6 @@ impl WantedKeys {
             add(&mut by_rank, Rc::clone(key));
         }
         Self {
-            writes,
             by_rank,
             disputed: disputed.into_iter().next(),
             essential,
@@ -121,37 +105,13 @@ impl WantedKeys {
         }
     }
 
-    /// The `count` most important keys, or more if the text needs them, in the order of their rows. A key keeps its row,
-    /// and a new one takes that of a deleted key, or else of the key that has gone unwritten for longest.
+    /// The `count` most important keys, or more if the text needs them, in the order of the store.
     #[must_use]
     pub fn first(&self, count: usize) -> Vec<Rc<[u8]>> {
-        let chosen = &self.by_rank[..count.max(self.essential).min(self.by_rank.len())];
-        // The number of each row's last write.
-        let mut rows: Vec<Option<usize>> = vec![None; chosen.len()];
-        let key_in = |row: &Option<usize>| row.map(|last| &self.writes[last].key);
-        for (number, write) in self.writes.iter().enumerate() {
-            let claim = |row: &&mut Option<usize>| {
-                (
-                    key_in(row) != Some(&write.key),
-                    row.map(|last| (!self.writes[last].deletes, last)),
-                )
-            };
-            if let Some(row) = rows.iter_mut().min_by_key(claim) {
-                *row = Some(number);
-            }
-        }
-        let placed: Vec<_> = rows
-            .iter()
-            .map(|row| key_in(row).filter(|key| chosen.contains(key)))
-            .collect();
-        let mut others: BTreeSet<_> = chosen
-            .iter()
-            .filter(|key| !placed.contains(&Some(key)))
-            .collect();
-        let shown = placed
-            .iter()
-            .filter_map(|key| key.or_else(|| others.pop_first()));
-        shown.cloned().collect()
+        let mut chosen =
+            Vec::from_iter(self.by_rank.iter().take(count.max(self.essential)).cloned());
+        chosen.sort();
+        chosen
     }
 }
 
@@ -178,29 +138,6 @@ fn disputed_keys(frame: &Frame) -> Vec<Rc<[u8]>> {
         }
     }
     keys
-}
-
-/// The writes in the most up-to-date log. There are none unless the log is read from its start, because the
-/// rows would follow its moving beginning; they are in the order of their names then.
-fn writes(frame: &Frame) -> Vec<Write> {
-    let last = |node: &&Rc<NodeFrame>| (node.term_at(node.last_index()), node.last_index());
-    let whole = frame.nodes.iter().filter(|node| node.first_index == 1);
-    let newest = whole
-        .max_by_key(last)
-        .filter(|node| node.log.len() <= MAX_REPLAYED && frame.workload.clients == 0);
-    let subjects = newest
-        .iter()
-        .flat_map(|node| node.log.iter())
-        .map(Subject::of_entry);
-    subjects
-        .filter(|subject| !frame.is_background(subject))
-        .filter_map(|subject| {
-            Some(Write {
-                key: subject.written_key()?.into(),
-                deletes: subject.value().is_none() && !matches!(subject, Subject::Txn(_)),
-            })
-        })
-        .collect()
 }
 
 /// How many keys besides the shown ones a catalog has, at the node that has most of them.

@@ -18,9 +18,10 @@ use glassraft_run::Run;
 use glassraft_world::SystemKind;
 
 use crate::fresh_values::fresh_values;
+use crate::shelves::first_shelf;
 
-use super::voters::{ConnectedVoters, Need};
-use super::writing::{first_key, write_line};
+use super::voters::ConnectedVoters;
+use super::writing::write_line;
 
 pub(super) struct Cast {
     pub(super) leader: NodeId,
@@ -42,8 +43,11 @@ impl Cast {
         let from_end = |place| followers.iter().copied().nth_back(place).unwrap_or(leader);
         let (spare, most) =
             followers.split_at(followers.len().saturating_sub(connected.majority()));
-        let (key, latency) = (first_key(system), setup.network.latency);
-        let line = write_line(system, key, "{value}", !connected.has(Need::Value));
+        let (key, latency) = (first_shelf(run), setup.network.latency);
+        let is_new = frame
+            .node(leader)
+            .is_none_or(|node| node.value(&key).is_none());
+        let line = write_line(system, &key, "{value}", is_new);
         // With its name, the client of the paper's Raft ends after one command.
         let (client, write) = match system {
             SystemKind::Raft => ("kv", format!("kv {line}")),
@@ -65,7 +69,7 @@ impl Cast {
                 "{outsider}",
                 connected.outsider().unwrap_or(from_end(0)).to_string(),
             ),
-            ("{key}", key.to_owned()),
+            ("{key}", key),
             ("{client}", client.to_owned()),
             (
                 "{latency}",

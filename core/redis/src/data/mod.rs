@@ -15,12 +15,15 @@ pub(super) use strings::IncrementError;
 pub(super) use table::{Hash, Set, SortedSet};
 pub use value::{Entry, Value};
 
+use std::any::Any;
 use std::fmt;
 use std::sync::{Arc, OnceLock};
 
 use bytes::Bytes;
 use imbl::{OrdMap, OrdSet};
 
+use glassraft_base::KeyStore;
+use glassraft_world::keys_changed;
 use glassraft_world::promises::{Replicated, changed_keys};
 
 /// The keys of a server. Copies share what does not change.
@@ -39,6 +42,8 @@ struct Version {
     stored: Stored,
     /// The same in its public form, which is made only if a user of the library asks for it.
     entry: OnceLock<Entry>,
+    /// The number of the write that has made it.
+    written_at: OnceLock<u64>,
 }
 
 impl Version {
@@ -95,6 +100,17 @@ impl Replicated for Keyspace {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct WrongType;
 
+impl KeyStore for Keyspace {
+    fn keys_changed_since(&self, earlier: Option<&dyn Any>) -> Vec<Bytes> {
+        let before = earlier.and_then(|store| store.downcast_ref::<Self>());
+        keys_changed(before.map(|store| &store.entries), &self.entries, |key| key)
+    }
+
+    fn written_at(&self, key: &str) -> Option<u64> {
+        self.entries.get(key.as_bytes())?.written_at.get().copied()
+    }
+}
+
 impl Keyspace {
     /// The number of keys, those that have expired included.
     #[must_use]
@@ -148,6 +164,7 @@ impl Keyspace {
         let version = Version {
             stored,
             entry: OnceLock::new(),
+            written_at: OnceLock::new(),
         };
         let old = self.entries.insert(key.clone(), Arc::new(version));
         self.move_expiry(
@@ -190,6 +207,13 @@ impl Keyspace {
         };
         self.set(name.clone(), entry);
         true
+    }
+
+    /// Notes the number of a write with those of its arguments that are keys and have just changed.
+    pub(crate) fn note_write(&self, number: u64, arguments: &[Bytes]) {
+        for version in arguments.iter().filter_map(|word| self.entries.get(word)) {
+            version.written_at.get_or_init(|| number);
+        }
     }
 
     fn move_expiry(&mut self, key: Bytes, from_ms: Option<u64>, to_ms: Option<u64>) {

@@ -180,7 +180,9 @@ impl Server {
             .iter()
             .map(|word| String::from_utf8_lossy(word))
             .collect();
-        let entry = LogEntry::command(self.writes, self.epoch, words.join(" "));
+        let entry = LogEntry::command(self.writes, self.epoch, words.join(" "))
+            .with_key(words.get(1).map_or("", |key| key));
+        self.data.note_write(self.writes, &command[1..]);
         effects.event(NodeEvent::Appended {
             entries: [entry].into_iter().collect(),
         });

@@ -43,6 +43,20 @@ impl Frame {
         }
     }
 
+    pub(super) fn note_commit_at_crash(&mut self, node: NodeId) {
+        let commit = self.node(node).map_or(0, |own| own.commit);
+        Rc::make_mut(&mut self.commit_at_crash).insert(node, commit);
+    }
+
+    /// The index up to which a node knows its entries to be committed, or knew it when it went down. A picture shows this,
+    /// so that a crashed node seems neither to forget nor to learn anything.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn shown_commit(&self, node: &NodeFrame) -> u64 {
+        let at_crash = self.commit_at_crash.get(&node.node).copied().unwrap_or(0);
+        self.known_commit(node).min(at_crash.max(node.commit))
+    }
+
     /// The index up to which the entries of a node are committed: as it knows itself or, if it is down, as any node has
     /// ever known.
     #[must_use]

@@ -5,22 +5,27 @@
 //! a copy of a frame shares what does not change afterwards. Nodes share their logs
 //! ([`SharedLog`]) and keys ([`SharedKeyspace`]) with each other as far as they agree.
 
+mod answers;
 mod background;
 mod catalogs;
 mod compare;
+mod exchange;
 mod followed_leader;
 mod in_flight;
 mod key_frames;
+mod key_index;
 mod lease_timers;
 mod links;
 mod logs;
 mod merge;
 mod news;
 mod node;
+mod origins;
 mod paper_raft;
 mod programs;
 mod progress;
 mod report;
+mod revisions;
 mod shared_keyspace;
 mod shared_log;
 mod stream_use;
@@ -28,8 +33,10 @@ mod streams;
 mod timeouts;
 
 pub use compare::{NodeComparison, compare_nodes};
+pub use exchange::{Asked, Exchange, Told};
 pub use in_flight::{InFlightMessage, InFlightMessages};
 pub(super) use key_frames::KeyFrames;
+pub use key_index::KeyIndex;
 pub use lease_timers::{LeaseTimer, LeaseTimers};
 pub use links::{LinkOverride, LinkOverrides};
 pub use news::{News, Votes};
@@ -47,7 +54,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use glassraft_base::etcd_api::{self, MemberInfo, Response};
-use glassraft_base::{BrokenRules, Micros, NodeId, NodeOptions, RequestId, Role};
+use glassraft_base::{BrokenRules, MAX_NODES, Micros, NodeId, NodeOptions, RequestId, Role};
 use glassraft_raft::{LoadedNode, RuleChanges, Settings};
 use glassraft_world::{
     Action, DurationRange, Event, EventId, EventKind, Exercise, LossReason, MessageFault,
@@ -144,6 +151,11 @@ pub struct Frame {
     loaded_rows: Rc<[LoadedNode]>,
     initial_members: Option<Rc<[NodeId]>>,
     given_timeouts: Rc<BTreeMap<NodeId, DurationRange>>,
+    /// By [`NodeId::index`].
+    origins: Rc<[revisions::Origins; MAX_NODES as usize]>,
+    /// The commit index that each node had in its memory when it last crashed.
+    commit_at_crash: Rc<BTreeMap<NodeId, u64>>,
+    exchanges: Rc<exchange::Exchanges>,
 }
 
 impl Frame {
@@ -180,6 +192,9 @@ impl Frame {
             loaded_rows: Rc::default(),
             initial_members: None,
             given_timeouts: Rc::default(),
+            origins: Rc::default(),
+            commit_at_crash: Rc::default(),
+            exchanges: Rc::default(),
         }
     }
 
@@ -239,6 +254,11 @@ impl Frame {
             EventKind::Node { node, event: inner } => {
                 match inner {
                     NodeEvent::Committed { index } => self.commit(*node, *index),
+                    NodeEvent::Applied { index, changes } => {
+                        self.note_origins(*node, *index, changes);
+                    }
+                    NodeEvent::Restored(_) => self.inherit_origins(*node),
+                    NodeEvent::Crashed(_) => self.note_commit_at_crash(*node),
                     NodeEvent::Service(message) => {
                         self.uses_service[message.service as usize] = true;
                     }
@@ -289,6 +309,7 @@ impl Frame {
     /// [`Self::apply`] small and fast for all others.
     #[inline(never)]
     fn apply_rare(&mut self, event_id: EventId, event: &Event) {
+        self.note_exchange(event);
         match &event.kind {
             EventKind::Node { .. } | EventKind::Sent { .. } | EventKind::Delivered { .. } => {}
             EventKind::Lost {
@@ -407,6 +428,11 @@ impl Frame {
     /// Applies the effects of an action that no other event reports.
     fn apply_action(&mut self, id: EventId, action: &Action) {
         self.apply_timeouts(action);
+        if matches!(action, Action::Wipe { .. } | Action::Join { .. })
+            || founded_cluster(action).is_some()
+        {
+            Rc::make_mut(&mut self.origins)[action.node().index()] = revisions::Origins::default();
+        }
         if let Action::Options { options, .. } = action {
             self.newly_broken = self.newly_broken.union(options.all_broken_rules());
         }

@@ -4,9 +4,11 @@ use std::cell::OnceCell;
 use std::ops::Deref;
 use std::sync::Arc;
 
+use bytes::Bytes;
 use imbl::OrdMap;
 
 use glassraft_base::etcd_api::{Changes, Key, Version};
+use glassraft_world::keys_changed;
 
 /// The newest version of each key. Deleted keys are absent.
 pub type Keyspace = OrdMap<Key, Arc<Version>>;
@@ -56,6 +58,38 @@ impl SharedKeyspace {
     /// whole map.
     pub(super) fn max_len(&self) -> usize {
         self.base.len() + self.recent.len()
+    }
+
+    /// The keys that may have changed since an earlier state, or all of them if there is none.
+    pub(super) fn keys_changed_since(&self, earlier: Option<&Self>) -> Vec<Bytes> {
+        let mut keys = keys_changed(earlier.map(|before| &before.base), &self.base, |key| &key.0);
+        let former = earlier.map_or(&[][..], |before| &before.recent);
+        let shared = former
+            .iter()
+            .zip(&self.recent)
+            .take_while(|(one, other)| Arc::ptr_eq(one, other))
+            .count();
+        let others = former[shared..].iter().chain(&self.recent[shared..]);
+        keys.extend(others.map(|version| version.kv.key.clone()));
+        keys
+    }
+
+    /// The first keys, without the cost of [`Self::as_map`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn first_keys(&self, count: usize) -> Vec<&Bytes> {
+        let exists = |key: &&Bytes| self.get(key).is_some();
+        let older = self
+            .base
+            .keys()
+            .map(|key| &key.0)
+            .filter(exists)
+            .take(count);
+        let mut keys =
+            Vec::from_iter(older.chain(self.recent.iter().map(|version| &version.kv.key)));
+        keys.sort();
+        keys.dedup();
+        keys.into_iter().filter(exists).take(count).collect()
     }
 
     pub(super) fn change(&mut self, changes: &Changes) {

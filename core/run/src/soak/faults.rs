@@ -250,8 +250,8 @@ fn disturb_client(random: &mut Pcg32, run: &Run, input: &ProgramAction) -> Vec<A
 
 /// Gives the same input to every program and to the client of every stream.
 pub(super) fn signal_clients(frame: &Frame, input: &ProgramAction) -> Vec<Action> {
-    let streams = frame.streams.iter().map(|(id, _)| *id);
-    let clients = streams.chain(frame.programs.iter().map(|(id, _)| *id));
+    let streams = frame.streams.keys();
+    let clients = streams.chain(frame.programs.keys()).copied();
     clients
         .map(|program| Action::Program {
             program,

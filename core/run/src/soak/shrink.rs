@@ -20,12 +20,12 @@ const CHECK_INTERVAL_US: Micros = 100_000;
 /// Actions keep their times. Without some of them, others can become impossible, and are left out.
 #[must_use]
 pub fn shrink(recording: &Recording, promise: Promise) -> Option<(Recording, BrokenPromise)> {
-    let steps = recording.actions.iter().map(|recorded| Step {
+    let all = recording.actions.iter().map(|recorded| Step {
         at: recorded.at,
         action: recorded.action.clone(),
         message: None,
     });
-    let mut smallest = replay(recording, &steps.collect::<Vec<_>>(), promise)?;
+    let mut smallest = replay(recording, &all.collect::<Vec<_>>(), promise)?;
     // Many actions at once first, because most are not needed.
     let mut size = smallest.steps.len();
     while size > 0 {
@@ -97,7 +97,7 @@ impl Step {
                 sent: message.sent,
                 fault,
             },
-            message: Some(message.clone()),
+            message: Some(*message),
         })
     }
 }

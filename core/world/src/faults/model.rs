@@ -47,10 +47,13 @@ faults! {
 /// A fault that breaks an assumption of its system. The random runs leave these out, and a verdict names them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum OutsideFault {
+    /// A disk reports a sync that it has not done.
     LyingDisk,
+    /// A member returns without what it had stored.
     WipedDisk,
     /// A cluster is restored from a backup, or forced to start without its other members.
     NewCluster,
+    /// A node receives a message that no other node has sent.
     ForgedMessage,
     /// Redis gets a new primary by `SENTINEL FAILOVER` or `REPLICAOF`, for which the sentinels are not asked.
     ForcedFailover,

@@ -6,7 +6,7 @@ use std::fmt;
 use imbl::ordmap::DiffItem;
 use imbl::{OrdMap, OrdSet};
 
-use glassraft_base::{Contents, Fact, LocalTime, Micros, NodeContents};
+use glassraft_base::{Contents, Fact, KeyStore, LocalTime, Micros, NodeContents};
 
 /// A time for each key, in ms on a node's clock.
 #[derive(Clone, Debug)]
@@ -164,6 +164,10 @@ impl<C: ListsDeadlines> NodeContents for LazyContents<C> {
 
     fn facts(&self, max: usize) -> Vec<Fact> {
         self.full().facts(max)
+    }
+
+    fn key_store(&self) -> Option<&dyn KeyStore> {
+        self.unlisted.key_store()
     }
 
     fn value(&self, key: &str) -> Option<String> {

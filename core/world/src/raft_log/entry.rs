@@ -32,6 +32,8 @@ struct Inner {
     data: Bytes,
     /// If the command only reads a key, where that key begins in the data. Neither traces nor hashes contain this.
     read_key_at: Option<u8>,
+    /// Where the key of a command ends, if it contains spaces. Neither traces nor hashes contain this.
+    key_end: Option<u16>,
     /// The decoded data, once it was asked for.
     request: OnceCell<Option<InternalRaftRequest>>,
 }
@@ -54,6 +56,7 @@ impl LogEntry {
             entry_type: entry.entry_type,
             data: std::mem::take(&mut entry.data),
             read_key_at: None,
+            key_end: None,
             request: OnceCell::new(),
         }))
     }
@@ -75,6 +78,7 @@ impl LogEntry {
             entry_type: EntryType::EntryNormal as i32,
             data,
             read_key_at: None,
+            key_end: None,
             request: OnceCell::new(),
         }))
     }
@@ -88,6 +92,7 @@ impl LogEntry {
             entry_type: COMMAND,
             data: command.into(),
             read_key_at: None,
+            key_end: None,
             request: OnceCell::new(),
         }))
     }
@@ -102,11 +107,33 @@ impl LogEntry {
             entry_type: COMMAND,
             data: format!("{verb} {key}").into(),
             read_key_at: u8::try_from(verb.len() + 1).ok(),
+            key_end: None,
             request: OnceCell::new(),
         }))
     }
 
-    /// The key of such an entry.
+    /// Notes the key that follows the first word of a new entry's command, so that it can be told from the value.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn with_key(mut self, key: &str) -> Self {
+        let parts = self
+            .as_command()
+            .filter(|_| key.contains(' '))
+            .and_then(|command| command.split_once(' '));
+        let end = parts
+            .filter(|(_, rest)| rest.starts_with(key))
+            .map(|(verb, _)| verb.len() + 1 + key.len());
+        if let Some(inner) = Rc::get_mut(&mut self.0) {
+            inner.key_end = end.and_then(|at| u16::try_from(at).ok());
+        }
+        self
+    }
+
+    pub(super) fn key_end(&self) -> Option<usize> {
+        self.0.key_end.map(usize::from)
+    }
+
+    /// The key of an entry that only reads it.
     #[doc(hidden)]
     #[must_use]
     pub fn read_key(&self) -> Option<&[u8]> {

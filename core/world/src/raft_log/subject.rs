@@ -71,6 +71,15 @@ impl Subject {
     }
 
     fn of_command(command: &str, entry: &LogEntry) -> Self {
+        if let Some((start, rest)) = entry
+            .key_end()
+            .and_then(|end| command.split_at_checked(end))
+        {
+            return Self::Command(format!(
+                "{start}{AFTER_KEY}{}",
+                rest.strip_prefix(' ').unwrap_or(rest)
+            ));
+        }
         let (verb, key, value) = words(command);
         Self::Command(
             if verb == "put" && place_in(value) == Some((entry.index(), entry.term())) {
@@ -200,11 +209,15 @@ fn place_in(value: &str) -> Option<(u64, u64)> {
     Some((index.parse().ok()?, term.parse().ok()?))
 }
 
-/// The first two words of a command, and the rest.
+/// The space after a key that contains ordinary spaces. It looks like them, but no keyboard has it.
+const AFTER_KEY: char = '\u{2005}';
+
+/// The verb and the key of a command, and the rest.
 fn words(command: &str) -> (&str, &str, &str) {
-    let mut words = command.splitn(3, ' ');
-    let mut next = || words.next().unwrap_or_default();
-    (next(), next(), next())
+    let (verb, rest) = command.split_once(' ').unwrap_or((command, ""));
+    let parts = rest.split_once(AFTER_KEY).or_else(|| rest.split_once(' '));
+    let (key, value) = parts.unwrap_or((rest, ""));
+    (verb, key, value)
 }
 
 /// A value without the time at which Redis deletes it.

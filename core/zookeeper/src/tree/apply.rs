@@ -24,6 +24,7 @@ impl DataTree {
     ) -> Result<Response, ErrorCode> {
         self.zxid = change.zxid;
         self.changes += 1;
+        self.indexes.record(change.zxid.0, self.changes);
         match &change.operation {
             Operation::Refuse(codes) => match codes[..] {
                 [code] => Err(code),

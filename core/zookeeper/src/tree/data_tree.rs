@@ -1,5 +1,9 @@
 //! The state that all servers copy.
 
+use bytes::Bytes;
+use glassraft_base::KeyStore;
+use glassraft_world::{EntryIndexes, keys_changed};
+use std::any::Any;
 use std::rc::Rc;
 
 use imbl::{OrdMap, OrdSet};
@@ -22,6 +26,26 @@ pub struct DataTree {
     pub(crate) zxid: Zxid,
     /// The number of changes so far. It is the index of the last one in the log.
     pub(crate) changes: u64,
+    /// The index in the log for each zxid.
+    pub(super) indexes: EntryIndexes,
+}
+
+impl KeyStore for DataTree {
+    fn keys_changed_since(&self, earlier: Option<&dyn Any>) -> Vec<Bytes> {
+        let before = earlier.and_then(|store| store.downcast_ref::<Self>());
+        let mut paths = keys_changed(before.map(|store| &store.nodes), &self.nodes, |path| {
+            path.as_bytes()
+        });
+        // These belong to ZooKeeper itself.
+        paths.retain(|path| {
+            path != "/" && path != "/zookeeper" && !path.starts_with(b"/zookeeper/")
+        });
+        paths
+    }
+
+    fn written_at(&self, key: &str) -> Option<u64> {
+        self.indexes.get(self.get(key)?.modified.0)
+    }
 }
 
 impl DataTree {
@@ -33,6 +57,7 @@ impl DataTree {
             ephemerals: OrdSet::new(),
             zxid: Zxid::default(),
             changes: 0,
+            indexes: EntryIndexes::default(),
         };
         let configuration = address::configuration(servers);
         let nodes = [

@@ -5,26 +5,31 @@ use glassraft_base::NodeId;
 /// A question of the page to the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Prompt {
-    /// Which value is written to which key?
-    Write(Draft),
+    /// Which request does the client send?
+    Request,
     /// Which question of the class is tried?
     WhatIf,
     /// Which message is this node handed?
     Hand(NodeId),
 }
 
-/// A key and a value as they are typed.
+/// What the user has put into the client's form. The form proposes the rest.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Draft {
-    pub key: String,
-    pub value: String,
+    pub key: Option<String>,
+    pub value: Option<String>,
+    pub node: Option<NodeId>,
 }
 
-/// Why a draft cannot be written.
+impl Draft {
+    pub fn has_text(&self) -> bool {
+        self.key.is_some() || self.value.is_some()
+    }
+}
+
+/// Why a draft cannot be sent.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DraftError {
-    NoValue,
-    NoKey,
     /// No node runs.
     NoNode,
     /// The system's client would read this character as something else.

@@ -128,8 +128,6 @@ impl MenuAction {
 pub enum MenuTarget {
     /// A node.
     Node(NodeId),
-    /// The requests that a node can be asked.
-    Catalog(NodeId),
     /// The list of a node's links.
     LinksOf(NodeId),
     /// The link between two nodes, both directions.
@@ -149,7 +147,6 @@ impl MenuTarget {
             Self::Node(node) | Self::LinksOf(node) | Self::TransferLeadership(node) => {
                 format!("node-{}", node.number())
             }
-            Self::Catalog(node) => format!("catalog-{}", node.number()),
             Self::Form(subject) => subject.test_id().to_owned(),
             Self::Link(a, b) => format!("link-{}-{}", a.number(), b.number()),
             Self::Message(sent) => format!("message-{}", sent.0),

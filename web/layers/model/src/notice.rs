@@ -52,6 +52,8 @@ pub enum Notice {
     },
     /// A lesson or a task has replaced a run that the user had changed.
     RunReplaced,
+    /// The user has chosen another size, system or seed.
+    RunStarted,
     /// The user has left this task after trying something.
     TaskLeft(TaskToOpen),
     /// The progress in a file was added to that in this browser.
@@ -90,6 +92,7 @@ impl Notice {
                 | Self::Prepared(_)
                 | Self::QuestionReplaced
                 | Self::RunReplaced
+                | Self::RunStarted
                 | Self::ProgressLoaded
                 | Self::TaskLeft(_)
                 | Self::BranchStarted { .. }

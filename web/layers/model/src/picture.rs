@@ -16,11 +16,14 @@ pub struct PictureChoice {
     scripted_witness: Option<(NodeId, usize)>,
     /// Whether the user has overridden the latter.
     is_revealed: bool,
+    /// Whether the catalogs of the Cluster view are enlarged.
+    is_enlarged: bool,
 }
 
 impl PictureChoice {
     /// `None` leaves the choice to the lesson.
     pub fn choose(&mut self, picture: Option<Picture>) {
+        self.is_enlarged &= picture.is_some();
         (self.chosen, self.witness, self.is_revealed) = (picture, None, picture.is_some());
     }
 
@@ -28,6 +31,16 @@ impl PictureChoice {
     pub fn choose_from(&mut self, address: &str) {
         self.choose(link::picture_of(address).and_then(|name| Picture::parse(&name)));
         (self.witness, self.is_revealed) = (link::witness_of(address), false);
+        self.is_enlarged = link::has_whole_catalog(address);
+    }
+
+    /// Gives most of the Cluster view to the catalogs, or returns it to the logs.
+    pub fn enlarge_catalogs(&mut self, is_enlarged: bool) {
+        self.is_enlarged = is_enlarged;
+    }
+
+    pub fn has_enlarged_catalogs(self) -> bool {
+        self.is_enlarged
     }
 
     /// Shows only what a node knows, or everything.
@@ -84,11 +97,14 @@ impl PictureChoice {
     /// Adds the view to a fragment, unless the fragment opens in it anyway.
     pub fn add_to(self, fragment: &str, system: SystemKind) -> String {
         let shown = self.shown(system);
-        let pictured = if shown == self.scripted.unwrap_or_default() {
+        let mut pictured = if shown == self.scripted.unwrap_or_default() {
             fragment.to_owned()
         } else {
             link::with_picture(fragment, shown.name())
         };
+        if self.is_enlarged {
+            pictured = link::with_whole_catalog(&pictured);
+        }
         match self.witness.and(self.witness(system)) {
             Some(node) => link::with_witness(&pictured, node),
             None => pictured,

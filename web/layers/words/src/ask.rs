@@ -5,10 +5,10 @@ use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame, NodeState, systems};
 use glassraft_world::{Setup, SystemKind};
 
-use crate::lecture::{self, quoted};
-use crate::model::{Draft, DraftError};
-use crate::text::ending;
-use crate::texts::{Phrase, ask};
+use crate::model::DraftError;
+use crate::systems::write_line;
+use crate::text::{ending, readable};
+use crate::texts::{Phrase, Piece, ask, lecture, phrase};
 
 /// The longest key in a label.
 pub const MAX_KEY_CHARS: usize = 24;
@@ -31,11 +31,15 @@ pub struct Asked<'a> {
 }
 
 impl KeyRequest {
+    pub fn exists_in(self, system: SystemKind) -> bool {
+        self.command(system).is_some()
+    }
+
     pub fn label(self, node: NodeId, key: &[u8]) -> Phrase {
         match self {
             Self::Read => ask::read(ending(key, MAX_KEY_CHARS)),
-            Self::ReadOwnCopy => ask::read_own(node),
-            Self::Delete => ask::delete(ending(key, MAX_KEY_CHARS)),
+            Self::ReadOwnCopy => phrase!(ask::ReadOwn, node, key = ending(key, MAX_KEY_CHARS)),
+            Self::Delete => ask::delete().into(),
         }
     }
 
@@ -70,13 +74,19 @@ impl Asked<'_> {
     }
 
     /// Why the node takes no requests, or not all of them.
-    pub fn note(self, key: &[u8]) -> Option<Phrase> {
+    pub fn note(self, key: &str) -> Option<Phrase> {
         let node = self.node.node;
         match self.node.state {
             NodeState::Down | NodeState::Removed => Some(ask::down(node)),
             NodeState::Paused(_) => Some(ask::paused(node)),
             NodeState::Up(_) if !self.takes_writes() => Some(ask::replica(node)),
-            NodeState::Up(_) => self.word(key).err().map(lecture::error),
+            NodeState::Up(_) => {
+                let (parent, _) = key
+                    .rsplit_once('/')
+                    .filter(|_| self.setup.system_kind() == SystemKind::ZooKeeper)?;
+                (parent.starts_with('/') && self.is_new(parent))
+                    .then(|| ask::needs_parent(ending(parent.as_bytes(), MAX_KEY_CHARS)))
+            }
         }
     }
 
@@ -103,7 +113,8 @@ impl Asked<'_> {
     }
 
     /// The line for a request; `None` if it is not offered.
-    pub fn line(self, request: KeyRequest, key: &[u8]) -> Option<String> {
+    pub fn line(self, request: KeyRequest, typed: &str) -> Option<String> {
+        let key = typed.as_bytes();
         self.node.role()?;
         let exists = || {
             self.frame
@@ -115,59 +126,63 @@ impl Asked<'_> {
             return None;
         }
         let (start, end) = request.command(self.setup.system_kind())?;
-        Some(self.at_free_client(format!("{start} {}{end}", self.word(key).ok()?)))
+        Some(self.with_program(format!(
+            "{start} {}{end}",
+            self.operands(typed, None).ok()?.0
+        )))
     }
 
-    /// The line that writes a value.
-    pub fn write(self, draft: &Draft) -> Result<String, DraftError> {
-        let key = draft.key.trim().as_bytes();
-        // The leader decides, and its catalog may lack a key that is already in its log.
-        let judge = self.frame.leader().map_or(self.node, |leader| leader);
-        let is_new = pending_write(judge, key).map_or(judge.held(key).is_none(), |subject| {
-            subject.value().is_none()
-        });
-        let line = lecture::line(self.setup.system_kind(), draft, is_new)?;
-        Ok(self.at_free_client(line))
+    /// Whether a write would add the key. The leader decides, and its catalog may lack a key that is already in its log.
+    pub fn is_new(self, key: &str) -> bool {
+        let judge = self
+            .frame
+            .leader()
+            .or(self.frame.newest_catalog())
+            .map_or(self.node, |node| node);
+        pending_write(judge, key.as_bytes())
+            .map_or(judge.held(key.as_bytes()).is_none(), |subject| {
+                subject.value().is_none()
+            })
     }
 
-    /// The line for what the user has typed: `x=5`, or a value for `key`. The error says what is wrong.
-    pub fn write_typed(self, key: &[u8], typed: &str) -> Result<String, Phrase> {
-        let (written, value) = match typed.split_once(['=', '←', '＝']) {
-            Some((_, rest))
-                if rest
-                    .trim()
-                    .split([' ', ',', ';'])
-                    .skip(1)
-                    .any(|word| word.contains('=')) =>
-            {
-                return Err(ask::several().into());
+    /// The line that writes a value exactly as it is.
+    pub fn write(self, key: &str, value: &str) -> Result<String, DraftError> {
+        let (first, second) = self.operands(key, Some(value))?;
+        Ok(self.with_program(write_line(
+            self.setup.system_kind(),
+            &first,
+            &second,
+            self.is_new(key),
+        )))
+    }
+
+    /// A key and a value as the system's client reads them.
+    fn operands(self, key: &str, value: Option<&str>) -> Result<(String, String), DraftError> {
+        let text = value.unwrap_or_default();
+        let end_of_options = match (
+            self.setup.system_kind(),
+            key.chars().next(),
+            text.chars().next(),
+        ) {
+            (SystemKind::ZooKeeper, Some(first), _) if first != '/' => {
+                return Err(DraftError::NeedsSlash);
             }
-            Some(both) => both,
-            None => (text_of(key).map_err(lecture::error)?, typed),
+            (SystemKind::Consul, Some('/'), _) => return Err(DraftError::HasSlash),
+            // Consul would read a file, or its standard input.
+            (SystemKind::Consul, _, Some(mark)) if mark == '@' || text == "-" => {
+                return Err(DraftError::Character(mark));
+            }
+            (SystemKind::ZooKeeper, _, Some('-')) => return Err(DraftError::Character('-')),
+            (SystemKind::Etcd | SystemKind::Consul, Some('-'), _)
+            | (SystemKind::Etcd, _, Some('-')) => "-- ",
+            _ => "",
         };
-        let draft = Draft {
-            key: written.to_owned(),
-            value: value.to_owned(),
-        };
-        self.write(&draft).map_err(|error| match error {
-            DraftError::NoKey => ask::no_key().into(),
-            DraftError::NoValue => ask::no_value().into(),
-            other => lecture::error(other),
-        })
+        Ok((format!("{end_of_options}{}", quoted(key)?), quoted(text)?))
     }
 
-    /// A key as the system's client reads it.
-    fn word(self, key: &[u8]) -> Result<String, DraftError> {
-        let word = quoted(text_of(key)?)?;
-        match (key.first(), self.setup.system_kind()) {
-            (Some(b'-'), SystemKind::Etcd) => Ok(format!("-- {word}")),
-            (Some(b'-'), SystemKind::Consul) => Err(DraftError::Character('-')),
-            _ => Ok(word),
-        }
-    }
-
-    /// The session at a node takes one command at a time, so another client starts while that one may be waiting.
-    fn at_free_client(self, line: String) -> String {
+    /// The session at a node takes one command at a time and has its own rules for quotes. If either is in the way, the shell
+    /// starts another client.
+    fn with_program(self, line: String) -> String {
         let system = self.setup.system_kind();
         let has_sessions = matches!(
             system,
@@ -178,7 +193,10 @@ impl Asked<'_> {
             .programs
             .values()
             .filter(|program| program.node == self.node.node);
-        if has_sessions && here.any(|program| program.prompt.is_none() || program.is_paused) {
+        if has_sessions
+            && (line.contains('\'')
+                || here.any(|program| program.prompt.is_none() || program.is_paused))
+        {
             format!("{} {line}", systems::info(system).programs[0])
         } else {
             line
@@ -186,18 +204,29 @@ impl Asked<'_> {
     }
 }
 
-/// A key as text, unless a form would turn it into another key.
-fn text_of(key: &[u8]) -> Result<&str, DraftError> {
-    match str::from_utf8(key) {
-        Ok("") => Err(DraftError::NoKey),
-        Ok(text) if text.trim() == text => Ok(text),
-        Ok(_) => Err(DraftError::Character('␣')),
-        Err(_) => Err(DraftError::Character(char::REPLACEMENT_CHARACTER)),
+/// A word as the shell reads it.
+fn quoted(word: &str) -> Result<String, DraftError> {
+    let is_plain = |letter: char| letter.is_alphanumeric() || "/_-.:".contains(letter);
+    match word
+        .chars()
+        .find(|letter| letter.is_control() && *letter != '\t')
+    {
+        Some(letter) => Err(DraftError::Character(letter)),
+        None if !word.is_empty() && word.chars().all(is_plain) => Ok(word.to_owned()),
+        None => Ok(format!("'{}'", word.replace('\'', r"'\''"))),
     }
 }
 
-#[cfg(test)]
-mod tests;
+pub fn error(error: DraftError) -> Phrase {
+    match error {
+        DraftError::NoNode => lecture::no_node().into(),
+        DraftError::Character(character) => {
+            lecture::character(Piece::Code(readable(character.to_string().as_bytes(), 1)))
+        }
+        DraftError::NeedsSlash => lecture::needs_slash(),
+        DraftError::HasSlash => lecture::has_slash(),
+    }
+}
 
 /// The newest entry in a node's log that changes the key and has not been applied yet.
 fn pending_write(node: &NodeFrame, key: &[u8]) -> Option<Subject> {
@@ -206,3 +235,6 @@ fn pending_write(node: &NodeFrame, key: &[u8]) -> Option<Subject> {
         .map(Subject::of_entry)
         .find(|subject| subject.written_key() == Some(key))
 }
+
+#[cfg(test)]
+mod tests;

@@ -18,7 +18,6 @@ pub mod keyed;
 pub mod knowledge;
 pub mod kubernetes;
 pub mod learn;
-pub mod lecture;
 #[cfg(test)]
 mod lesson_list;
 pub mod lessons;

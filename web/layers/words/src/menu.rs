@@ -8,7 +8,6 @@ use crate::texts::{self, Phrase, phrase};
 pub fn title(target: MenuTarget) -> String {
     let title = match target {
         MenuTarget::Node(node) => texts::menu::node(node),
-        MenuTarget::Catalog(node) => texts::ask::title(node),
         MenuTarget::LinksOf(node) => texts::menu::links_of_node(node),
         MenuTarget::TransferLeadership(node) => texts::menu::leadership_of_node(node),
         MenuTarget::Form(subject) => return super::form::title(subject),

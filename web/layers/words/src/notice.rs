@@ -28,6 +28,7 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
         Notice::Prepared(done) => questions::preparation(*done),
         Notice::QuestionReplaced => texts::questions::replaced().into(),
         Notice::RunReplaced => texts::notice::run_replaced().into(),
+        Notice::RunStarted => texts::notice::run_started().into(),
         Notice::OlderRun => texts::notice::older_run().into(),
         Notice::RestoreFailed(error) => texts::notice::not_restored(storage_error(error)),
         Notice::SaveFailed(error) => texts::notice::not_saved(storage_error(error)),

@@ -99,9 +99,10 @@ fn with_length(text: &str, bytes: usize) -> String {
 }
 
 fn push(text: &mut String, character: char) {
+    // The joiners U+200C and U+200D belong to emoji and to Persian words, so they stay.
     let turns = matches!(
         character,
-        '\u{200b}'..='\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
+        '\u{200b}' | '\u{200e}' | '\u{200f}' | '\u{202a}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}'
     );
     if character.is_control() || turns {
         text.extend(character.escape_default());

@@ -48,7 +48,7 @@ pub fn absent(was_deleted: bool) -> &'static str {
 /// What a screen reader says of a key in a catalog.
 pub fn spoken_value(key: &[u8], value: &str, is_absent: bool) -> String {
     let key = ending(key, MAX_KEY_CHARS);
-    if is_absent && value == absent(false) {
+    if is_absent && value != absent(true) {
         views::no_key(key).text()
     } else {
         phrase!(views::KeyValue, key, value).text()
@@ -74,23 +74,6 @@ pub fn locked(is_held: bool) -> &'static str {
         views::locked()
     } else {
         views::waits()
-    }
-}
-
-/// How many keys are not shown, and whether all nodes have the same of them.
-pub fn more_keys(count: usize, are_same: bool) -> String {
-    if are_same {
-        views::more_same_keys(count).text()
-    } else {
-        views::more_keys(count).text()
-    }
-}
-
-/// The shown keys, where there is no room for them at the catalogs.
-pub fn shown_keys(keys: &[String]) -> String {
-    match keys {
-        [] => views::no_keys().to_owned(),
-        keys => views::shown_keys(list(keys.iter().cloned())).text(),
     }
 }
 

@@ -1,6 +1,6 @@
 //! The words of the caption about the run, on which its reading time depends.
 
-use glassraft_explanation::narration::{Sentence, Situation, has_several_keys};
+use glassraft_explanation::narration::{Sentence, Situation, writes_need_keys};
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::stop::{Highlight, Stop};
 
@@ -20,7 +20,7 @@ impl View {
         Some(words::outcome::caption(
             self.setup.system_kind(),
             self.outcome()?,
-            has_several_keys(&self.throttled.frame),
+            writes_need_keys(&self.throttled.frame),
         ))
     }
 

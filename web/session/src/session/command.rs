@@ -20,6 +20,7 @@ use crate::model::{
 use crate::texts::Voice;
 
 use super::class::ClassCommand;
+use super::client_form::FormCommand;
 use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};
 use super::lecture::{LectureCommand, PlanCommand};
 use super::open_trace::TraceSource;
@@ -41,6 +42,8 @@ pub enum SessionCommand {
     ShowPicture(Picture),
     /// Shows only what a node knows, or everything again.
     SeeAs(Option<NodeId>),
+    /// Give most of the Cluster view to the catalogs, or return it to the logs.
+    EnlargeCatalogs(bool),
     /// Pause, and show the moment at this time.
     Seek(Micros),
     /// Pause, and show the moment after this many events.
@@ -255,4 +258,10 @@ groups! {
     TableCommand => ExamCommand::Table,
     ChangeCommand => ExamCommand::Change,
     ExploreCommand => ExamCommand::Explore,
+}
+
+impl From<FormCommand> for SessionCommand {
+    fn from(command: FormCommand) -> Self {
+        LectureCommand::Form(command).into()
+    }
 }

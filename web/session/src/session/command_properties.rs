@@ -89,6 +89,7 @@ impl Properties {
             | C::SetStepKind(_)
             | C::ShowPicture(_)
             | C::SeeAs(_)
+            | C::EnlargeCatalogs(_)
             | C::GoToMoment(_)
             | C::ToLive
             | C::RunUntil(_)
@@ -140,6 +141,7 @@ impl Properties {
     pub(super) fn outdates(self, notice: &Notice) -> bool {
         match notice {
             Notice::Prepared(_) | Notice::QuestionReplaced => self.needs_run,
+            Notice::RunStarted => true,
             Notice::Unavailable(_) => self.needs_run || self.is_search,
             Notice::BranchStarted { .. }
             | Notice::PromiseBroken { .. }

@@ -2,12 +2,12 @@
 
 use std::ops::Range;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Sentence, describe};
 use glassraft_explanation::story::Story;
 use glassraft_run::{EventClass, EventFilter, KeyHistory, event_fields, text};
 use glassraft_world::promises::Verdict;
-use glassraft_world::{Event, EventId, EventKind, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, NodeEvent, SystemKind};
 
 use crate::texts::Voice;
 use crate::words::{self, Phrase};
@@ -148,4 +148,52 @@ impl Session {
         let history = self.run().key_history(newest.node, key, frame.events);
         Some((newest.node, history))
     }
+
+    /// The same in the systems that have no revisions, the newest first, as far as the trace has them.
+    pub fn value_history(&self, key: &str) -> Option<(NodeId, Vec<FormerValue>)> {
+        let (frame, trace) = (self.playback.frame(), self.run().trace());
+        let newest = frame.newest_catalog()?.node;
+        let mut values: Vec<FormerValue> = Vec::new();
+        for (id, event) in trace
+            .since(EventId(trace.dropped()))
+            .take_while(|(id, _)| id.0 < frame.events)
+        {
+            let contents = match &event.kind {
+                EventKind::Node {
+                    node,
+                    event: NodeEvent::Updated(contents),
+                } if *node == newest => contents,
+                // A restarted node builds its catalog again.
+                EventKind::Node {
+                    node,
+                    event: NodeEvent::Started { .. },
+                } if *node == newest => {
+                    values.clear();
+                    continue;
+                }
+                _ => continue,
+            };
+            if let Some(index) = contents.key_store().map(|store| store.written_at(key))
+                && index != values.last().and_then(|last| last.index)
+            {
+                values.push(FormerValue {
+                    value: contents.value(key),
+                    index,
+                    event: id,
+                    at: event.at,
+                });
+            }
+        }
+        values.reverse();
+        Some((newest, values))
+    }
+}
+
+/// A value that a key has had, or its deletion.
+pub struct FormerValue {
+    pub value: Option<String>,
+    /// The index of the entry that has written it.
+    pub index: Option<u64>,
+    pub event: EventId,
+    pub at: Micros,
 }

@@ -41,6 +41,7 @@ mod caches;
 mod caption_text;
 mod captions;
 mod class;
+mod client_form;
 mod command;
 mod command_properties;
 mod comparison;
@@ -105,6 +106,7 @@ mod workloads;
 
 pub use captions::{READING_MS, reading_ms};
 pub use class::ClassCommand;
+pub use client_form::FormCommand;
 pub use command::{
     AssignmentCommand, ExperimentCommand, LearnCommand, SessionCommand, TraceCommand,
 };

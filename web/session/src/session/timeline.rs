@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Subject, has_several_keys};
+use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_run::{MarkKind, Run, TimelineCut, TimelineMark, TimelineSpan};
 
 use super::requests::ClientRow;
@@ -81,7 +81,7 @@ impl TimelineWindow {
         let first = timeline.marks.partition_point(|mark| mark.at < anchor);
         let last = timeline.marks.partition_point(|mark| mark.at <= until);
         let newest = first.max(last.saturating_sub(MAX_MARKS))..last;
-        let names_keys = has_several_keys(run.frame());
+        let names_keys = writes_need_keys(run.frame());
         let marks = timeline.marks.range(newest).filter_map(|mark| {
             let subject = committed(run, mark);
             let key = match &subject {

@@ -267,12 +267,27 @@ impl View {
         is_posed.then(|| Rc::clone(&exercise.question))
     }
 
-    /// The key and the value that the user is typing.
-    pub fn draft(&self) -> Option<&Draft> {
-        match self.lecture.prompt()?.as_ref() {
-            Prompt::Write(draft) => Some(draft),
-            Prompt::WhatIf | Prompt::Hand(_) => None,
-        }
+    /// Whether the client's form has been opened.
+    pub fn asks_for_request(&self) -> bool {
+        self.lecture
+            .prompt()
+            .is_some_and(|prompt| **prompt == Prompt::Request)
+    }
+
+    /// The last typed write with its line in the console, if it has failed.
+    pub fn failed_write(&self) -> Option<(&Draft, &ConsoleEntry)> {
+        let (draft, after) = self.lecture.form().sent.as_ref()?;
+        let entry = self.entries.iter().find(|entry| Some(entry.id) > *after)?;
+        entry
+            .exit
+            .is_some_and(|status| status != 0)
+            .then_some((draft, entry))
+    }
+
+    /// What the form holds. The text of a write that has failed comes back.
+    pub fn draft(&self) -> &Draft {
+        self.failed_write()
+            .map_or(&self.lecture.form().draft, |(draft, _)| draft)
     }
 
     /// Whether all of "What happens if …" is open.

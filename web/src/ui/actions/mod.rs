@@ -1,72 +1,15 @@
 //! The commands behind the buttons below the view, and behind the keys of the presenter mode.
 
-#[cfg(all(test, not(target_family = "wasm")))]
-mod tests;
+mod requests;
 
 use glassraft_base::NodeId;
-use glassraft_base::kubernetes::is_own_key;
 use glassraft_console::presets::PartitionPreset;
-use glassraft_explanation::narration::recent_keys;
-use glassraft_lessons::fresh_values::fresh_values;
-use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_run::{Frame, NodeState};
 use yew::{Callback, MouseEvent};
 
-use crate::model::{Draft, DraftError, Prompt};
-use crate::session::{LectureCommand, SessionCommand, Store, View};
-use crate::words;
+use crate::session::{SessionCommand, Store, View};
 
-/// The node that is asked to write: the one whose view is shown, the leader, or else any that runs.
-fn writer(view: &View) -> Option<&NodeFrame> {
-    let frame = &view.frame;
-    let shown = view.seen_by().and_then(|node| frame.node(node));
-    let running = frame.nodes.iter().find(|node| node.role().is_some());
-    Some(shown.or(frame.leader()).or(running)?)
-}
-
-/// The key that was written last, unless it is an object of Kubernetes.
-pub(crate) fn first_key(view: &View) -> String {
-    let keys = recent_keys(&view.frame, 1);
-    let own = keys.first().filter(|key| !is_own_key(key));
-    let key = own.and_then(|key| plain(key));
-    key.unwrap_or(words::systems::first_key(view.setup.system_kind()))
-        .to_owned()
-}
-
-/// A value that the run has not written yet.
-pub(crate) fn fresh_value(store: &Store) -> String {
-    let is_followed = store.view().throttled.cluster.is_some();
-    store.query(|session| {
-        // A line for the cluster of a process enters the run only when that process has answered.
-        let sent = if is_followed {
-            session.history()
-        } else {
-            Vec::new()
-        };
-        let mut values = fresh_values(session.run());
-        values
-            .find(|value| !sent.iter().any(|line| line.ends_with(value)))
-            .unwrap_or_default()
-    })
-}
-
-fn fresh_write(store: &Store) -> Option<(NodeId, String)> {
-    let view = store.view();
-    let draft = Draft {
-        key: first_key(&view),
-        value: fresh_value(store),
-    };
-    own_line(&view, &draft).ok()
-}
-
-/// Writes a fresh value.
-pub(crate) fn write_value(store: &Store) -> Option<SessionCommand> {
-    fresh_write(store).map(|(node, line)| SessionCommand::RunLine(node, line))
-}
-
-/// Writes a fresh value, one step at a time.
-pub(crate) fn step_through_write(store: &Store) -> Option<SessionCommand> {
-    fresh_write(store).map(|(node, line)| SessionCommand::StepThrough(node, line))
-}
+pub(crate) use requests::{OPEN_FORM, Proposal, asked, open_form, step_through_write, write_value};
 
 /// A click handler that sends the command that fits the moment of the click, if there is one.
 pub(crate) fn on_click(
@@ -79,24 +22,6 @@ pub(crate) fn on_click(
             store.send(command);
         }
     })
-}
-
-/// Asks for a value of the user.
-pub(crate) fn ask_for_value(view: &View) -> SessionCommand {
-    let draft = Draft {
-        key: first_key(view),
-        value: String::new(),
-    };
-    let ask = LectureCommand::Ask(Some(Prompt::Write(draft)));
-    SessionCommand::Lecture(ask)
-}
-
-/// The node and the line that write what the user has typed.
-pub(crate) fn own_line(view: &View, draft: &Draft) -> Result<(NodeId, String), DraftError> {
-    let node = writer(view).ok_or(DraftError::NoNode)?;
-    let (setup, frame) = (&*view.setup, &view.frame);
-    let line = words::ask::Asked { setup, frame, node }.write(draft)?;
-    Ok((node.node, line))
 }
 
 /// The first node that is paused.
@@ -119,13 +44,6 @@ pub(crate) fn pause_or_wake(view: &View) -> Option<SessionCommand> {
 
 pub(crate) fn kill_leader(view: &View) -> Option<SessionCommand> {
     Some(SessionCommand::ToggleNode(view.frame.leader()?.node))
-}
-
-/// A key that can be typed without quotes.
-fn plain(key: &[u8]) -> Option<&str> {
-    let key = str::from_utf8(key).ok()?;
-    let is_plain = |letter: char| letter.is_ascii_alphanumeric() || "/_-.:".contains(letter);
-    (!key.starts_with('-') && key.chars().all(is_plain)).then_some(key)
 }
 
 pub(crate) fn is_cut(frame: &Frame) -> bool {

@@ -14,6 +14,7 @@ use crate::session::{
     ChangeCommand, Insight, READING_MS, SessionCommand, View, use_store, use_view,
 };
 use crate::texts::{self, write_story};
+use crate::ui::client::Answers;
 use crate::ui::futures::FuturesCount;
 use crate::ui::learn::StartHere;
 use crate::ui::menu::message_card;
@@ -61,6 +62,7 @@ pub(crate) fn Explain() -> Html {
                 } else {
                     <Parts />
                     <div class="rules"><InForce /></div>
+                    <Answers />
                     <AllQuestions />
                 }
                 <div class="onwards">

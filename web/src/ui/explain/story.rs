@@ -1,6 +1,6 @@
 //! A story, in which each line leads to its moment, and the way to the other recent ones.
 
-use glassraft_explanation::narration::{Subject, has_several_keys};
+use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_explanation::stop::stop_of;
 use glassraft_explanation::story::{Line, Story, Topic};
 use wasm_bindgen::JsCast;
@@ -25,7 +25,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     let (stop, names_keys) = use_view(|view| {
         (
             view.stop().map(|stop| stop.events.clone()),
-            has_several_keys(&view.throttled.frame),
+            writes_need_keys(&view.throttled.frame),
         )
     });
     let outcome = use_view(View::outcome_caption);

@@ -21,6 +21,8 @@ pub(crate) enum MenuChoice {
     Open(MenuTarget),
     /// Ask something beside the picture.
     Ask(Prompt),
+    /// Put this node into the client's form.
+    Request(NodeId),
     /// Show only what this node knows.
     SeeAs(NodeId),
 }
@@ -75,7 +77,7 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
         MenuTarget::LinksOf(node) => links_of(&mut rows, frame, node),
         MenuTarget::TransferLeadership(node) => hand_over(&mut rows, frame, node),
         // A form has fields and no items.
-        MenuTarget::Form(_) | MenuTarget::Catalog(_) => {}
+        MenuTarget::Form(_) => {}
         MenuTarget::Link(a, b) => link_rows(&mut rows, frame, (a, b), &view.setup),
         MenuTarget::Message(sent) => {
             if frame.in_flight.get(sent).is_some() {
@@ -183,7 +185,7 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
         }
     }
     if of.role().is_some() {
-        rows.row(MenuAction::Ask, MenuChoice::Open(MenuTarget::Catalog(node)));
+        rows.row(MenuAction::Ask, MenuChoice::Request(node));
         rows.row(MenuAction::SeeAs(node), MenuChoice::SeeAs(node));
     }
     client_rows(rows, frame, node);

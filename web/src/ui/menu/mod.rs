@@ -1,6 +1,5 @@
-//! The menu of a node, a catalog, a link or a message: everything that the user can do with it now.
+//! The menu of a node, a link or a message: everything that the user can do with it now.
 
-mod ask;
 mod items;
 mod message;
 mod place;
@@ -8,7 +7,6 @@ mod place;
 pub(crate) use items::{companions, is_allowed};
 pub(crate) use message::{message_card, sent_message};
 
-use glassraft_base::etcd_api::Key;
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -17,10 +15,10 @@ use crate::browser::{self, release_focus};
 use crate::model::MenuTarget;
 use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
 use crate::texts;
+use crate::ui::actions::open_form;
 use crate::ui::form::Form;
 use crate::words;
 
-use ask::Ask;
 use items::{MenuChoice, MenuItem, items};
 use place::place;
 
@@ -47,10 +45,6 @@ pub(crate) struct OpenMenu {
 #[derive(PartialEq, Properties)]
 pub(crate) struct MenuProps {
     pub(crate) open: OpenMenu,
-    /// The key that was clicked in a catalog.
-    pub(crate) clicked: Option<Key>,
-    /// Shows the versions of a key, if the system keeps them.
-    pub(crate) on_history: Option<Callback<Key>>,
     /// Called with the next menu to open, or `None` to close this one.
     pub(crate) on_change: Callback<Option<MenuTarget>>,
 }
@@ -61,9 +55,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     let store = use_store();
     let list = use_node_ref();
     let target = props.open.target;
-    let shown = use_view(move |view| items(target, view));
-    let is_empty =
-        shown.is_empty() && !matches!(target, MenuTarget::Form(_) | MenuTarget::Catalog(_));
+    let possible = use_view(move |view| items(target, view));
+    // The items stay where they were when the menu opened, and those that are no longer possible are disabled.
+    let shown = use_memo(target, |_| items(target, &store.view()));
+    let is_empty = shown.is_empty() && !matches!(target, MenuTarget::Form(_));
     {
         let list = list.clone();
         use_effect_with((target, is_empty), move |_| focus(&list, 0));
@@ -84,6 +79,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 on_change.emit(None);
                 store.send(SessionCommand::Lecture(LectureCommand::Ask(Some(prompt))));
             }
+            MenuChoice::Request(node) => {
+                on_change.emit(None);
+                open_form(&store, node, None);
+            }
             MenuChoice::SeeAs(node) => {
                 on_change.emit(None);
                 store.send(SessionCommand::SeeAs(Some(node)));
@@ -95,21 +94,23 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
         let (list, close) = (list.clone(), close.clone());
         Callback::from(move |event: KeyboardEvent| match target {
             MenuTarget::Form(_) => on_form_key(&event, &close),
-            MenuTarget::Catalog(_) => on_catalog_key(&event, &list, &close),
             _ => on_key(&event, &list, &close),
         })
     };
     let row = |(place, item): (usize, &MenuItem)| {
-        let (choose, choice) = (choose.clone(), item.choice.clone());
-        let onclick = Callback::from(move |event: MouseEvent| {
-            choose.emit(choice.clone());
-            if matches!(choice, MenuChoice::Act(_) | MenuChoice::SeeAs(_)) {
-                release_focus(&event);
-            }
+        let current = possible.iter().find(|other| other.action == item.action);
+        let onclick = current.map(|MenuItem { choice, .. }| {
+            let (choose, chosen) = (choose.clone(), choice.clone());
+            Callback::from(move |event: MouseEvent| {
+                choose.emit(chosen.clone());
+                if matches!(chosen, MenuChoice::Act(_) | MenuChoice::SeeAs(_)) {
+                    release_focus(&event);
+                }
+            })
         });
         html! {
             <button key={place} type="button" role="menuitem" tabindex="-1" class={classes!(item.starts_group.then_some("group"))}
-                data-testid={format!("menu-{}", item.action.test_id())} {onclick}>
+                data-testid={format!("menu-{}", item.action.test_id())} aria-disabled={current.is_none().then_some("true")} {onclick}>
                 { words::menu::item(item.action) }
             </button>
         }
@@ -120,9 +121,6 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     use_effect(move || place(&placed, at).unwrap_or_default());
     let form = match target {
         MenuTarget::Form(subject) => Some(html! { <Form {subject} on_done={close.clone()} /> }),
-        MenuTarget::Catalog(node) => Some(
-            html! { <Ask {node} clicked={props.clicked.clone()} on_history={props.on_history.clone()} on_done={close.clone()} /> },
-        ),
         _ => None,
     };
     let (class, role) = match form {
@@ -157,21 +155,6 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
     }
 }
 
-/// Typing goes to the input for a write, wherever the focus is.
-fn on_catalog_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {
-    let is_choosing = event
-        .target_dyn_into::<web_sys::HtmlSelectElement>()
-        .is_some();
-    match event.key().as_str() {
-        "ArrowDown" | "ArrowUp" if !is_choosing => return on_key(event, list, close),
-        // A slide remote has no `Esc`.
-        "PageDown" | "PageUp" => return close.emit(()),
-        key if key.trim().chars().count() == 1 && !is_choosing => browser::focus_named("ask-value"),
-        _ => {}
-    }
-    on_form_key(event, close);
-}
-
 fn on_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {
     let step = match event.key().as_str() {
         "ArrowDown" => 1,
@@ -202,9 +185,8 @@ fn rows(list: &NodeRef) -> Vec<HtmlElement> {
     let Some(list) = list.cast::<HtmlElement>() else {
         return Vec::new();
     };
-    let Ok(found) = list.query_selector_all(
-        "[role=menuitem], .form-row input, .form-row select, .ask button, .ask input",
-    ) else {
+    let Ok(found) = list.query_selector_all("[role=menuitem], .form-row input, .form-row select")
+    else {
         return Vec::new();
     };
     (0..found.length())

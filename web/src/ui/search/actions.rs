@@ -231,7 +231,7 @@ fn start_over(name: &str, view: &View) -> Planned<SessionCommand> {
     }
 }
 
-fn add_node(view: &View) -> Planned<SessionCommand> {
+pub(crate) fn add_node(view: &View) -> Planned<SessionCommand> {
     if view.setup.system_kind() != SystemKind::Etcd {
         return ask(WhatIf::AddNode, view);
     }

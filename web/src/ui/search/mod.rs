@@ -9,5 +9,6 @@ mod rows;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 
+pub(crate) use actions::add_node;
 pub(crate) use button::{SearchButton, search_key};
 pub(crate) use dialog::Search;

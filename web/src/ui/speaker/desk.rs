@@ -10,7 +10,7 @@ use crate::browser::{self, Mirror};
 use crate::model::{PageView, Punctuality};
 use crate::session::{LessonView, View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
-use crate::ui::lecture::Prompted;
+use crate::ui::prompt::Prompted;
 use crate::ui::questions::KeyedQuestions;
 use crate::ui::widgets::{PtrEq, key_button, key_hint};
 use crate::words;

@@ -1,10 +1,10 @@
-//! The catalogs of all nodes: each key with its revision on each node.
+//! The catalogs of a real cluster, which the picture cannot show: each key with its revision on each node.
 
 use std::iter::zip;
 use std::sync::Arc;
 
 use glassraft_base::NodeId;
-use glassraft_base::etcd_api::{Key, KeyValue, Version};
+use glassraft_base::etcd_api::{KeyValue, Version};
 use glassraft_base::kubernetes::{self, Head};
 use glassraft_run::{Keyspace, NodeFrame};
 use glassraft_world::SystemKind;
@@ -17,7 +17,6 @@ use crate::ui::kept::use_kept_state;
 use crate::ui::widgets::{callback, density_class, use_rows};
 use crate::words::{self, ending, readable, shortened};
 
-use super::key_history::history;
 use super::node_header::head;
 
 /// The maximum number of listed keys.
@@ -132,13 +131,6 @@ pub(crate) fn CatalogTable() -> Html {
     let keys = if *shows_background { all } else { own };
     let total = keys.len().min(MAX_KEYS);
     let rows = use_rows(total, false, None);
-    // The key of the history dialog, while that is open.
-    let opened = use_state_eq(|| None::<Key>);
-    let choose = callback(&opened, |opened, key| opened.set(Some(key)));
-    let on_close = use_callback(opened.setter(), |(), set| set.set(None));
-    // A real cluster has no history here.
-    let has_history = use_view(|view| view.report().is_none());
-    let choose = has_history.then_some(choose);
     let toggle = callback(&shows_background, |shows, _: MouseEvent| {
         shows.set(!**shows);
     });
@@ -153,8 +145,8 @@ pub(crate) fn CatalogTable() -> Html {
         facts.push(texts::panel::first_keys(total).text());
     }
     let later = keys.values().skip(rows.drawn.start);
-    let drawn = zip(rows.drawn.clone(), later)
-        .map(|(index, newest)| row(&node_keys, newest, index, &choose));
+    let drawn =
+        zip(rows.drawn.clone(), later).map(|(index, newest)| row(&node_keys, newest, index));
     html! {
         <div class="catalog" data-testid="catalog">
             <h2>{ texts::panel::catalogs() }<small>{ facts.join(" · ") }</small></h2>
@@ -186,25 +178,13 @@ pub(crate) fn CatalogTable() -> Html {
                 </p>
             }
             <p class="note" hidden={total == 0}>{ texts::panel::catalogs_note() }</p>
-            { history((*opened).clone(), opened.is_some(), &on_close) }
         </div>
     }
 }
 
-fn row(
-    node_keys: &[NodeKeys],
-    newest: &Version,
-    index: usize,
-    choose: &Option<Callback<Key>>,
-) -> Html {
+fn row(node_keys: &[NodeKeys], newest: &Version, index: usize) -> Html {
     let kv = &newest.kv;
     let key = readable(&kv.key, MAX_TITLE_CHARS);
-    let onclick = choose.as_ref().map(|choose| {
-        let of = Key::from(&kv.key);
-        choose.reform(move |_: MouseEvent| of.clone())
-    });
-    let hint = choose.as_ref().map_or("", |_| texts::history::open_hint());
-    let key_title = format!("{key}\n{hint}");
     let name = match Head::read(&kv.key, &kv.value) {
         Some(head) => words::kubernetes::name(&head),
         None => ending(&kv.key, MAX_CELL_CHARS),
@@ -216,9 +196,7 @@ fn row(
     });
     html! {
         <tr key={row_key(kv)} data-key={key.clone()} aria-rowindex={(index + 2).to_string()}>
-            <th class="key" scope="row" title={key_title}>
-                <button type="button" class="plain" data-testid="key" disabled={choose.is_none()} {onclick}><bdi>{ name }</bdi></button>
-            </th>
+            <th class="key" scope="row" title={key} data-testid="key"><bdi>{ name }</bdi></th>
             <td class="value" title={title_of(kv)}>{ lease }{ value }</td>
             { for node_keys.iter().map(|node| cell(node, newest)) }
         </tr>

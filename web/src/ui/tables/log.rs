@@ -55,7 +55,7 @@ impl Logs {
             committed: frame
                 .nodes
                 .iter()
-                .map(|node| frame.known_commit(node))
+                .map(|node| frame.shown_commit(node))
                 .collect(),
             links: Rc::clone(&frame.links),
             voice: view.voice,

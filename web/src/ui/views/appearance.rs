@@ -23,7 +23,7 @@ pub(super) struct NodeAppearance {
     pub(super) reports_role: bool,
     pub(super) commit: u64,
     /// How much of the log is known to be committed, also by others if the node is down.
-    known_commit: u64,
+    shown_commit: u64,
     /// The index before the first entry of the log.
     compacted: u64,
     pub(super) applied: u64,
@@ -41,7 +41,7 @@ impl NodeAppearance {
             marks_term: node.term > 0 && running.any(|other| ![0, node.term].contains(&other.term)),
             reports_role: node.reports_role(),
             commit: node.commit,
-            known_commit: frame.known_commit(node),
+            shown_commit: frame.shown_commit(node),
             compacted: node.first_index - 1,
             applied: node.applied,
             last: node.last_index(),
@@ -52,7 +52,7 @@ impl NodeAppearance {
     pub(super) fn facts(&self) -> NodeFacts {
         NodeFacts {
             entries: self.last - self.compacted,
-            committed: self.known_commit.saturating_sub(self.compacted),
+            committed: self.shown_commit.saturating_sub(self.compacted),
         }
     }
 

@@ -2,10 +2,11 @@
 
 use glassraft_base::{NodeId, RequestId};
 use glassraft_explanation::stop::ReadResult;
-use glassraft_run::StreamUse;
+use glassraft_run::{StreamUse, Told};
 use glassraft_world::Outcome;
 use yew::prelude::*;
 
+use crate::model::PageView;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::widgets::px;
@@ -124,13 +125,45 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
         )
     };
     let is_busy = view.frame.has_kubernetes();
-    let user = of_user.filter(|(status, _)| !is_busy || is_news(status));
+    let user = of_user
+        .or_else(|| last_answer(view, node))
+        .filter(|(status, _)| !is_busy || is_news(status));
     let client = AtNode {
         node: node.index(),
         user,
         workload: workload.map(|(status, _)| status),
     };
     (client.user.is_some() || client.workload.is_some()).then_some(client)
+}
+
+/// A presentation has no list of answers, so the client keeps its last one until the next action.
+fn last_answer(view: &View, node: NodeId) -> Option<(ClientStatus, Option<ReadResult>)> {
+    let is_kept = view.page == PageView::Presenting
+        && view.throttled.actions > view.throttled.prepared
+        && view
+            .throttled
+            .lesson
+            .as_ref()
+            .is_none_or(|lesson| lesson.left);
+    let exchange = view
+        .frame
+        .current_exchange()
+        .filter(|last| is_kept && last.node == node)?;
+    Some(match exchange.told.clone() {
+        Told::Waiting => return None,
+        Told::Ok => (ClientStatus::Answered, None),
+        Told::Value { value, newer } => (
+            ClientStatus::Answered,
+            Some(ReadResult {
+                node,
+                key: exchange.key.clone(),
+                value,
+                newer,
+            }),
+        ),
+        Told::Refused(_) => (ClientStatus::Failed, None),
+        Told::NoAnswer => (ClientStatus::GaveUp, None),
+    })
 }
 
 /// The status of the clients at a node, and what was read. An open request counts more than the last reply.
@@ -147,7 +180,11 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
             .iter()
             .rfind(|reply| reply.node == node)
             .filter(|_| status == ClientStatus::Answered);
-        return Some((status, last.and_then(|reply| reply.read.clone())));
+        return Some((
+            status,
+            last.and_then(|reply| reply.read.clone())
+                .or_else(|| last_answer(view, node)?.1),
+        ));
     }
     match open.count() {
         0 => {

@@ -47,7 +47,7 @@ pub(crate) use traced::{trace_indexes, trace_logs};
 
 use glassraft_base::etcd_api::Key;
 use glassraft_lessons::scene::Picture;
-use glassraft_world::{EventId, SystemKind};
+use glassraft_world::EventId;
 use yew::prelude::*;
 
 use crate::browser;
@@ -143,8 +143,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
     });
     let (on_history, key_history) = use_history();
-    let asking = asking::use_asking(*menu, open_menu.clone(), on_history.clone());
-    let clicked = asking.clicked.clone();
+    let asking = asking::use_asking(on_history);
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
     let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
     let seen_by = use_view(View::seen_by);
@@ -184,7 +183,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <Drag {layout} {picture} {on_order} />
                 }
                 if let Some(open) = *menu {
-                    <Menu {open} {clicked} {on_history} on_change={change_menu} />
+                    <Menu {open} on_change={change_menu} />
                 }
             </div>
             if let Some(contents) = message {
@@ -198,16 +197,15 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     }
 }
 
-/// What opens the history of a key, and its dialog. Only etcd keeps the versions of a key.
+/// What opens the history of a key, and its dialog.
 #[hook]
-fn use_history() -> (Option<Callback<Key>>, Html) {
+fn use_history() -> (Callback<Key>, Html) {
     // The key of the history dialog, and whether the dialog is open.
     let opened = use_state_eq(|| (None::<Key>, false));
     let on_key = {
         let set = opened.setter();
         use_callback((), move |key: Key, ()| set.set((Some(key), true)))
     };
-    let has_history = use_view(|view| view.setup.system_kind() == SystemKind::Etcd);
     let on_close = {
         let set = opened.setter();
         use_callback(opened.0.clone(), move |(), key: &Option<Key>| {
@@ -215,8 +213,5 @@ fn use_history() -> (Option<Callback<Key>>, Html) {
         })
     };
     let (of, is_open) = (*opened).clone();
-    (
-        has_history.then_some(on_key),
-        history(of, is_open, &on_close),
-    )
+    (on_key, history(of, is_open, &on_close))
 }

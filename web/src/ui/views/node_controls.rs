@@ -5,6 +5,7 @@ use yew::prelude::*;
 
 use crate::model::{MenuTarget, PageView};
 use crate::session::{SessionCommand, Store, View};
+use crate::ui::actions::open_form;
 use crate::ui::menu::OpenMenu;
 use crate::ui::rules;
 use crate::words::{self, Piece};
@@ -26,15 +27,14 @@ impl NodeControls {
         at: (f64, f64),
         open_menu: &Callback<OpenMenu>,
     ) -> Self {
-        let store = store.clone();
+        let (store, asking) = (store.clone(), store.clone());
         let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
         let onclick = toggle.reform(|_: MouseEvent| ());
         let menu = OpenMenu::new(MenuTarget::Node(id), at);
         let more = open_menu.reform(move |()| menu);
         let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
         let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
-        let target = MenuTarget::Catalog(id);
-        let ask = open_menu.reform(move |()| OpenMenu { target, ..menu });
+        let ask = Callback::from(move |()| open_form(&asking, id, None));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             // Letters have the same meaning everywhere.
             let action = match event.key().as_str() {

@@ -2,6 +2,8 @@
 
 use glassraft_console::BlockingConsole;
 use glassraft_lessons::fresh_values::fresh_values;
+use glassraft_lessons::shelves::next_shelf;
+use glassraft_run::Told;
 
 use crate::systems::first_key;
 
@@ -11,7 +13,7 @@ struct Cluster {
     console: BlockingConsole,
     leader: NodeId,
     follower: NodeId,
-    key: &'static [u8],
+    key: &'static str,
 }
 
 impl Cluster {
@@ -26,7 +28,7 @@ impl Cluster {
             console,
             leader,
             follower,
-            key: first_key(system).as_bytes(),
+            key: first_key(system),
         };
         cluster.write(leader, "dune");
         cluster
@@ -48,7 +50,7 @@ impl Cluster {
     }
 
     fn write(&mut self, node: NodeId, typed: &str) {
-        let line = self.at(node).write_typed(self.key, typed).unwrap();
+        let line = self.at(node).write(self.key, typed).unwrap();
         self.run(node, &line);
     }
 
@@ -73,11 +75,19 @@ fn every_offered_request_works_at_a_follower() {
         }
         cluster.write(node, "war and peace");
         assert_eq!(
-            cluster.at(node).node.held(cluster.key).as_deref(),
+            cluster
+                .at(node)
+                .node
+                .held(cluster.key.as_bytes())
+                .as_deref(),
             Some(&b"war and peace"[..])
         );
         cluster.ask(node, KeyRequest::Delete);
-        assert_eq!(cluster.at(node).node.held(cluster.key), None, "{system:?}");
+        assert_eq!(
+            cluster.at(node).node.held(cluster.key.as_bytes()),
+            None,
+            "{system:?}"
+        );
     }
 }
 
@@ -122,7 +132,7 @@ fn writes_at_one_moment_are_all_sent_with_values_of_their_own() {
         let (node, mut values) = (cluster.leader, Vec::new());
         for _ in 0..13 {
             let value = fresh_values(cluster.console.run()).next().unwrap();
-            let line = cluster.at(node).write_typed(cluster.key, &value).unwrap();
+            let line = cluster.at(node).write(cluster.key, &value).unwrap();
             cluster.console.run_line(&format!("{node}$ {line} &"));
             values.push(value);
         }
@@ -146,31 +156,115 @@ fn writes_at_one_moment_are_all_sent_with_values_of_their_own() {
 }
 
 #[test]
-fn typed_text_becomes_one_write_or_says_what_is_wrong() {
-    let cluster = Cluster::new(SystemKind::Etcd);
-    let asked = cluster.at(cluster.leader);
-    for (typed, expected) in [
-        ("x=5", "etcdctl put x 5"),
-        (" x = -5 ", "etcdctl put -- x -5"),
-        ("x←a=b", "etcdctl put x 'a=b'"),
-        ("5", "etcdctl put k 5"),
-        ("=5", ask::no_key()),
-        ("x=", ask::no_value()),
-        ("x=5, y=7", ask::several()),
-    ] {
-        assert_eq!(
-            asked
-                .write_typed(b"k", typed)
-                .unwrap_or_else(|error| error.text()),
-            expected
-        );
+fn text_is_stored_read_and_deleted_as_it_is_typed() {
+    let texts = [
+        "war and peace",
+        " padded ",
+        "Alice's \"Adventures\"",
+        "$HOME `id`",
+        "#1",
+        "a&b;c|d",
+        "拉面 5 €",
+        "-5",
+        "@me",
+        "E=mc2",
+        "a\\b\\",
+        "<b>x",
+        "👩‍👩‍👧",
+        "",
+    ];
+    let mut refused = Vec::new();
+    for system in systems::all() {
+        let mut cluster = Cluster::new(system);
+        let node = cluster.leader;
+        for text in texts {
+            // ZooKeeper allows no emoji in a path.
+            let key = format!("{}{}.", cluster.key, text.replace(['👩', '👧'], ""));
+            let Ok(line) = cluster.at(node).write(&key, text) else {
+                refused.push(format!("{} {text}", system.id()));
+                continue;
+            };
+            let output = cluster.run(node, &line);
+            let Asked {
+                frame,
+                node: leader,
+                ..
+            } = cluster.at(node);
+            assert_eq!(
+                leader.held(key.as_bytes()).as_deref(),
+                Some(text.as_bytes()),
+                "{output}"
+            );
+            let entry = frame
+                .written_at(leader, key.as_bytes())
+                .and_then(|index| leader.entry(index));
+            assert_eq!(
+                Subject::of_entry(entry.expect(&line)).written_key(),
+                Some(key.as_bytes()),
+                "{line}"
+            );
+            for request in [KeyRequest::ReadOwnCopy, KeyRequest::Delete] {
+                cluster.run(node, &cluster.at(node).line(request, &key).unwrap());
+            }
+            let told = Vec::from_iter(
+                cluster
+                    .at(node)
+                    .frame
+                    .exchanges()
+                    .iter()
+                    .map(|exchange| exchange.told.clone()),
+            );
+            assert_eq!(
+                told,
+                [
+                    Told::Ok,
+                    Told::Value {
+                        value: Some(text.into()),
+                        newer: None
+                    },
+                    Told::Ok
+                ],
+                "{line}"
+            );
+            cluster.run(
+                node,
+                &cluster
+                    .at(node)
+                    .line(KeyRequest::ReadOwnCopy, &key)
+                    .unwrap(),
+            );
+            assert_eq!(
+                cluster.at(node).frame.exchanges()[2].told,
+                Told::Value {
+                    value: None,
+                    newer: None
+                },
+                "{line}"
+            );
+        }
     }
-    for key in [&b"a\nb"[..], b" a", b"\xff", b"a\\b"] {
-        assert!(
-            asked.line(KeyRequest::Delete, key).is_none()
-                && asked.line(KeyRequest::Read, key).is_none()
-        );
-        assert!(asked.note(key).is_some() && asked.write_typed(key, "5").is_err());
+    refused.sort();
+    assert_eq!(refused, ["consul @me", "zookeeper -5"]);
+}
+
+#[test]
+fn proposals_fill_three_shelves_and_leave_the_books_of_the_user_alone() {
+    for system in systems::all() {
+        let mut cluster = Cluster::new(system);
+        let (node, mut shelves) = (cluster.leader, String::new());
+        for round in 0..7 {
+            if round == 3 {
+                cluster.write(node, "The Hobbit");
+            }
+            let run = cluster.console.run();
+            let (key, book) = (
+                next_shelf(run, |_| false),
+                fresh_values(run).next().unwrap(),
+            );
+            cluster.run(node, &cluster.at(node).write(&key, &book).unwrap());
+            shelves.extend(key.chars().last());
+        }
+        assert_eq!(shelves, "5647567", "{system:?}");
     }
 }
 
@@ -183,7 +277,7 @@ fn the_no_op_of_a_new_leader_is_nothing_to_delete() {
         if let Some(node) = frame.leader() {
             had_unapplied_entry |= node.last_index() > node.applied_index();
             let asked = Asked { setup, frame, node };
-            assert_eq!(asked.line(KeyRequest::Delete, b"unwritten"), None);
+            assert_eq!(asked.line(KeyRequest::Delete, "unwritten"), None);
         }
     }
     assert!(had_unapplied_entry);

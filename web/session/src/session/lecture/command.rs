@@ -5,7 +5,8 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{LecturePlace, LectureSource};
 use glassraft_lessons::scene::BuiltInScene;
 
-use crate::model::{Draft, Prompt};
+use crate::model::Prompt;
+use crate::session::client_form::FormCommand;
 
 /// A command of a lecturer.
 #[derive(Clone, Debug, PartialEq)]
@@ -19,8 +20,7 @@ pub enum LectureCommand {
     ToggleBlank,
     /// Ask something in place of the sentence above the view, or show that again.
     Ask(Option<Prompt>),
-    /// Keep what was typed, to recall it later.
-    Remember(Draft),
+    Form(FormCommand),
     /// Exchange the run with the one before the last clean start.
     SwapRuns,
     /// The systems side by side have shown their verdicts, or hidden them.

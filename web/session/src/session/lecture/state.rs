@@ -8,15 +8,13 @@ use std::rc::Rc;
 use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
 use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
 
-use crate::model::{Draft, Plan, Prompt, Screen, Talk};
+use crate::model::{Plan, Prompt, Screen, Talk};
+use crate::session::client_form::{FormCommand, FormState};
 use crate::session::lesson_view::LessonView;
 use crate::session::work::LessonOpening;
 use crate::words::plan::{Staging, part};
 
 use super::command::{LectureCommand, PlanCommand, Turn};
-
-/// The maximum number of keys and values that can be recalled.
-const MAX_WRITTEN: usize = 20;
 
 /// A lesson opens at its takeaway, or else at its last pause, if it is asked for a later one.
 const AT_END: LessonOpening = LessonOpening::Pause(usize::MAX, None);
@@ -63,7 +61,7 @@ type Outcome = Result<Option<LectureEffect>, SceneError>;
 pub struct LectureState {
     talk: Talk,
     prompt: Option<Rc<Prompt>>,
-    written: Rc<Vec<Draft>>,
+    form: Rc<FormState>,
     shows_verdicts: bool,
     has_speaker: bool,
     blank: bool,
@@ -84,9 +82,8 @@ impl LectureState {
         self.prompt.as_ref()
     }
 
-    /// What was written by that prompt, the newest first.
-    pub fn written(&self) -> &[Draft] {
-        &self.written
+    pub fn form(&self) -> &FormState {
+        &self.form
     }
 
     /// Whether the verdicts on systems side by side are shown. The class guesses first.
@@ -118,12 +115,7 @@ impl LectureState {
             LectureCommand::SwapRuns => return Ok(Some(LectureEffect::SwapRuns)),
             LectureCommand::ToggleBlank => self.blank = !self.blank,
             LectureCommand::Ask(prompt) => self.prompt = prompt.map(Rc::new),
-            LectureCommand::Remember(draft) => {
-                let written = Rc::make_mut(&mut self.written);
-                written.retain(|earlier| *earlier != draft);
-                written.insert(0, draft);
-                written.truncate(MAX_WRITTEN);
-            }
+            LectureCommand::Form(change) => Rc::make_mut(&mut self.form).execute(change),
             LectureCommand::VerdictsShown(are_shown) => self.shows_verdicts = are_shown,
             LectureCommand::ShowSpeaker(is_open) => self.has_speaker = is_open,
         }
@@ -279,6 +271,7 @@ impl LectureState {
     /// Drops all that was about the run that has just been replaced.
     pub(in crate::session) fn forget_run(&mut self) {
         (self.talk.shows_takeaway, self.talk.earlier) = (false, Vec::new());
+        Rc::make_mut(&mut self.form).execute(FormCommand::CLEAR);
         self.close_prompt();
     }
 

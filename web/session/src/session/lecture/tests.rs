@@ -4,9 +4,7 @@ use std::rc::Rc;
 
 use glassraft_lessons::lecture::{LecturePlace, LectureSource};
 
-use crate::model::Draft;
-
-use super::command::LectureCommand::{Plan, Remember, TurnBackwards, TurnOnwards};
+use super::command::LectureCommand::{Plan, TurnBackwards, TurnOnwards};
 use super::command::{LectureCommand, PlanCommand, Turn};
 use super::state::{LectureEffect, LectureState, Projected};
 
@@ -72,17 +70,4 @@ fn the_lecturer_returns_from_another_run_to_the_same_part() {
     send(&mut lecture, Plan(PlanCommand::Return), 0);
     let plan = lecture.plan().unwrap();
     assert_eq!((plan.place.part, plan.run), (2, Some(RUN)));
-}
-
-#[test]
-fn a_value_that_is_written_again_is_recalled_first_and_only_once() {
-    let mut lecture = LectureState::default();
-    let draft = |value: &str| Draft {
-        key: "k".to_owned(),
-        value: value.to_owned(),
-    };
-    for book in ["dune", "emma", "dune"] {
-        send(&mut lecture, Remember(draft(book)), 0);
-    }
-    assert_eq!(lecture.written(), ["dune", "emma"].map(draft));
 }

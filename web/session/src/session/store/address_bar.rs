@@ -98,7 +98,9 @@ impl AddressBar {
     pub(super) fn accept(&self) {
         self.0.newest.replace(browser::fragment());
         let whole = browser::whole_fragment();
-        let names_view = link::picture_of(&whole).is_some() || link::witness_of(&whole).is_some();
+        let names_view = link::picture_of(&whole).is_some()
+            || link::witness_of(&whole).is_some()
+            || link::has_whole_catalog(&whole);
         self.0.names_view.set(names_view);
     }
 

@@ -111,6 +111,7 @@ impl Store {
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
             SessionCommand::SeeAs(node) => view.picture_choice.see_as(node),
+            SessionCommand::EnlargeCatalogs(is_on) => view.picture_choice.enlarge_catalogs(is_on),
             SessionCommand::Seek(at) => session().seek(at)?,
             SessionCommand::GoTo(events) => session().go_to(events)?,
             SessionCommand::ShowMoment(moment) => session().show_opened(Some(moment))?,
@@ -233,6 +234,7 @@ fn write(
     line: &str,
     view: &mut View,
 ) -> Result<(), CommandError> {
+    view.lecture.close_prompt();
     begin_stepping(view);
     session.begin_undo_step(None)?;
     session.step_through(node, line)

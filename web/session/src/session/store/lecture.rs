@@ -11,7 +11,7 @@ use crate::session::view::View;
 use crate::session::work::LessonOpening;
 
 use super::Store;
-use super::initial::{fresh_session, setup_of};
+use super::initial::fresh_session;
 
 impl Store {
     pub(super) fn lecture(
@@ -74,7 +74,7 @@ impl Store {
             nodes,
             ..view.start
         };
-        self.start_and_keep(start, view)
+        self.start_default_run(start, view)
     }
 
     pub(super) fn start_fresh_on(
@@ -82,19 +82,7 @@ impl Store {
         system: SystemKind,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        self.start_and_keep(RunStart::of_system(system), view)
-    }
-
-    fn start_and_keep(&self, start: RunStart, view: &mut View) -> Result<(), CommandError> {
-        let session = Session::fresh(start, setup_of(start))?;
-        if view.is_fresh() {
-            // The key was pressed twice, and the run before both is the one to keep.
-            self.replace_session(session, None, view);
-        } else {
-            self.keep_and_replace(session, view);
-        }
-        view.fresh_run = Some(view.runs);
-        Ok(())
+        self.start_default_run(RunStart::of_system(system), view)
     }
 
     fn swap_runs(&self, view: &mut View) {

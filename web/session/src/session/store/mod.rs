@@ -291,6 +291,10 @@ impl Store {
             self.send(SessionCommand::ShowPicture(picture));
         }
         let (view, wanted) = (self.view(), link::witness_of(&address));
+        let is_enlarged = link::has_whole_catalog(&address);
+        if is_enlarged != view.picture_choice.has_enlarged_catalogs() {
+            self.send(SessionCommand::EnlargeCatalogs(is_enlarged));
+        }
         if wanted != view.seen_by() && (wanted.is_some() || view.throttled.lesson.is_none()) {
             self.send(SessionCommand::SeeAs(wanted));
         }

@@ -83,7 +83,7 @@ impl Store {
             last.map_or(Vec::new(), |last| actions[..=last].to_vec())
         });
         let playing = view.playing;
-        self.replace_session(Session::open(recording, None)?, None, view);
+        self.start_announced(Session::open(recording, None)?, view);
         view.playing = playing;
         Ok(())
     }
@@ -93,7 +93,7 @@ impl Store {
         start: RunStart,
         view: &mut View,
     ) -> Result<(), CommandError> {
-        self.replace_session(Session::fresh(start, setup_of(start))?, None, view);
+        self.start_announced(Session::fresh(start, setup_of(start))?, view);
         Ok(())
     }
 

@@ -5,7 +5,7 @@ use std::cell::RefMut;
 use glassraft_lessons::scene::SceneSource;
 
 use crate::browser;
-use crate::model::{CommandError, PageView, PictureChoice, Screen, SessionToOpen};
+use crate::model::{CommandError, Notice, PageView, PictureChoice, Screen, SessionToOpen};
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::session::work::LessonOpening;
@@ -81,6 +81,16 @@ impl Store {
         let key = self.shelf().current;
         self.shelf().former = Some(key);
         self.replace_session(session, None, view);
+    }
+
+    /// Starts a run, says so and offers the way back. After several in a row, that still leads to the run before the first.
+    pub(super) fn start_announced(&self, session: Session, view: &mut View) {
+        if view.is_fresh() {
+            self.replace_session(session, None, view);
+        } else {
+            self.keep_and_replace(session, view);
+        }
+        (view.fresh_run, view.notice) = (Some(view.runs), Some(Notice::RunStarted.into()));
     }
 
     /// Shows a run as the user left it. Returns whether it is still there.

@@ -158,6 +158,11 @@ impl Store {
         self.show(|_| Ok(()));
     }
 
+    /// Enlarges the catalogs, or shrinks them.
+    pub fn enlarge_still(&self, is_enlarged: bool) {
+        self.adjust(|view| view.picture_choice.enlarge_catalogs(is_enlarged));
+    }
+
     /// Shows only what a node knows.
     pub fn see_still(&self, node: NodeId) {
         self.adjust(|view| view.picture_choice.see_as(Some(node)));

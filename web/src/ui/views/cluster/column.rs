@@ -1,4 +1,4 @@
-//! The column of a node: its log, the arrow that applies one entry after the other, and its catalog.
+//! The column of a node: its log and its catalog.
 
 use std::rc::Rc;
 
@@ -11,13 +11,14 @@ use crate::texts;
 use crate::ui::entries::EntryId;
 use crate::ui::views::appearance::state_class;
 use crate::ui::views::asking::Asking;
+use crate::ui::views::data::Source;
 use crate::ui::views::text_width::{fitting_font, text_em};
 use crate::ui::widgets::px;
 
-use super::card::card;
+use super::card::{card, source_below};
 use super::content::{Content, NodeContent};
 use super::layout::Layout;
-use super::log::{LogCell, applied_arrow, subject_frame};
+use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
 use super::measures::inset;
 use super::replicas::is_unacknowledged;
 
@@ -53,14 +54,45 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
             .map(|(node, index)| (node.node, index))
             .collect::<Vec<_>>()
     });
-    let nodes = props.content.nodes.iter();
-    let columns = nodes.map(|node| column(props, node, &marked));
+    let pointed = use_state_eq(|| None::<Source>);
+    let (point, leave) = (pointed.setter(), pointed.setter());
+    let onpointerover = move |event: PointerEvent| {
+        let entry = entry_below(&event).map(|EntryId { index, term }| Source {
+            index,
+            term: Some(term),
+        });
+        point.set(entry.or_else(|| source_below(&event)));
+    };
+    let nodes = || props.content.nodes.iter();
+    let shared = Shared {
+        unacknowledged: marked,
+        pointed: *pointed,
+        longest: nodes()
+            .flat_map(|node| node.cells.iter().flatten())
+            .filter(|cell| cell.is_command)
+            .map(text_length)
+            .fold(0.0, f64::max),
+    };
+    let columns = nodes().map(|node| column(props, node, &shared));
     // The frame has a lasting group, or else Yew would replace the columns under the pointer when it appears.
-    html! { <g class="columns" aria-hidden="true"><g>{ for columns }</g><g>{ subject_frame(&props.content) }</g></g> }
+    html! {
+        <g class="columns" aria-hidden="true" {onpointerover} onpointerleave={move |_| leave.set(None)}>
+            <g>{ for columns }</g><g>{ subject_frame(&props.content) }</g>
+        </g>
+    }
 }
 
-/// `marked` are the entries that are stored but not yet acknowledged.
-fn column(props: &ColumnsProps, node: &NodeContent, marked: &[(NodeId, u64)]) -> Html {
+/// What the columns have in common.
+struct Shared {
+    /// The entries that are stored but not yet acknowledged.
+    unacknowledged: Vec<(NodeId, u64)>,
+    /// The entry that the user points at, in a log or by a value that it has written.
+    pointed: Option<Source>,
+    /// The width of the longest command in any log.
+    longest: f64,
+}
+
+fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let ColumnsProps {
         layout, content, ..
     } = props;
@@ -91,44 +123,44 @@ fn column(props: &ColumnsProps, node: &NodeContent, marked: &[(NodeId, u64)]) ->
     };
     let sizes = (
         measures.least,
-        measures.small.min(measures.arrow * 0.8).max(measures.least),
+        (measures.heading_font() * 0.9).max(measures.least),
     );
     let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
-    let has_room = layout.has_catalogs && (node.keeps_catalog || !content.rows.is_empty());
+    let has_room = layout.has_note && (node.keeps_catalog || !content.rows.is_empty());
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
-    let log = log(props, node, column.width, marked);
+    let log = log(props, node, column.width, shared);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))}
             data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
             <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
-            <g transform={format!("translate(0 {:.1})", row.log)}>
-                { log }
-                if let Some((kept, font)) = kept.zip(kept_font) {
-                    <text class="kept" x={px(column.width / 2.0)} y={px(measures.log_height + measures.arrow * 0.45)} dy="0.36em"
-                        font-size={px(font)}>{ kept }</text>
-                }
-            </g>
+            <g transform={format!("translate(0 {:.1})", row.log)}>{ log }</g>
             if layout.has_catalogs {
-                <g transform={format!("translate(0 {:.1})", row.card)}>{ card(layout, content, node, column.width, &props.asking) }</g>
+                <g transform={format!("translate(0 {:.1})", row.card)}>
+                    { card(content, node, column.width, &props.asking, shared.pointed) }
+                </g>
+            }
+            if let Some((kept, font)) = kept.zip(kept_font) {
+                <text class="kept" x={px(column.width / 2.0)} y={px(f64::midpoint(row.card + measures.card, row.end))} dy="0.3em"
+                    font-size={px(font)}>{ kept }</text>
             }
         </g>
     }
 }
 
-/// The entries, and the arrow from the last applied one.
-fn log(props: &ColumnsProps, node: &NodeContent, column: f64, marked: &[(NodeId, u64)]) -> Html {
-    let (measures, width) = (&props.layout.measures, column - 2.0 * inset(column));
+/// The entries, and the mark of the last applied one.
+fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
+    let (width, longest) = (column - 2.0 * inset(column), shared.longest);
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
-        let is_awaited = marked.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
-        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_awaited} on_entry={&props.on_entry} /> }
+        let is_awaited = shared.unacknowledged.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
+        let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
+        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_awaited} {is_pointed} {longest} on_entry={&props.on_entry} /> }
     });
-    let head = (column * 0.04).clamp(3.5, 8.0);
-    let end = measures.log_height + measures.arrow;
     html! {
         <g class="log-line" transform={format!("translate({:.1} 0)", inset(column))}>
             <>{ for cells }</>
-            { node.applied.map(|start| applied_arrow(width - 2.0 * (head - 3.0), (start, end), head)) }
+            { node.applied.map(|y| applied_mark(width, y, inset(column).max(3.0))) }
         </g>
     }
 }

@@ -1,6 +1,8 @@
 //! What the columns show: the same entries and the same keys for every node, with what each has of them.
 
 mod catalog;
+mod lettering;
+mod listing;
 mod log;
 mod rows;
 
@@ -10,19 +12,22 @@ use glassraft_base::{NodeId, Role};
 use glassraft_lessons::in_sight::{
     CaptionFocus, NamedEntries, WantedKeys, newest_index, newest_keys,
 };
-use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_run::{Frame, KeyIndex, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 
-use crate::ui::entries::key_lengths;
 use crate::ui::views::appearance::is_outdated;
 use crate::ui::views::data::{ShownValue, instances};
+use crate::ui::views::display::DisplayKind;
 use crate::ui::views::named::Named;
 use crate::words;
 
 use super::layout::Layout;
 use super::measures::inset;
 
+use lettering::Lettering;
+
 pub(super) use catalog::{CardRow, ShownKeys, background};
+pub(super) use listing::{Browsing, Listing};
 pub(super) use log::Cell;
 pub(super) use rows::LogRow;
 
@@ -34,6 +39,8 @@ pub(super) struct Content {
     pub(super) rows: Vec<LogRow>,
     /// The index of the entry that the caption is about.
     pub(super) subject: Option<u64>,
+    /// The key that it is about.
+    pub(super) subject_key: Option<Rc<[u8]>>,
     pub(super) keys: ShownKeys,
     /// By [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
@@ -48,7 +55,7 @@ pub(super) struct NodeContent {
     pub(super) outdated: bool,
     /// One for each row.
     pub(super) cells: Vec<Option<Cell>>,
-    /// How far below the top of the log the arrow to the catalog begins.
+    /// How far below the top of the log the last applied entry is.
     pub(super) applied: Option<f64>,
     /// One for each key.
     pub(super) values: Vec<ShownValue>,
@@ -59,13 +66,23 @@ pub(super) struct NodeContent {
     pub(super) has_log: bool,
 }
 
+/// What decides which entries and keys are in sight.
+#[derive(Clone, Copy)]
+pub(super) struct Interest<'a> {
+    /// A key that is shown, whether any node has it or not.
+    pub(super) typed: Option<&'a str>,
+    pub(super) named: &'a Named,
+    pub(super) focus: &'a CaptionFocus,
+    pub(super) browsing: &'a Browsing,
+}
+
 impl Content {
-    /// What the catalog of a node says, for screen readers.
+    /// What the catalog of a node says, for screen readers. Enlarged catalogs are left to their table.
     pub(super) fn spoken(&self, node: NodeId) -> String {
         let Some(node) = self.nodes.get(node.index()) else {
             return String::new();
         };
-        if node.has_empty_disk {
+        if node.has_empty_disk || self.layout.is_enlarged() {
             return String::new();
         }
         // The keys of all who want a lock have the name of the lock.
@@ -86,15 +103,19 @@ impl Content {
         words::views::spoken_catalog(&values.collect::<Vec<_>>(), is_lost)
     }
 
-    /// `typed` is a key that is shown, whether any node has it or not.
     pub(super) fn of(
         frame: &Frame,
+        all_keys: &KeyIndex,
         system: SystemKind,
         usual: &Layout,
-        typed: Option<&str>,
-        named: &Named,
-        focus: &CaptionFocus,
+        interest: Interest<'_>,
     ) -> Self {
+        let Interest {
+            typed,
+            named,
+            focus,
+            browsing,
+        } = interest;
         let widths = usual.columns.iter().map(|column| column.width);
         let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
         let room = narrowest - if usual.is_narrow() { 3.0 } else { 8.0 };
@@ -107,12 +128,9 @@ impl Content {
         let height = wanted_rows
             .as_ref()
             .map_or(0.0, |rows| rows.least_height(least));
-        let lettering = log::Lettering {
-            // In a wide column, the arrow to the catalog runs through the entries.
-            width: narrowest - 2.0 * inset(narrowest) - (narrowest * 0.2 - 16.0).clamp(0.0, 26.0),
-            least,
-            key_lengths: key_lengths(frame),
-        };
+        // A wide column keeps room for the term and for the mark of the last applied entry.
+        let margin = 2.0 * inset(narrowest) + (narrowest * 0.2 - 16.0).clamp(0.0, 26.0);
+        let mut lettering = Lettering::new(narrowest - margin, least);
         let mut spelled = entries.values.clone();
         spelled.retain(|value| {
             wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)
@@ -126,12 +144,32 @@ impl Content {
             .values
             .iter()
             .any(|value| value.contains(' ') && !spelled.contains(value));
-        let layout =
-            Rc::new(usual.with_room_for(height, wanted.essential.max(2 * usize::from(is_broken))));
+        let (layout, listing) = if usual.is_enlarged() {
+            let changed = frame
+                .keys_of_last_revision()
+                .into_iter()
+                .map(|key| Rc::from(&key[..]));
+            let current = wanted.first(1).into_iter().chain(changed).collect();
+            let enlarged = usual.with_room_for(height, 0);
+            let rows = enlarged.measures.keys;
+            (
+                enlarged,
+                Listing::enlarged(all_keys, browsing, current, focus.key.as_deref(), rows),
+            )
+        } else {
+            let mut compact =
+                usual.with_room_for(height, wanted.essential.max(2 * usize::from(is_broken)));
+            if usual.kind == DisplayKind::Page && !frame.has_kubernetes() {
+                compact = compact.sharing_rows(height, all_keys.all().len());
+            }
+            let rows = compact.measures.keys;
+            (compact, Listing::compact(frame, all_keys, &wanted, rows))
+        };
         let rows = wanted_rows
             .map(|rows| rows.rows(&layout.measures))
             .unwrap_or_default();
-        let (keys, mut values) = catalog::keys(frame, system, &layout, room, &wanted, named);
+        lettering.suit(frame, &rows, &spelled);
+        let (keys, mut values) = catalog::keys(frame, &layout, room, listing, named);
         let node = |frame_node: &Rc<NodeFrame>| {
             Rc::new(NodeContent {
                 node: frame_node.node,
@@ -154,7 +192,8 @@ impl Content {
         let nodes = frame.nodes.iter().map(node).collect();
         Self {
             subject: focus.index.filter(|index| *index <= newest_index(frame)),
-            layout,
+            subject_key: focus.key.clone(),
+            layout: Rc::new(layout),
             rows,
             keys,
             nodes,

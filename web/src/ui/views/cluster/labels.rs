@@ -2,12 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::use_view;
 use crate::texts;
-use crate::ui::views::data::more_keys;
+use crate::ui::views::asking::Asking;
 use crate::ui::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::widgets::px;
 use crate::words::{self, readable};
@@ -30,22 +28,22 @@ const LINE_EM: f64 = 1.12;
 pub(super) struct LabelsProps {
     pub(super) layout: Rc<Layout>,
     pub(super) content: Rc<Content>,
+    /// `None` in a picture that takes no clicks.
+    pub(super) asking: Option<Asking>,
 }
 
 #[component]
 pub(super) fn Labels(props: &LabelsProps) -> Html {
-    let LabelsProps { layout, content } = props;
-    let system = use_view(|view| view.setup.system_kind());
-    let catalog = match system {
-        _ if content.keys.are_services => texts::views::services(),
-        // Its catalog is a list of services.
-        SystemKind::Consul => texts::views::keys(),
-        _ => texts::views::catalog(),
-    };
+    let LabelsProps {
+        layout,
+        content,
+        asking,
+    } = props;
+    let for_keys = asking.as_ref().filter(|_| !content.keys.are_services);
     let rows = layout
         .rows
         .iter()
-        .map(|row| names(layout, content, row, catalog));
+        .map(|row| names(layout, content, row, for_keys));
     html! { <g class={classes!("names", content.keys.are_services.then_some("services"))}>{ for rows }</g> }
 }
 
@@ -54,40 +52,55 @@ fn right_edge(layout: &Layout) -> f64 {
     layout.labels - if layout.is_narrow() { 1.5 } else { 7.0 }
 }
 
-/// The width for an index or a key. A phone has no titles beside them.
+/// The width for an index or a key.
 fn room(layout: &Layout) -> f64 {
     right_edge(layout)
         - if layout.is_narrow() {
             1.0
         } else {
-            layout.indent() + 1.3 * layout.measures.title
+            layout.indent()
         }
 }
 
-fn names(layout: &Layout, content: &Content, row: &Row, catalog: &'static str) -> Html {
-    let measures = &layout.measures;
-    let title = |name: &'static str, top: f64, height: f64| {
-        let font = fitting_font(bold_em(name), height, (measures.least, measures.title))?;
-        let (x, y) = (layout.indent() + measures.title / 2.0, top + height / 2.0);
-        let transform = format!("translate({x:.1} {y:.1}) rotate(-90)");
-        (!layout.is_narrow()).then(|| html! { <text class="title" {transform} dy="0.36em" font-size={px(font)}>{ name }</text> })
-    };
+fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>) -> Html {
+    let (measures, title) = (&layout.measures, texts::views::log());
+    let title_font = fitting_font(
+        bold_em(title),
+        room(layout),
+        (measures.least, measures.title),
+    );
     let indexes = content
         .rows
         .iter()
         .filter_map(|own| index(layout, row, own));
-    let keys = content
-        .keys
-        .rows
-        .iter()
-        .map(|key| key_name(layout, row, key));
+    let keys = content.keys.rows.iter().map(|key| {
+        let name = key_name(layout, row, key);
+        let Some(open) = asking.map(|it| it.open_history(&key.key)) else {
+            return name;
+        };
+        let onclick = open.reform(|_: MouseEvent| ());
+        let onkeydown = move |event: KeyboardEvent| {
+            if ["Enter", " "].contains(&&*event.key()) {
+                event.prevent_default();
+                open.emit(());
+            }
+        };
+        html! {
+            <g class="key-button" role="button" tabindex="0" data-testid="key-history" {onclick} {onkeydown}
+                aria-label={texts::catalog::history_of(readable(&key.key, MAX_TITLE_CHARS)).text()}>
+                <rect x={px(right_edge(layout) - room(layout))} y={px(row.card + measures.card * key.span.0)} width={px(room(layout))}
+                    height={px(measures.card * (key.span.1 - key.span.0))} />
+                { name }
+            </g>
+        }
+    });
     html! {
         <g>
-            if !content.rows.is_empty() { { title(texts::views::log(), row.log, measures.log_height) } }
-            if layout.has_catalogs { { title(catalog, row.card, measures.card) } }
+            if let Some(font) = title_font.filter(|_| !content.rows.is_empty()) {
+                <text class="title" x={px(layout.indent())} y={px(row.log - font * 0.35)} font-size={px(font)}>{ title }</text>
+            }
             <g class="index">{ for indexes }</g>
             <>{ for keys }</>
-            <>{ hidden_count(layout, row, content.keys.others) }</>
         </g>
     }
 }
@@ -102,21 +115,6 @@ fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
             <text data-beside={last.to_string()} x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text>
         })
     })
-}
-
-/// How many keys are not shown, where no note below the catalogs says so.
-fn hidden_count(layout: &Layout, row: &Row, count: usize) -> Option<Html> {
-    if count == 0 || !layout.has_catalogs || layout.has_note && !layout.is_narrow() {
-        return None;
-    }
-    let (font, y) = (
-        layout.measures.least,
-        row.card - layout.measures.arrow / 2.0,
-    );
-    let text = more_keys(count, room(layout) / font);
-    Some(
-        html! { <text class="hidden-keys" x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text> },
-    )
 }
 
 /// The name of a key in as many lines as it needs and its row has. The kind of an object stands above it if there is room.

@@ -31,9 +31,10 @@ const MAX_IDLE_ROWS: usize = 3;
 /// A leader stands at most so many radii above the others, unless its meter needs more.
 const MAX_RISE: f64 = 3.0;
 
-/// The height of the line below the catalogs, and that of the lowest view that has this line.
-const NOTE_PX: f64 = 24.0;
+/// A log gives its other rows to catalogs that have more keys than rows.
+const MIN_SHARED_LOG_ROWS: usize = 4;
 
+/// The height of the lowest view whose columns end with a line for what a crashed node has kept.
 const LOWEST_WITH_NOTE_PX: f64 = 340.0;
 
 /// What stands below the logs.
@@ -41,6 +42,7 @@ const LOWEST_WITH_NOTE_PX: f64 = 340.0;
 pub(super) enum Base {
     #[default]
     Catalogs,
+    EnlargedCatalogs,
     /// Two lines that can say how a student's program has ended.
     ProgramEnds,
     Nothing,
@@ -161,6 +163,40 @@ impl Layout {
         )
     }
 
+    /// The same layout, in which the logs have given rows to the catalogs for so many keys, but keep at least this height.
+    pub(super) fn sharing_rows(mut self, log_height: f64, keys: usize) -> Self {
+        let measures = &mut self.measures;
+        while measures.keys < keys
+            && measures.log_rows > MIN_SHARED_LOG_ROWS
+            && measures.log_height - measures.pitch >= log_height
+        {
+            (measures.log_rows, measures.keys) = (measures.log_rows - 1, measures.keys + 1);
+            measures.log_height -= measures.pitch;
+            measures.card += measures.pitch;
+            for row in &mut self.rows {
+                row.card -= measures.pitch;
+            }
+        }
+        self
+    }
+
+    pub(super) fn is_enlarged(&self) -> bool {
+        self.needs.base == Base::EnlargedCatalogs
+    }
+
+    /// Where the last column ends.
+    pub(super) fn right(&self) -> f64 {
+        self.columns
+            .iter()
+            .map(|column| column.x + column.width)
+            .fold(self.labels, f64::max)
+    }
+
+    /// Where the heading of the catalogs ends. It is longer than a single column is wide.
+    pub(super) fn heading_end(&self) -> f64 {
+        self.right().max(self.size.width * 0.9)
+    }
+
     /// Where the texts at the left edge begin.
     pub(super) fn indent(&self) -> f64 {
         match (self.is_narrow(), self.kind) {
@@ -274,13 +310,12 @@ impl Plan<'_> {
     }
 
     fn has_note(&self) -> bool {
-        let is_wanted = self.is_narrow || self.kind == DisplayKind::Page;
-        is_wanted && self.needs.base == Base::Catalogs && self.size.height >= LOWEST_WITH_NOTE_PX
+        self.needs.base == Base::Catalogs && self.size.height >= LOWEST_WITH_NOTE_PX
     }
 
-    /// The height that the banner and the note leave.
+    /// The height that the banner leaves.
     fn free_height(&self) -> f64 {
-        self.size.height - self.banner() - if self.has_note() { NOTE_PX } else { 0.0 }
+        self.size.height - self.banner()
     }
 
     /// Whether the groups stand one above the other.
@@ -308,7 +343,7 @@ impl Plan<'_> {
             (false, DisplayKind::Page) => ((width * 0.122).clamp(104.0, 140.0), 14.0),
             (false, DisplayKind::Projected) => {
                 let unit = width / 80.0;
-                // The title stands beside the key, whose letters all have the same width.
+                // The letters of a key all have the same width.
                 let for_key = (1.2 * self.needs.key_em + 3.2) * least_font(self.kind, self.size);
                 (for_key.clamp(9.9 * unit, 16.0 * unit), 2.1 * unit)
             }
@@ -446,16 +481,22 @@ impl Plan<'_> {
         match self.needs.base {
             _ if self.needs.hides_logs => 0,
             Base::Nothing => MAX_IDLE_ROWS,
-            Base::Catalogs | Base::ProgramEnds => MAX_LOG_ROWS,
+            Base::Catalogs | Base::EnlargedCatalogs | Base::ProgramEnds => MAX_LOG_ROWS,
         }
     }
 
-    /// The largest sizes that fit into a height. What is left of it gives the logs more rows.
+    /// The largest sizes that fit into a height. What is left of it gives the logs more rows, or else the enlarged catalogs.
     fn fitted(&self, height: f64, column: f64) -> Measures {
         let spare = |measures: &Measures| self.rise(height, measures) - measures.meter;
-        let mut all = choices(self.kind, self.size).map(|choice| self.measures(column, choice));
+        let is_enlarged = self.needs.base == Base::EnlargedCatalogs;
+        let mut all =
+            choices(self.kind, self.size, is_enlarged).map(|choice| self.measures(column, choice));
         let fitting = all.find(|measures| spare(measures) >= 0.0);
         let mut measures = fitting.unwrap_or_else(|| self.measures(column, LOWEST));
+        if is_enlarged && fitting.is_some() {
+            measures.add_keys(spare(&measures));
+            return measures;
+        }
         let room = (measures.log_height + spare(&measures)).max(0.0);
         let rows =
             (1..=self.max_log_rows()).rfind(|rows| *rows as f64 * measures.pitch <= room + 0.01);
@@ -467,14 +508,23 @@ impl Plan<'_> {
     /// The heights above the nodes, between the logs and the end of the columns, and below the columns.
     fn borders(&self, measures: &Measures) -> [f64; 3] {
         let base = match self.needs.base {
-            Base::Catalogs => measures.arrow + measures.card + self.sized((5.0, 2.0)),
+            Base::Catalogs if self.has_note() => {
+                measures.heading + measures.card + measures.heading_font() + 2.0
+            }
+            Base::Catalogs | Base::EnlargedCatalogs => {
+                measures.heading + measures.card + self.sized((5.0, 2.0))
+            }
             Base::ProgramEnds => 14.0 + 3.0 * measures.small,
             Base::Nothing => 8.0,
         };
         [
             if self.is_split { measures.pitch } else { 0.0 },
             base,
-            self.sized((6.0, 3.0)),
+            if self.has_note() {
+                3.0
+            } else {
+                self.sized((6.0, 3.0))
+            },
         ]
     }
 
@@ -498,7 +548,7 @@ impl Plan<'_> {
             high: (top + measures.crown() + spare).min(low),
             low,
             log,
-            card: (log + measures.log_height + measures.arrow).min(end),
+            card: (log + measures.log_height + measures.heading).min(end),
             end,
         }
     }
@@ -530,7 +580,7 @@ impl Plan<'_> {
             rows,
             sides: if self.is_split { sides } else { Vec::new() },
             labels,
-            has_catalogs: self.needs.base == Base::Catalogs,
+            has_catalogs: matches!(self.needs.base, Base::Catalogs | Base::EnlargedCatalogs),
             has_note: self.has_note(),
         }
     }

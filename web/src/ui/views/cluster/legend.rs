@@ -13,7 +13,7 @@ use crate::ui::views::timer::arc;
 use crate::ui::widgets::MeterShape;
 use crate::words::{self, ClientStatus};
 
-use super::log::{applied_arrow, hourglass};
+use super::log::{applied_mark, hourglass};
 use super::queues::stack;
 
 /// The marks between the nodes, each with its meaning.
@@ -72,7 +72,8 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
             html! { <g class="subject-row">{ rect("") }</g> },
         ),
         (help::compacted(), chip("chip", String::new())),
-        (help::applied(), applied_arrow(0.0, (-9.0, 12.0), 5.0)),
+        (help::applied(), applied_mark(0.0, 0.0, 8.0)),
+        (help::source(), chip("chip term-2", "#6".to_owned())),
         (help::newest_value(), value("value new")),
         (
             help::stale_value(),

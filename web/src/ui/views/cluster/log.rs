@@ -14,7 +14,7 @@ use super::content::{Cell, Content, LogRow};
 const WIDTH_FOR_TERM_EM: f64 = 6.0;
 
 /// The space before the term.
-const INDENT_EM: f64 = 0.5;
+const INDENT_EM: f64 = 0.35;
 
 /// The entry below the pointer.
 pub(in crate::ui::views) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
@@ -34,6 +34,10 @@ pub(super) struct LogCellProps {
     pub(super) width: f64,
     /// Whether the entry is stored but not yet acknowledged.
     pub(super) is_awaited: bool,
+    /// Whether the user points at it, or at a value that it has written.
+    pub(super) is_pointed: bool,
+    /// The width of the longest command in any cell, which decides for all whether they name their terms.
+    pub(super) longest: f64,
     pub(super) on_entry: Callback<EntryId>,
 }
 
@@ -64,6 +68,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         (first < index).then_some("stack"),
         (!cell.committed).then_some("uncommitted"),
         cell.doomed.then_some("doomed"),
+        props.is_pointed.then_some("pointed"),
     );
     let middle = y + height / 2.0;
     html! {
@@ -74,7 +79,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
             if !cell.synced { { part("unsynced", 0.0) } }
             if let Some(font) = row.font {
-                { texts(cell, term, (width, middle), font) }
+                { texts(cell, term, (width, middle), font, props.longest) }
             }
             if let Some(size) = props.is_awaited.then(|| row.font.unwrap_or(row.height)) {
                 { hourglass(size * 0.1, y + size * 0.1, size * 0.85) }
@@ -83,18 +88,24 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
     }
 }
 
+/// The width of the text in a cell.
+pub(super) fn text_length(cell: &Cell) -> f64 {
+    let em = if cell.is_command { bold_em } else { text_em };
+    cell.label
+        .as_ref()
+        .map_or(0.0, |(text, size)| size * em(text))
+}
+
 /// The text of a cell stands in its middle, unless it has to make room for the term.
-fn texts(cell: &Cell, term: Option<u64>, (width, y): (f64, f64), font: f64) -> Html {
-    let length = cell.label.as_ref().map_or(0.0, |(text, size)| {
-        size * if cell.is_command {
-            bold_em(text)
-        } else {
-            text_em(text)
-        }
-    });
-    let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.4) * font;
+fn texts(cell: &Cell, term: Option<u64>, (width, y): (f64, f64), usual: f64, longest: f64) -> Html {
+    let (length, font) = (
+        text_length(cell),
+        cell.label.as_ref().map_or(usual, |(_, size)| *size),
+    );
+    let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.3) * font;
     let name = term.map(words::views::short_term).filter(|name| {
-        width >= WIDTH_FOR_TERM_EM * font && end_of(name) + length + 0.6 * font <= width
+        width >= WIDTH_FOR_TERM_EM * font
+            && end_of(name) + longest.max(length) + 0.3 * font <= width
     });
     let x = (width / 2.0).max(name.as_ref().map_or(0.0, end_of) + length / 2.0);
     html! {
@@ -110,14 +121,12 @@ fn texts(cell: &Cell, term: Option<u64>, (width, y): (f64, f64), font: f64) -> H
     }
 }
 
-/// The arrow from the last applied entry down to the catalog.
-pub(super) fn applied_arrow(x: f64, (start, end): (f64, f64), head: f64) -> Html {
-    let neck = end - head * 1.5;
+/// The mark of the last applied entry, which points to the catalog.
+pub(super) fn applied_mark(x: f64, y: f64, radius: f64) -> Html {
     html! {
         <g class="applied" transform={format!("translate({x:.1} 0)")}>
-            <circle cy={px(start)} r={px(head * 0.6)} />
-            <path class="applied-line" d={format!("M0 {start:.1}V{neck:.1}")} />
-            <path d={format!("M-{head:.1} {neck:.1}H{head:.1}L0 {end:.1}Z")} />
+            <circle cy={px(y)} r={px(radius)} />
+            <path d="M-.6-.35H.6L0 .65Z" transform={format!("translate(0 {y:.1}) scale({radius:.1})")} />
         </g>
     }
 }
@@ -141,8 +150,7 @@ pub(super) fn subject_frame(content: &Content) -> Option<Html> {
         .find(|row| row.indexes == (index..=index))?;
     let label = (text_em(&index.to_string()) + 0.9) * row.font?;
     let left = (layout.labels - label - 4.0).max(1.5);
-    let ends = layout.columns.iter().map(|column| column.x + column.width);
-    let right = (ends.fold(left, f64::max) + 4.0).min(layout.size.width - 1.5);
+    let right = (layout.right() + 4.0).min(layout.size.width - 1.5);
     let parts = layout.rows.iter().map(|nodes| {
         html! { <rect x={px(left)} y={px(nodes.log + row.y - 0.5)} width={px(right - left)} height={px(row.height + 1.0)} rx="7" /> }
     });

@@ -72,8 +72,8 @@ pub(super) struct Measures {
     pub(super) log_rows: usize,
     pub(super) pitch: f64,
     pub(super) log_height: f64,
-    /// The space between log and catalog, for the arrow.
-    pub(super) arrow: f64,
+    /// The space between log and catalog, for the heading of the catalogs.
+    pub(super) heading: f64,
     /// The number of rows in a catalog, and its height.
     pub(super) keys: usize,
     pub(super) card: f64,
@@ -169,7 +169,7 @@ impl Measures {
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
-            arrow: (pitch * 0.72).max(1.1) * unit,
+            heading: (pitch * if kind == DisplayKind::Page { 1.0 } else { 0.78 }).max(1.1) * unit,
             keys,
             card: keys as f64 * key_pitch * unit,
         }
@@ -177,6 +177,19 @@ impl Measures {
 
     pub(super) fn set_log_rows(&mut self, rows: usize) {
         (self.log_rows, self.log_height) = (rows, rows as f64 * self.pitch);
+    }
+
+    /// Gives the catalogs as many more rows as fit into this height.
+    pub(super) fn add_keys(&mut self, height: f64) {
+        let (key_pitch, highest) = (self.card / self.keys as f64, self.card + height);
+        while self.card + key_pitch <= highest {
+            (self.keys, self.card) = (self.keys + 1, self.card + key_pitch);
+        }
+    }
+
+    /// The size of the letters in the heading of the catalogs.
+    pub(super) fn heading_font(&self) -> f64 {
+        self.small.min(self.heading * 0.95).max(self.least)
     }
 
     /// The distance from the centre of a node to the end of so many lines below it.

@@ -1,5 +1,6 @@
 //! The Cluster view: the nodes in a row, each with its log and its catalog, and the messages between them.
 
+mod browsing;
 mod card;
 mod client_box;
 mod column;
@@ -11,6 +12,7 @@ mod first_click;
 mod flights;
 mod focus;
 mod front;
+mod heading;
 mod labels;
 mod layout;
 mod leases;
@@ -26,7 +28,6 @@ mod needs;
 mod node;
 mod node_label;
 mod node_timer;
-mod note;
 mod partition;
 mod paths;
 mod picture;
@@ -34,8 +35,10 @@ mod proportions;
 mod queues;
 mod replicas;
 mod space;
+mod spoken_table;
 mod strays;
 mod traffic;
+mod value;
 mod vitals;
 
 pub(super) use drag::Drag;

@@ -17,12 +17,15 @@ use super::layout::{Base, Needs};
 pub(in crate::ui::views) fn use_needs() -> Needs {
     let named = use_named();
     use_view(move |view| {
-        let is_lesson = view.throttled.lesson.is_some() && view.draft().is_none();
+        let is_lesson = view.throttled.lesson.is_some() && !view.asks_for_request();
         Needs {
             nodes: view.frame.nodes.len(),
             sides: Sides::of(&view.frame),
             base: match view.setup.system_kind() {
                 SystemKind::Maelstrom => Base::ProgramEnds,
+                _ if view.picture_choice.has_enlarged_catalogs() && view.report().is_none() => {
+                    Base::EnlargedCatalogs
+                }
                 _ if is_lesson && !named.has_catalogs && !has_data(&view.frame) => Base::Nothing,
                 _ => Base::Catalogs,
             },

@@ -19,7 +19,7 @@ pub(super) struct Proportions {
 }
 
 /// These fill a projector of 1280 × 720.
-pub(super) const USUAL: Proportions = proportions(2.95, 4.6, (5, 1.8), (3, 2.0));
+pub(super) const USUAL: Proportions = proportions(2.95, 4.6, (5, 1.8), (3, 1.8));
 
 /// For ever lower views.
 const LOWER: [Proportions; 9] = [
@@ -31,6 +31,14 @@ const LOWER: [Proportions; 9] = [
     proportions(1.2, 2.6, (2, 1.3), (1, 1.5)),
     proportions(1.2, 1.3, (2, 1.25), (1, 1.3)),
     proportions(1.2, 0.3, (2, 1.2), (1, 1.2)),
+    LOWEST,
+];
+
+/// The same for enlarged catalogs, which also get all the height that is left.
+const ENLARGED: [Proportions; 4] = [
+    proportions(1.3, 2.6, (2, 1.7), (6, 1.7)),
+    proportions(1.2, 1.3, (2, 1.4), (6, 1.6)),
+    proportions(1.2, 0.3, (1, 1.3), (4, 1.4)),
     LOWEST,
 ];
 
@@ -60,16 +68,31 @@ const fn proportions(
 }
 
 /// The proportions to try for a view, the highest first.
-pub(super) fn choices(kind: DisplayKind, size: Size) -> impl Iterator<Item = Proportions> {
-    let (largest, rows) = match kind {
-        _ if size.width < NARROW_PX => (PHONE_ZOOM, 6),
-        DisplayKind::Page => (PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0), 6),
-        DisplayKind::Projected => (size.width / 72.0 / least_font(kind, size), 5),
+pub(super) fn choices(
+    kind: DisplayKind,
+    size: Size,
+    is_enlarged: bool,
+) -> impl Iterator<Item = Proportions> {
+    // The largest zoom, and the rows of a log, of a catalog and of an enlarged catalog that matter more than any zoom.
+    let (largest, log_rows, keys, enlarged_keys) = match kind {
+        _ if size.width < NARROW_PX => (PHONE_ZOOM, 6, 3, 6),
+        DisplayKind::Page => (PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0), 6, 4, 12),
+        DisplayKind::Projected => (size.width / 72.0 / least_font(kind, size), 5, 3, 8),
+    };
+    let (plain, lower) = if is_enlarged {
+        (ENLARGED[0], &ENLARGED[1..])
+    } else {
+        (USUAL, &LOWER[..])
+    };
+    let mut roomy = plain;
+    (roomy.log.0, roomy.catalog.0) = if is_enlarged {
+        (plain.log.0, enlarged_keys)
+    } else {
+        (log_rows, keys)
     };
     let zooms = std::iter::successors(Some(largest), |zoom| Some(zoom - ZOOM_STEP));
-    let log = (rows, USUAL.log.1);
     let zoomed = zooms
         .take_while(|zoom| *zoom > 1.0)
-        .map(move |zoom| Proportions { zoom, log, ..USUAL });
-    zoomed.chain([USUAL]).chain(LOWER)
+        .map(move |zoom| Proportions { zoom, ..roomy });
+    zoomed.chain([plain]).chain(lower.iter().copied())
 }

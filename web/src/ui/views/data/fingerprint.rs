@@ -43,7 +43,10 @@ impl Fingerprint {
 
     /// The key that the user is about to write.
     pub(in crate::ui::views) fn typed_key(view: &View) -> Option<&str> {
-        Some(view.draft()?.key.trim()).filter(|key| !key.is_empty())
+        view.draft()
+            .key
+            .as_deref()
+            .filter(|key| view.asks_for_request() && !key.is_empty())
     }
 
     pub(in crate::ui::views) fn of(view: &View) -> Self {

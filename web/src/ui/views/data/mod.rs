@@ -6,4 +6,4 @@ mod values;
 
 pub(super) use fingerprint::Fingerprint;
 pub(super) use services::{Instance, instances};
-pub(super) use values::{Freshness, KeyValues, ShownValue, more_keys};
+pub(super) use values::{Freshness, KeyValues, ShownValue, Source, more_keys};

@@ -3,12 +3,10 @@
 use std::borrow::Cow;
 use std::rc::Rc;
 
-use glassraft_base::Role;
 use glassraft_base::etcd_api::lock_name;
 use glassraft_base::kubernetes::{self, Head};
-use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::SystemKind;
+use glassraft_world::raft_log::LogEntry;
 
 use crate::texts;
 use crate::words::{self, beginning, ending};
@@ -19,21 +17,35 @@ use super::services::Instance;
 /// The shortest cut of a value.
 const MIN_CHARS: usize = 2;
 
+/// How much of a value a screen reader says.
+const MAX_SPOKEN_CHARS: usize = 80;
+
 /// What a node has of a key.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::ui::views) struct ShownValue {
     pub(in crate::ui::views) text: String,
+    /// The value for screen readers, which is not cut to the width of a column. `None` if the text only describes it.
+    pub(in crate::ui::views) spoken: Option<String>,
     /// Whether the text stands for no value.
     pub(in crate::ui::views) is_absent: bool,
     pub(in crate::ui::views) freshness: Freshness,
+    pub(in crate::ui::views) source: Option<Source>,
 }
 
-/// How a value compares with those of other running nodes.
+/// The entry that has written or deleted a value.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::ui::views) struct Source {
+    pub(in crate::ui::views) index: u64,
+    /// `None` once a snapshot has replaced the entry.
+    pub(in crate::ui::views) term: Option<u64>,
+}
+
+/// How a value compares with the newest committed one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(in crate::ui::views) enum Freshness {
-    /// All have the same.
     #[default]
     Same,
+    /// It is the newest, and some running node still lacks it.
     New,
     Old,
 }
@@ -51,24 +63,18 @@ pub(in crate::ui::views) struct KeyValues {
 }
 
 impl KeyValues {
-    pub(in crate::ui::views) fn of(
-        frame: &Frame,
-        system: SystemKind,
-        key: &[u8],
-        max_chars: usize,
-    ) -> Self {
-        WholeValues::of(frame, system, key).cut(max_chars)
+    pub(in crate::ui::views) fn of(frame: &Frame, key: &[u8], max_chars: usize) -> Self {
+        WholeValues::of(frame, key).cut(max_chars)
     }
 
     /// The same, with values that are cut until letters of this size fit into `room`.
     pub(in crate::ui::views) fn fitting(
         frame: &Frame,
-        system: SystemKind,
         key: &[u8],
         (room, font): (f64, f64),
         has_two_lines: bool,
     ) -> Self {
-        let whole = WholeValues::of(frame, system, key);
+        let whole = WholeValues::of(frame, key);
         let cut = |chars| whole.cut(chars);
         let fits = |line: &str| bold_em(line.trim_end()) * font <= room;
         let in_line = letters(room, font);
@@ -91,11 +97,13 @@ impl KeyValues {
         let held: Vec<Held<'_>> = health()
             .map(|status| Some(status?.as_bytes().into()))
             .collect();
-        let shown = health().zip(freshness(frame, SystemKind::Consul, &held));
+        let shown = health().zip(freshness(frame, &held));
         let values = shown.map(|(status, freshness)| ShownValue {
             text: status.unwrap_or(words::views::absent(false)).to_owned(),
             is_absent: status.is_none(),
             freshness,
+            source: None,
+            spoken: status.map(str::to_owned),
         });
         Self {
             name: service.label().into_bytes().into(),
@@ -119,29 +127,27 @@ struct WholeValues<'a> {
 }
 
 impl<'a> WholeValues<'a> {
-    fn of(frame: &'a Frame, system: SystemKind, key: &[u8]) -> Self {
+    fn of(frame: &'a Frame, key: &[u8]) -> Self {
         let held: Vec<Held<'_>> = frame.nodes.iter().map(|node| node.held(key)).collect();
         let (kind, name) = if frame.has_kubernetes() {
             label_of_object(key, &held)
         } else {
             (None, label(key))
         };
-        let shown = held.iter().zip(freshness(frame, system, &held));
-        let values = shown
+        let shown = held.iter().zip(freshness(frame, &held));
+        let mut values: Vec<_> = shown
             .zip(&frame.nodes)
-            .map(|((value, freshness), node)| ShownValue {
-                is_absent: value.is_none(),
-                text: match value {
-                    Some(_) => node
-                        .has_lock(key)
-                        .map_or(texts::views::empty(), words::views::locked)
-                        .to_owned(),
-                    None => words::views::absent(was_deleted(node, key)).to_owned(),
-                },
-                freshness,
+            .map(|((value, freshness), node)| {
+                blank_value(frame, node, key, value.is_none(), freshness)
             })
             .collect();
         let legible = legible(frame, key, &held);
+        for (value, whole) in values.iter_mut().zip(&legible) {
+            value.spoken = whole
+                .as_ref()
+                .filter(|bytes| !bytes.is_empty())
+                .map(|bytes| words::readable(bytes, MAX_SPOKEN_CHARS));
+        }
         Self {
             blank: KeyValues { name, kind, values },
             variants: variants(&legible),
@@ -185,7 +191,7 @@ fn variants<T: PartialEq>(values: &[T]) -> Vec<usize> {
 
 /// “+ 2 keys”, or “+2” if that is too wide.
 pub(in crate::ui::views) fn more_keys(count: usize, room_em: f64) -> String {
-    let whole = Some(words::views::more_keys(count, false));
+    let whole = Some(texts::views::more_keys(count).text());
     whole
         .filter(|text| text_em(text) <= room_em)
         .unwrap_or_else(|| format!("+{count}"))
@@ -240,46 +246,71 @@ fn legible<'a>(frame: &Frame, key: &[u8], held: &[Held<'a>]) -> Vec<Held<'a>> {
     shown.collect()
 }
 
-fn freshness(frame: &Frame, system: SystemKind, held: &[Held<'_>]) -> Vec<Freshness> {
-    let variants = variants(held);
-    let nodes = || frame.nodes.iter().zip(&variants);
-    let running = || nodes().filter(|(node, _)| node.role().is_some());
-    // An old primary of Redis loses its writes, however many it has, also once it knows the new epoch.
-    let epoch = |node: &NodeFrame| {
-        if system == SystemKind::Redis {
-            (node.term, node.role() == Some(Role::Leader))
-        } else {
-            (0, false)
-        }
+/// What a node shows for a key if its value is empty or absent.
+fn blank_value(
+    frame: &Frame,
+    node: &NodeFrame,
+    key: &[u8],
+    is_absent: bool,
+    compared: Freshness,
+) -> ShownValue {
+    if is_absent && !node.has_catalog() {
+        return ShownValue {
+            is_absent,
+            ..ShownValue::default()
+        };
+    }
+    let freshness = if frame.is_ahead(node, key) {
+        Freshness::Same
+    } else {
+        compared
     };
-    let newest = running()
-        .max_by_key(|(node, _)| (epoch(node), node.applied_index()))
-        .map(|(_, value)| value);
-    let differs = running().any(|(_, value)| Some(value) != newest);
-    let of = |(node, value): (&Rc<NodeFrame>, &usize)| {
-        if !differs || node.role().is_none() {
-            Freshness::Same
-        } else if Some(value) == newest {
-            Freshness::New
-        } else {
-            Freshness::Old
-        }
+    let written_at = if is_absent {
+        frame.deleted_at(node, key)
+    } else {
+        frame.written_at(node, key)
     };
-    nodes().map(of).collect()
+    let source = written_at.map(|index| Source {
+        index,
+        term: node.entry(index).map(LogEntry::term),
+    });
+    let text = match (is_absent, source, freshness) {
+        (false, ..) => node
+            .has_lock(key)
+            .map_or(texts::views::empty(), words::views::locked),
+        (true, None, Freshness::Old) => texts::catalog::missing(),
+        (true, ..) => words::views::absent(source.is_some()),
+    };
+    ShownValue {
+        text: text.to_owned(),
+        is_absent,
+        freshness,
+        source,
+        spoken: None,
+    }
 }
 
-/// Whether the last entry about a key deletes what an earlier one has written. A write alone does not say that the node
-/// ever had the key: it can have a condition.
-fn was_deleted(node: &NodeFrame, key: &[u8]) -> bool {
-    let entries = node.newest_entries();
-    let applied = entries.filter(|entry| entry.index() <= node.applied_index());
-    let mut subjects = applied
-        .map(Subject::of_entry)
-        .filter(|subject| subject.written_key() == Some(key));
-    let deletes = |subject: Subject| {
-        matches!(subject, Subject::Delete(_) | Subject::Command(_)) && subject.value().is_none()
+fn freshness(frame: &Frame, held: &[Held<'_>]) -> Vec<Freshness> {
+    let variants = variants(held);
+    let newest = frame
+        .newest_catalog()
+        .map(|node| variants[node.node.index()]);
+    let is_old =
+        |node: &NodeFrame| node.has_catalog() && Some(variants[node.node.index()]) != newest;
+    let is_spreading = frame
+        .nodes
+        .iter()
+        .any(|node| node.role().is_some() && is_old(node));
+    let of = |node: &Rc<NodeFrame>| {
+        if is_old(node) {
+            Freshness::Old
+        } else if is_spreading && node.role().is_some() && node.has_catalog() {
+            Freshness::New
+        } else {
+            Freshness::Same
+        }
     };
-    subjects.next().is_some_and(deletes) && subjects.any(|subject| subject.value().is_some())
+    frame.nodes.iter().map(of).collect()
 }
 
 #[cfg(test)]
@@ -305,7 +336,7 @@ mod tests {
             console.run_line("until leader with majority; sleep 1");
             console.run_line(&format!("n2$ etcdctl put /k {second}"));
             assert_eq!(console.first_failure(), None);
-            let row = KeyValues::of(console.run().frame(), SystemKind::Etcd, b"/k", 5);
+            let row = KeyValues::of(console.run().frame(), b"/k", 5);
             let shown = [0, 1].map(|node| (&*row.values[node].text, row.values[node].freshness));
             assert_eq!(shown, expected, "seed 7, {second}");
         }

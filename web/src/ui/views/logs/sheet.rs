@@ -304,7 +304,7 @@ fn fitting_fields(
         let counts =
             !heights.has_tall_header && !shown.is_empty() && hidden_keys(frame, &shown) > 0;
         let catalog = shown.into_iter().map(|key| {
-            let values = KeyValues::of(frame, system, &key, MAX_VALUE_CHARS);
+            let values = KeyValues::of(frame, &key, MAX_VALUE_CHARS);
             Field::Catalog(key, values)
         });
         let after = numbers

@@ -241,7 +241,7 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> H
         (*freshness == Freshness::Old).then_some("old"),
         (*freshness == Freshness::New).then_some("new"),
         "askable",
-        asking.is_open(node.node, key).then_some("asked"),
+        asking.is_chosen(node.node, key).then_some("asked"),
     );
     let (height, inset) = (sheet.heights.cell() * 0.94, sheet.heights.font * 0.14);
     let onclick = asking.onclick(node.node, key);

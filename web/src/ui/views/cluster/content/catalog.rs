@@ -1,17 +1,21 @@
-//! The same few keys in every catalog.
+//! The rows of the catalogs, and what each node has in them.
 
 use std::rc::Rc;
 
 use glassraft_base::kubernetes;
-use glassraft_lessons::in_sight::{WantedKeys, hidden_keys};
-use glassraft_run::{Frame, NodeFrame};
-use glassraft_world::SystemKind;
+use glassraft_lessons::in_sight::newest_index;
+use glassraft_run::Frame;
 
 use crate::ui::views::data::{Instance, KeyValues, ShownValue, instances};
 use crate::ui::views::named::Named;
+use crate::ui::views::text_width::text_em;
 
 use super::super::layout::Layout;
 use super::super::measures::{LETTERS_IN_ROW, ROW_EM};
+use super::listing::Listing;
+
+/// A value has the index of its entry beside it if that leaves it this much room, and otherwise only a stripe of colour.
+const WIDTH_BESIDE_INDEX_EM: f64 = 5.5;
 
 /// How much wider bold letters can be.
 const BOLD: f64 = 1.2;
@@ -24,10 +28,9 @@ pub(in crate::ui::views) struct ShownKeys {
     pub(in crate::ui::views) rows: Vec<CardRow>,
     /// Whether the rows are services of Consul instead of keys.
     pub(in crate::ui::views) are_services: bool,
-    /// How many more keys there are.
-    pub(in crate::ui::views) others: usize,
-    /// Whether all running nodes have the same of them.
-    pub(in crate::ui::views) are_same: bool,
+    pub(in crate::ui::views) listing: Listing,
+    /// The width and the size of the letters of the marks that name entries, unless there is only room for their colours.
+    pub(in crate::ui::views) mark: Option<(f64, f64)>,
 }
 
 /// A row of all catalogs.
@@ -46,17 +49,22 @@ pub(in crate::ui::views) struct CardRow {
 /// The shown keys, and what each node has of them. `room` is the width for a value.
 pub(super) fn keys(
     frame: &Frame,
-    system: SystemKind,
     layout: &Layout,
     room: f64,
-    wanted: &WantedKeys,
+    listing: Listing,
     named: &Named,
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let measures = &layout.measures;
     let roomy_rows = measures.card / (ROW_EM * measures.least);
     let max_rows = measures.keys;
-    let (mut keys, services) = (wanted.first(max_rows), instances(frame));
-    let is_wanted = |service: &&Instance| keys.is_empty() || named.values.contains(&service.id);
+    let (mut keys, services) = (listing.keys.clone(), instances(frame));
+    let is_wanted = |service: &&Instance| {
+        if layout.is_enlarged() {
+            listing.total == 0
+        } else {
+            keys.is_empty() || named.values.contains(&service.id)
+        }
+    };
     let mut listed: Vec<_> = services
         .iter()
         .filter(is_wanted)
@@ -68,34 +76,44 @@ pub(super) fn keys(
     if are_services {
         keys.clear();
     }
-    let room = room - 2.0;
+    let slots = if layout.is_enlarged() {
+        max_rows.max(listed.len())
+    } else {
+        listed.len() + keys.len()
+    };
+    let height = measures.card / slots.max(1) as f64;
+    let mark_font = measures.small.min(height * 0.62).max(measures.least);
+    let mark_width =
+        (text_em("#") + text_em("0") * newest_index(frame).to_string().len() as f64 + 0.6)
+            * mark_font;
+    let mark = (!are_services && room - mark_width >= WIDTH_BESIDE_INDEX_EM * mark_font)
+        .then_some((mark_width, mark_font));
+    let room = room - mark.map_or(2.0, |(width, _)| width + 14.0);
     let smallest = (measures.second * SMALLEST).max(measures.least);
     // A row of two lines can break a value instead of cutting it.
-    let has_two_lines = roomy_rows >= keys.len() as f64;
+    let has_two_lines = roomy_rows >= slots as f64;
     listed.extend(keys.iter().map(|key| {
         (
             Rc::clone(key),
-            KeyValues::fitting(frame, system, key, (room, smallest), has_two_lines),
+            KeyValues::fitting(frame, key, (room, smallest), has_two_lines),
         )
     }));
     let mut values = vec![Vec::new(); frame.nodes.len()];
-    let (mut rows, count) = (Vec::new(), listed.len());
+    let largest = if slots == 1 && !are_services {
+        measures.value.min(height * 0.58)
+    } else {
+        measures.second.min(height * LETTERS_IN_ROW)
+    };
+    let mut rows = Vec::new();
     for (place, (key, of_key)) in listed.into_iter().enumerate() {
-        let base = if count == 1 && !are_services {
-            measures.value
-        } else {
-            measures.second
-        };
         let span = (
-            place as f64 / count as f64,
-            (place + 1) as f64 / count as f64,
+            place as f64 / slots as f64,
+            (place + 1) as f64 / slots as f64,
         );
-        let height = measures.card * (span.1 - span.0);
         rows.push(CardRow {
             key,
-            font: base
+            font: largest
                 .min(room / (of_key.widest_em() * BOLD))
-                .min(height * if count == 1 { 0.58 } else { LETTERS_IN_ROW })
                 .max(measures.least),
             name: of_key.name,
             kind: of_key.kind,
@@ -105,13 +123,11 @@ pub(super) fn keys(
             of_node.push(value);
         }
     }
-    let running = || frame.nodes.iter().filter(|node| node.role().is_some());
-    let applied = |node: &Rc<NodeFrame>| node.applied_index();
     let shown = ShownKeys {
-        are_services,
-        others: hidden_keys(frame, &keys),
-        are_same: running().map(applied).min() == running().map(applied).max(),
         rows,
+        are_services,
+        listing,
+        mark,
     };
     (shown, values)
 }

@@ -6,14 +6,10 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{self, phrase};
-use crate::ui::entries::{is_doomed, keyed_value};
-use crate::ui::views::text_width::{fitting_font, text_em};
+use crate::ui::entries::is_doomed;
 
+use super::lettering::Lettering;
 use super::rows::LogRow;
-
-/// The longest value, and the shortest cut of one that still says something.
-const MAX_CHARS: usize = 16;
-const MIN_CHARS: usize = 3;
 
 /// The most stripes of a fold. Older terms than these have none.
 const MAX_STRIPES: usize = 12;
@@ -34,47 +30,6 @@ pub(in crate::ui::views) struct Cell {
     pub(in crate::ui::views) doomed: bool,
 }
 
-/// What the texts of all cells have in common.
-pub(super) struct Lettering {
-    pub(super) width: f64,
-    pub(super) least: f64,
-    /// How much of its key a command may show, the best first.
-    pub(super) key_lengths: &'static [usize],
-}
-
-impl Lettering {
-    fn font(&self, text: &str, usual: f64) -> Option<f64> {
-        fitting_font(
-            text_em(text) + 0.3,
-            self.width,
-            ((usual * 0.7).max(self.least), usual),
-        )
-    }
-
-    /// Whether an entry has room for all of a value.
-    pub(super) fn can_spell(&self, value: &str, usual_font: f64) -> bool {
-        value.chars().count() <= MAX_CHARS && self.font(value, usual_font).is_some()
-    }
-
-    /// The first of these texts that has room in a row, with the size of its letters.
-    fn fit(&self, row: &LogRow, mut texts: impl Iterator<Item = String>) -> Option<(String, f64)> {
-        let usual = row.font?;
-        texts.find_map(|text| self.font(&text, usual).map(|font| (text, font)))
-    }
-
-    /// A whole value says more than its key with a few letters.
-    fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(String, f64)> {
-        let keyed = self.key_lengths.iter().map(|key| (*key, MAX_CHARS));
-        let bare = (MIN_CHARS..=MAX_CHARS).rev().map(|chars| (0, chars));
-        self.fit(
-            row,
-            keyed
-                .chain(bare)
-                .map(|(key, chars)| keyed_value(entry, key, chars)),
-        )
-    }
-}
-
 /// `None` if the node's log ends before the row.
 pub(super) fn cell(
     frame: &Frame,
@@ -85,12 +40,7 @@ pub(super) fn cell(
     let (first, end) = (*row.indexes.start(), *row.indexes.end());
     let last = end.min(node.last_index());
     let (count, of) = (last.checked_sub(first)? + 1, end - first + 1);
-    let described = |choices: &[&str]| {
-        (
-            lettering.fit(row, choices.iter().map(|text| (*text).to_owned())),
-            false,
-        )
-    };
+    let described = |choices: &[&str]| (lettering.description(row, choices), false);
     let (label, is_command) = match node.entry(last) {
         _ if count < of => described(&[
             &phrase!(texts::views::SomeEntries, count, of).text(),
@@ -113,7 +63,7 @@ pub(super) fn cell(
         terms: terms(node, first, last),
         label,
         is_command,
-        committed: is_compacted || last <= frame.known_commit(node) || node.lacks_commit(),
+        committed: is_compacted || last <= frame.shown_commit(node) || node.lacks_commit(),
         synced: is_compacted || last <= node.synced,
         doomed: contested
             .is_some_and(|(entry, leader)| is_doomed(entry, node, leader, &frame.links)),

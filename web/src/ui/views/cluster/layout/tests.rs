@@ -48,7 +48,12 @@ fn every_number_of_nodes_has_its_columns() {
     for (width, height, kind) in SIZES {
         for nodes in 1..=15 {
             let size = Size { width, height };
-            for base in [Base::Catalogs, Base::ProgramEnds, Base::Nothing] {
+            for base in [
+                Base::Catalogs,
+                Base::EnlargedCatalogs,
+                Base::ProgramEnds,
+                Base::Nothing,
+            ] {
                 let needs = Needs {
                     nodes,
                     base,
@@ -74,7 +79,12 @@ fn the_sides_of_a_partition_have_boxes() {
     for (width, height, kind) in SIZES {
         for (nodes, groups) in splits {
             let size = Size { width, height };
-            for base in [Base::Catalogs, Base::ProgramEnds, Base::Nothing] {
+            for base in [
+                Base::Catalogs,
+                Base::EnlargedCatalogs,
+                Base::ProgramEnds,
+                Base::Nothing,
+            ] {
                 let needs = Needs {
                     nodes,
                     sides: sides(groups),

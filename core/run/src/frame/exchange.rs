@@ -1,0 +1,62 @@
+//! A request about a single key, with its answer.
+
+use std::collections::{BTreeMap, VecDeque};
+
+use bytes::Bytes;
+use glassraft_base::{NodeId, RequestId};
+use glassraft_world::SystemKind;
+
+/// A request of the user, and its answer.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Exchange {
+    pub(super) client: RequestId,
+    pub node: NodeId,
+    pub key: Bytes,
+    pub asked: Asked,
+    pub told: Told,
+    /// Of a read, what the nodes had when it began.
+    pub(super) before: Vec<Option<Bytes>>,
+    /// Of a read, the newest committed value when it began, and the index of its entry.
+    pub(super) newest: Option<(Option<Bytes>, Option<u64>)>,
+}
+
+/// What a client wants to do with a key.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Asked {
+    /// Store this value.
+    Write(Bytes),
+    /// Return its value.
+    Read,
+    /// Remove it.
+    Delete,
+}
+
+/// What a client has been told.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Told {
+    /// Nothing yet.
+    Waiting,
+    /// The write or deletion has succeeded.
+    Ok,
+    /// The result of a read.
+    Value {
+        /// `None` if there is no such key.
+        value: Option<Bytes>,
+        /// If the value had been replaced before the read began, a node that had the newer one, and that one.
+        newer: Option<(NodeId, Option<Bytes>)>,
+    },
+    /// The system's own error.
+    Refused(String),
+    /// The client has given up, so a write may or may not take effect.
+    NoAnswer,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(super) struct Exchanges {
+    /// The oldest first.
+    pub(super) latest: VecDeque<Exchange>,
+    /// The running programs that the user has started, with their systems.
+    pub(super) programs: BTreeMap<RequestId, SystemKind>,
+    /// Whether the user has done nothing since the latest request.
+    pub(super) is_last_action: bool,
+}

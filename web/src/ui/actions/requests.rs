@@ -1,0 +1,133 @@
+//! The write that the client proposes, and the node that it asks.
+
+use glassraft_base::NodeId;
+use glassraft_base::kubernetes::is_own_key;
+use glassraft_explanation::narration::recent_keys;
+use glassraft_lessons::fresh_values::fresh_values;
+use glassraft_lessons::shelves::next_shelf;
+use glassraft_world::SystemKind;
+
+use crate::model::{Draft, Prompt};
+use crate::session::{FormCommand, LectureCommand, SessionCommand, Store, View};
+use crate::words::ask::Asked;
+use crate::words::systems::first_key;
+
+pub(crate) const OPEN_FORM: SessionCommand =
+    SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::Request)));
+
+/// Opens the client's form for a node, and perhaps for a key.
+pub(crate) fn open_form(store: &Store, node: NodeId, key: Option<&str>) {
+    let mut draft = store.view().draft().clone();
+    (draft.node, draft.key) = (Some(node), key.map(str::to_owned).or(draft.key));
+    store.send(FormCommand::Edit(draft).into());
+    store.send(OPEN_FORM);
+}
+
+/// The node that gets a request: the chosen one, the one whose view is shown, the leader, or else any that runs.
+pub(crate) fn asked(view: &View, chosen: Option<NodeId>) -> Option<Asked<'_>> {
+    let (setup, frame) = (&*view.setup, &view.frame);
+    let named = chosen.or(view.seen_by()).and_then(|node| frame.node(node));
+    let running = frame.nodes.iter().find(|node| node.role().is_some());
+    Some(Asked {
+        setup,
+        frame,
+        node: named.or(frame.leader()).or(running)?,
+    })
+}
+
+#[derive(Clone, PartialEq)]
+pub(crate) struct Proposal {
+    pub(crate) key: String,
+    pub(crate) value: String,
+    /// An empty shelf is not worth reading, so the key for a read is the one that was written last.
+    pub(crate) read_key: String,
+}
+
+impl Proposal {
+    pub(crate) fn of(store: &Store) -> Self {
+        let key = proposed_key(store);
+        Self {
+            read_key: last_key(&store.view()).unwrap_or_else(|| key.clone()),
+            key,
+            value: fresh_value(store),
+        }
+    }
+
+    /// The same with whatever the user has typed instead.
+    pub(crate) fn amended(&self, draft: &Draft) -> Self {
+        Self {
+            read_key: draft.key.as_ref().unwrap_or(&self.read_key).clone(),
+            key: draft.key.as_ref().unwrap_or(&self.key).clone(),
+            value: draft.value.as_ref().unwrap_or(&self.value).clone(),
+        }
+    }
+}
+
+/// The next shelf. Lessons, tasks and students' programs are about a key of their own, which is the one written last.
+fn proposed_key(store: &Store) -> String {
+    let view = store.view();
+    let system = view.setup.system_kind();
+    let is_typed = |key: &str| {
+        view.lecture
+            .form()
+            .written()
+            .iter()
+            .any(|draft| draft.key.as_deref() == Some(key))
+    };
+    if view.throttled.lesson.is_none()
+        && view.throttled.task.is_none()
+        && system != SystemKind::Maelstrom
+    {
+        return store.query(|session| {
+            next_shelf(session.run(), |key| {
+                is_typed(key) && asked(&view, None).is_some_and(|it| !it.is_new(key))
+            })
+        });
+    }
+    last_key(&view)
+        .filter(|key| !is_typed(key))
+        .unwrap_or_else(|| first_key(system).to_owned())
+}
+
+/// The key that was written last, unless it is an object of Kubernetes or cannot be typed.
+fn last_key(view: &View) -> Option<String> {
+    let last = recent_keys(&view.frame, 1)
+        .pop()
+        .filter(|key| !is_own_key(key))?;
+    String::from_utf8(last.into())
+        .ok()
+        .filter(|key| !key.contains(char::is_control))
+}
+
+/// A value that the run has not written yet.
+fn fresh_value(store: &Store) -> String {
+    let is_followed = store.view().throttled.cluster.is_some();
+    store.query(|session| {
+        // A line for the cluster of a process enters the run only when that process has answered.
+        let sent = if is_followed {
+            session.history()
+        } else {
+            Vec::new()
+        };
+        let mut values = fresh_values(session.run());
+        values
+            .find(|value| !sent.iter().any(|line| line.ends_with(value)))
+            .unwrap_or_default()
+    })
+}
+
+fn proposed_write(store: &Store) -> Option<(NodeId, String)> {
+    let (view, Proposal { key, value, .. }) = (store.view(), Proposal::of(store));
+    let writer = asked(&view, None)?;
+    Some((writer.node.node, writer.write(&key, &value).ok()?))
+}
+
+/// Sends the proposed write.
+pub(crate) fn write_value(store: &Store) -> Option<SessionCommand> {
+    proposed_write(store).map(|(node, line)| SessionCommand::RunLine(node, line))
+}
+
+/// The same, one step at a time.
+pub(crate) fn step_through_write(store: &Store) -> Option<SessionCommand> {
+    proposed_write(store).map(|(node, line)| SessionCommand::StepThrough(node, line))
+}

@@ -1,0 +1,44 @@
+# about = each node's value for each key, and the entry that wrote it
+about = der Wert jedes Knotens und der Eintrag, der ihn geschrieben hat
+
+# about-briefly = each node's values
+about-briefly = die Werte jedes Knotens
+
+# some-keys = { $shown } of { $total } keys
+some-keys = { $shown } von { $total } Schlüsseln
+
+# differing = { $keys }; the nodes differ on { $differing }
+differing = { $keys }; die Unterschiede betreffen { $differing }
+
+# agreeing = { $keys }; all nodes agree
+agreeing = { $keys }; alle Knoten stimmen überein
+
+# missing = missing
+missing = fehlt
+
+# enlarge = Enlarge
+enlarge = Vergrößern
+
+# shrink = Shrink
+shrink = Verkleinern
+
+# filter = Filter by prefix
+filter = Präfix
+
+# only-differences = Only differences
+only-differences = Nur Unterschiede
+
+# history-of = History of { $key }
+history-of = Verlauf von { $key }
+
+# by-entry = entry { $index }
+by-entry = Eintrag { $index }
+
+# help = presenting: enlarge the catalogs / scroll them
+help = Präsentation: Kataloge vergrößern / blättern
+
+# keys = { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+keys = { $keys } Schlüssel

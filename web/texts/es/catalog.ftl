@@ -1,0 +1,47 @@
+# about = each node's value for each key, and the entry that wrote it
+about = el valor de cada nodo y la entrada que lo escribió
+
+# about-briefly = each node's values
+about-briefly = los valores de cada nodo
+
+# some-keys = { $shown } of { $total } keys
+some-keys = { $shown } de { $total } claves
+
+# differing = { $keys }; the nodes differ on { $differing }
+differing = { $keys }; los nodos difieren en { $differing }
+
+# agreeing = { $keys }; all nodes agree
+agreeing = { $keys }; todos los nodos coinciden
+
+# missing = missing
+missing = falta
+
+# enlarge = Enlarge
+enlarge = Ampliar
+
+# shrink = Shrink
+shrink = Reducir
+
+# filter = Filter by prefix
+filter = Prefijo
+
+# only-differences = Only differences
+only-differences = Solo diferencias
+
+# history-of = History of { $key }
+history-of = Historial de { $key }
+
+# by-entry = entry { $index }
+by-entry = entrada { $index }
+
+# help = presenting: enlarge the catalogs / scroll them
+help = al presentar: ampliar los catálogos / desplazarlos
+
+# keys = { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+keys = { $keys ->
+    [one] 1 clave
+   *[other] { $keys } claves
+}

@@ -1,0 +1,47 @@
+# about = each node's value for each key, and the entry that wrote it
+about = la valeur de chaque nœud et l’entrée qui l’a écrite
+
+# about-briefly = each node's values
+about-briefly = les valeurs de chaque nœud
+
+# some-keys = { $shown } of { $total } keys
+some-keys = clés : { $shown } sur { $total }
+
+# differing = { $keys }; the nodes differ on { $differing }
+differing = { $keys } ; les nœuds diffèrent sur { $differing }
+
+# agreeing = { $keys }; all nodes agree
+agreeing = { $keys } ; tous les nœuds concordent
+
+# missing = missing
+missing = absente
+
+# enlarge = Enlarge
+enlarge = Agrandir
+
+# shrink = Shrink
+shrink = Réduire
+
+# filter = Filter by prefix
+filter = Préfixe
+
+# only-differences = Only differences
+only-differences = Différences
+
+# history-of = History of { $key }
+history-of = Historique de { $key }
+
+# by-entry = entry { $index }
+by-entry = entrée { $index }
+
+# help = presenting: enlarge the catalogs / scroll them
+help = en présentation : agrandir les catalogues / les faire défiler
+
+# keys = { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+keys = { $keys ->
+    [one] { $keys } clé
+   *[other] { $keys } clés
+}

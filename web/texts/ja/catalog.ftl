@@ -1,0 +1,44 @@
+# about = each node's value for each key, and the entry that wrote it
+about = 各ノードの値と、それを書き込んだエントリ
+
+# about-briefly = each node's values
+about-briefly = 各ノードの値
+
+# some-keys = { $shown } of { $total } keys
+some-keys = { $total }キー中{ $shown }件
+
+# differing = { $keys }; the nodes differ on { $differing }
+differing = { $keys }、ノード間の相違は{ $differing }
+
+# agreeing = { $keys }; all nodes agree
+agreeing = { $keys }、全ノードで一致
+
+# missing = missing
+missing = 欠落
+
+# enlarge = Enlarge
+enlarge = 拡大
+
+# shrink = Shrink
+shrink = 縮小
+
+# filter = Filter by prefix
+filter = 接頭辞
+
+# only-differences = Only differences
+only-differences = 相違のみ
+
+# history-of = History of { $key }
+history-of = { $key }の履歴
+
+# by-entry = entry { $index }
+by-entry = エントリ{ $index }
+
+# help = presenting: enlarge the catalogs / scroll them
+help = 発表中：カタログを拡大 / スクロール
+
+# keys = { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+keys = { $keys }キー

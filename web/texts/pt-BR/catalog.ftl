@@ -1,0 +1,47 @@
+# about = each node's value for each key, and the entry that wrote it
+about = o valor de cada nó e a entrada que o escreveu
+
+# about-briefly = each node's values
+about-briefly = os valores de cada nó
+
+# some-keys = { $shown } of { $total } keys
+some-keys = { $shown } de { $total } chaves
+
+# differing = { $keys }; the nodes differ on { $differing }
+differing = { $keys }; os nós diferem em { $differing }
+
+# agreeing = { $keys }; all nodes agree
+agreeing = { $keys }; todos os nós concordam
+
+# missing = missing
+missing = falta
+
+# enlarge = Enlarge
+enlarge = Ampliar
+
+# shrink = Shrink
+shrink = Reduzir
+
+# filter = Filter by prefix
+filter = Prefixo
+
+# only-differences = Only differences
+only-differences = Só diferenças
+
+# history-of = History of { $key }
+history-of = Histórico de { $key }
+
+# by-entry = entry { $index }
+by-entry = entrada { $index }
+
+# help = presenting: enlarge the catalogs / scroll them
+help = ao apresentar: ampliar os catálogos / rolar
+
+# keys = { $keys ->
+#     [one] 1 key
+#    *[other] { $keys } keys
+# }
+keys = { $keys ->
+    [one] { $keys } chave
+   *[other] { $keys } chaves
+}

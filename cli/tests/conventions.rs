@@ -10,7 +10,7 @@ use crate::stand_in::StandIn;
 
 const BASE: &str = "http://localhost/raft/";
 
-const FAILING_SOAK: &str = "soak --seeds 0..1 --events 2000 --break apply-twice";
+const FAILING_SOAK: &str = "soak --seeds 0..1 --events 4000 --break apply-twice";
 
 fn folder() -> StandIn {
     let folder = StandIn::copy();

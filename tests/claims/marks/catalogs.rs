@@ -226,7 +226,11 @@ fn check_source(
     };
     let is_applied = index <= last || node.role().is_none();
     ensure(is_so && has_colour && has_number && is_applied, || {
-        format!("it does not come from entry {index}")
+        format!(
+            "it does not come from entry {index}, {:?}, in a log from {} to {last}",
+            node.entry(index),
+            node.first_index
+        )
     })
 }
 

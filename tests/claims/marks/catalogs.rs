@@ -197,7 +197,7 @@ fn check_source(
         matches!(
             event.kind,
             EventKind::Node {
-                event: NodeEvent::LogReset { .. },
+                event: NodeEvent::LogReset { .. } | NodeEvent::Started { .. },
                 ..
             }
         )
@@ -218,11 +218,11 @@ fn check_source(
     let has_number = texts(element, ".source text")
         .iter()
         .all(|mark| *mark == format!("#{index}"));
-    // A primary of Redis and a starting server of ZooKeeper do not wait for a commit.
-    let last = if rendered.run.setup().system_kind().has_raft_log() {
-        node.applied_index()
-    } else {
+    // A server of ZooKeeper applies its whole log when it starts.
+    let last = if rendered.run.setup().system_kind() == SystemKind::ZooKeeper {
         node.last_index()
+    } else {
+        node.applied_index()
     };
     let is_applied = index <= last || node.role().is_none();
     ensure(is_so && has_colour && has_number && is_applied, || {

@@ -2,6 +2,9 @@
 
 use std::borrow::Cow;
 
+use glassraft_redis::RedisContents;
+use glassraft_zookeeper::ZooKeeperContents;
+
 use super::NodeFrame;
 
 impl NodeFrame {
@@ -22,8 +25,12 @@ impl NodeFrame {
     /// the moment in which they learn that it is committed.
     #[must_use]
     pub fn applied_index(&self) -> u64 {
-        match self.contents {
+        match &self.contents {
             Some(_) if self.applied == 0 => self.commit,
+            // For these, `applied` only says where the last snapshot ended.
+            Some(own) if own.is::<RedisContents>() || own.is::<ZooKeeperContents>() => {
+                self.commit.min(self.last_index()).max(self.applied)
+            }
             _ => self.applied,
         }
     }

@@ -125,7 +125,7 @@ fn presenting_needs_no_keyboard_and_keeps_the_size_of_the_picture() -> Result<()
             "key-ArrowLeft",
             "more-4 menu-links menu-cut-link-to-5-true",
             "key-c",
-            "key-t key-Escape key-5",
+            "sentence key-Escape node-5",
         ] {
             let event = page.event()?;
             for name in names.split(' ') {

@@ -139,12 +139,12 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
         type_line(page, 5, "etcdctl --command-timeout 2s put /shelf/4 emma")?;
         let is_stuck = format!(
             "document.querySelector('[data-testid=client]')?.textContent.includes('waiting')
-                && Number(document.querySelector('[data-testid=lost-at-cut]')?.dataset.count) > 0 && {} === 2",
+                && !document.querySelector('.picture .cross') && {} === 2",
             logs_with("emma")
         );
         page.click("play")?;
         page.wait_for(
-            "a waiting client, copies lost at the cut, and emma at two nodes",
+            "a waiting client, no cross at the cut, and emma at two nodes",
             &is_stuck,
         )?;
         page.click("play")?;

@@ -25,10 +25,15 @@ fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Resul
         )?;
         page.click("node-1")?;
         page.click("play")?;
-        for words in ["election timeout", "becomes the leader", "survived"] {
+        for words in [
+            "heartbeats have stopped",
+            "election timeout",
+            "becomes the leader",
+            "survived",
+        ] {
             page.wait_for(words, &format!("heard.includes('{words}')"))?;
         }
-        page.wait_for_text("outcome", "took over")?;
+        page.wait_for_text("outcome", "now leads")?;
         page.wait_for(
             "hidden heartbeats",
             "!!document.querySelector('.message[aria-hidden] .heartbeat')
@@ -74,4 +79,48 @@ fn a_link_to_an_outcome_opens_with_it() -> Result<()> {
         page.session().go(link.as_str().context("it is a text")?)?;
         page.wait_for_text("sentence", "is committed, because")
     })
+}
+
+#[test]
+fn in_present_the_mouse_compares_two_crashes_and_removes_a_member() -> Result<()> {
+    with_page("two-endings", "#nodes=5&seed=7&view=present", |page| {
+        press(page, ">")?;
+        page.click("node-1")?;
+        press(page, ">")?;
+        page.wait_for_text("sentence", "now leads")?;
+        page.click("undo")?;
+        page.wait_for_attribute("node-1", "data-role", "leader")?;
+        page.click("node-3")?;
+        press(page, ">")?;
+        page.wait_for_text("sentence", "n1 still leads")?;
+        page.wait_for_text("other-ending", "now leads")?;
+        page.click("other-ending")?;
+        page.wait_for_text("sentence", "now leads")?;
+        page.wait_for_text("other-ending", "n3 has crashed. n1 still leads")?;
+        page.click("more-1")?;
+        page.click("menu-member-false")?;
+        press(page, ">")?;
+        page.wait_for_text("sentence", "a quorum is now three of four")
+            .map(drop)
+    })
+}
+
+#[test]
+fn a_slide_remote_reveals_and_covers_the_answers_about_a_table() -> Result<()> {
+    with_page(
+        "remote-reveals",
+        "#logs=567+58+58&answers=covered&view=present",
+        |page| {
+            for (key, count) in [("ArrowRight", 1), ("PageDown", 2), ("PageUp", 1)] {
+                press(page, key)?;
+                page.wait_for(
+                    key,
+                    &format!(
+                        "document.querySelectorAll('.answer-card .verdict').length === {count}"
+                    ),
+                )?;
+            }
+            Ok(())
+        },
+    )
 }

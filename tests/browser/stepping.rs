@@ -47,7 +47,7 @@ fn one_click_and_the_arrow_key_show_a_whole_write() -> Result<()> {
         let [stored, commits, responses] = ["received and stored", "without waiting", "responds"]
             .map(|part| captions.matches(part).count());
         ensure!(stored >= 2 && commits == 1 && responses == 1, "{captions}");
-        page.session().click(".story [data-step=Decided] button")?;
+        page.session().click(".story [data-step=Decided]")?;
         page.wait_for_text("sentence", "without waiting")?;
         ensure!(Some(page.event()?) == commit);
         page.check_accessibility()

@@ -28,8 +28,16 @@ pub(super) fn caption(store: &Store) -> String {
     current_caption(&store.view()).unwrap_or_default().text()
 }
 
+/// The caption, with what the panel adds if it is an outcome.
+pub(super) fn whole_caption(store: &Store) -> String {
+    store
+        .view()
+        .outcome_in_full()
+        .map_or_else(|| caption(store), |whole| whole.text())
+}
+
 /// A line of a lecturer who also pauses nodes and tampers with messages.
-fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
+pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     let (node, line) = improvise(view, random);
     let flights = view.frame.in_flight.by_age();
     let message = flights.last().map_or(0, |flight| flight.sent.0);
@@ -121,7 +129,7 @@ fn each_story_of_random_actions_has_an_outcome_that_no_repair_overturns() {
                 (0..random.gen_range(0..4)).for_each(|_| store.step_still(true));
             }
             store.skip_still();
-            let (text, known) = (caption(&store), said.len());
+            let (text, known) = (whole_caption(&store), said.len());
             *counts.entry("outcomes").or_default() += 1;
             if store.view().outcome().is_none() {
                 findings.add(&text, format!("{at}: “{text}” is no outcome"));
@@ -198,7 +206,10 @@ fn one_skip_answers_each_question_and_a_step_back_leads_to_its_last_stop() {
             store.step_still(false);
             let has_stop = store.view().stop().is_some();
             store.step_still(true);
-            if !text.contains(point(question, system)) || !has_stop || caption(&store) != text {
+            if !whole_caption(&store).contains(point(question, system))
+                || !has_stop
+                || caption(&store) != text
+            {
                 findings.add(
                     &at,
                     format!("{at}: “{text}”, and then “{}”", caption(&store)),

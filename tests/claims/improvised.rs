@@ -153,9 +153,10 @@ fn faults(view: &View, stop: &Stop, previous: &Frame, run: &Run) -> Vec<&'static
             .written
             .iter()
             .any(|entry| entry.index() == stop.is.synced);
+        let has_voted = matches!(stop.highlights[0], Highlight::SentVote(candidate) if step.after.vote == Some(candidate));
         step.node == stop.node()
             && step.received() == message.as_ref()
-            && (stop.own_step().is_some() || has_stored)
+            && (stop.own_step().is_some() || has_stored || has_voted)
     });
     let is_metered = view.frame.nodes.iter().all(|node| {
         let meter = meter_of(view, node.node);

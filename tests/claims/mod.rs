@@ -20,6 +20,7 @@
 //! - `answers`: the captions that answer each question of a class;
 //! - `endings`: the outcomes of questions and of random actions;
 //! - `requests`: what a class asks for, played at the pace of a lecture;
+//! - `phases`: that the captions keep step with the picture while a run plays;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
 //! - `changes`: the stories, lessons and tasks of changed rules, and the view in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
@@ -51,6 +52,7 @@ mod logs_view;
 mod marks;
 mod moment;
 mod named;
+mod phases;
 mod played;
 mod programs;
 mod projected;

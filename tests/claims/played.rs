@@ -7,6 +7,7 @@ use glassraft_base::Micros;
 use glassraft_explanation::narration::{Sentence, writes_need_keys};
 use glassraft_explanation::outcome::Finding;
 use glassraft_explanation::stop::{Highlight, ReadResult};
+use glassraft_explanation::story::Content;
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
 use glassraft_raft::Order;
 use glassraft_run::Run;
@@ -183,7 +184,23 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         return;
     };
     let caption = view.throttled.caption.as_ref();
-    if let Some(outcome) = view.outcome() {
+    let phase = view.throttled.insight.phase.as_ref();
+    if let Some(told) = phase.filter(|it| {
+        it.sentence.is_some() || !matches!(it.phase.content, Content::Stop | Content::Sentence)
+    }) {
+        let about = told.sentence.as_ref().and(told.phase.event);
+        return check_text(
+            store,
+            &text,
+            about.map_or(told.phase.events, |id| id.0 + 1),
+            at,
+            findings,
+        );
+    }
+    if let Some(outcome) = view.outcome().filter(|_| phase.is_none()) {
+        if text.matches(". ").count() > 1 {
+            findings.add(&text, format!("{at}: “{text}” has more than two sentences"));
+        }
         for finding in &outcome.findings {
             let part = words::outcome::finding(
                 view.setup.system_kind(),
@@ -196,12 +213,19 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
                 _ => outcome.events,
             };
             check_text(store, &part, events, at, findings);
+            if let Some(detail) = words::outcome::detail(finding) {
+                check_text(store, &detail.text(), events, at, findings);
+            }
         }
         return;
     }
-    let subject = view.throttled.insight.subject.as_ref();
-    let told =
-        subject.and_then(|stop| Some((stop, text.strip_prefix(&view.stop_caption()?.text())?)));
+    let subject = view.stop().or_else(|| phase?.stop.as_deref());
+    let told = subject.and_then(|stop| {
+        Some((
+            stop,
+            text.strip_prefix(&words::stops::caption(view.voice, &view.setup, stop).text())?,
+        ))
+    });
     let Some((stop, consequence)) = told else {
         if let Some(shown) = caption {
             check_text(store, &text, shown.events, at, findings);

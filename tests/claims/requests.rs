@@ -7,7 +7,7 @@ use glassraft_world::{MessageKind, SystemKind};
 use crate::session::Store;
 
 use super::answers::step;
-use super::endings::{SYSTEMS, caption};
+use super::endings::{caption, whole_caption};
 
 const FRAME_MS: u32 = 25;
 
@@ -17,25 +17,25 @@ const FRAME_MS: u32 = 25;
 /// write at the leader.
 #[rustfmt::skip]
 const REQUESTS: &[(u8, &str, &str)] = &[
-    (5, "kill n1; to two of five; kill candidate", "election timeout | took over | Both committed writes survived"),
+    (5, "kill n1; to two of five; kill candidate", "election timeout | now leads | Both committed writes survived"),
     (5, "kill all; restart n3 n4 n5", "survived"),
     (5, "partition n1 n2 | n3 | n4 n5; put b; play; partition n1 n2 n3 | n4 n5", "No side | undecided | now have a quorum | b is committed"),
     (5, "n2$ put a; n3$ put b", "a and b are committed"),
-    (5, "get; kill n1", "took over | The read failed because n1"),
+    (5, "get; kill n1", "The read failed because n1 | now leads"),
     (5, "kill n5; put a; put b; skip; restart n5; to n5 now follows; kill n1", "All four committed writes survived"),
     (5, "partition n5 | rest; skip; add", "four of six"),
     (5, "partition n4 n5 | rest; skip; add", "etcd refuses"),
     (5, "kill n3 n4 n5; skip; add", "etcd refuses"),
     (5, "put a; to has received; ack duplicate", "counts each node only once | a is committed"),
-    (5, "kill n1; to vote arrives; vote delay 900ms", "survived | delayed vote"),
+    (5, "kill n1; to vote arrives; vote delay 900ms", "delayed vote | survived"),
     (5, "pause n1; play; resume n1; get", "without a working leader | up to date"),
     (5, "partition n5 | rest; put b; play; n5$ etcdctl get /shelf/4 --consistency=s &", "Only the side | is stale"),
     (4, "partition n1 n2 | rest", "No side has a quorum"),
     (5, "partition n1 n2 | rest; put a; play; n3$ put b; play; heal", "a is lost | b is committed | deletes a | n1 and n2 discarded it"),
-    (5, "kill n3 n4 n5; put a; play; restart n3", "at least one more | undecided | a is committed | never told"),
+    (5, "kill n3 n4 n5; put a; play; restart n3", "needs one more | undecided | a is committed | cannot know that it succeeded"),
     (5, "n2$ put a; message from n2 duplicate", "TCP discarded the duplicate of n2 | a is committed"),
     (5, "put a; entry drop", "again what had been dropped"),
-    (5, "transfer n3", "hand over | n3 leads"),
+    (5, "transfer n3", "hand over | n1 steps down because | n3 now leads"),
     (5, "kill n5; play; etcdctl del /shelf/4 &; play; restart n5", "four of five | deletion | brought n5 up to date"),
     (5, "kill n1; n3$ put b", "b is lost, because no log has it"),
     (5, "put a; to own disk; message from n1 drop; kill n1", "a is lost, because a conflicting"),
@@ -46,6 +46,26 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "x=1; y=2; z=3; kill leader; play; x=4; y=5; restart all; play; kill leader; play; z=6; x=7; restart all; skip; \
         partition leader | rest; play; y=8; heal; play; z=9; x=10; kill leader",
         "All five committed | brought n1 up to date | All seven committed | Only the side | No entry had | All twelve committed"),
+    (5, "cut n1 -> n2; cut n1 -> n3; cut n1 -> n4; cut n1 -> n5", "no longer reach n2, n3, n4 and n5 | heartbeats have stopped | now leads"),
+    (5, "cut n1 n3; cut n1 n4; cut n1 n5", "n1 now reaches only n2 | leads"),
+    (5, "kill n1; to sends it to; vote hold; play; kill leader; play; vote release", "still being held | its term is outdated"),
+    (5, "disk n3 slow; skip; put a; to until its disk; kill n3", "It loses one entry | a is committed"),
+    (5, "disk n1 slow; skip; put a", "acknowledge each copy | receives OK | a is committed"),
+    (5, "disk n4 full; disk n5 full; put a; play; disk n3 full", "a is committed | only two of five voters can store it"),
+    (5, "kill n3; put a; skip; restart n3; transfer n3", "hand over | n3 now leads"),
+    (5, "n4$ put a", "forwards | sends copies | receives OK | a is committed"),
+    (5, "kill n1; n2$ put a", "A client asks n2 | a is lost | never got OK, so no promise was broken"),
+    (5, "partition n5 | rest; skip; to starts an election; heal", "a healthy leader | which PreVote would have prevented"),
+    (3, "kill n3; put a; skip; kill n1; restart n3; campaign n3", "ignores n3 | n2 now leads"),
+    (3, "pause n2; put a; play; resume n2", "receives OK | up to date"),
+    (1, "put a", "receives OK | a is committed"),
+    (2, "kill n2; put a", "needs one more | undecided"),
+    (5, "disk n1 full; play; put a", "cannot store another write | stops because its disk is full | cannot know that it succeeded"),
+    (5, "cut followers > n1", "no longer hears from n2, n3, n4 and n5 | steps down | now leads"),
+    (3, "n2$ get", "check that it still leads | reads emma"),
+    (3, "kill n1; restart n1", "heartbeats have stopped | survived"),
+    (7, "kill n1 n2 n3", "n1, n2 and n3 are now down | vote for | survived"),
+    (3, "put a; to commits; kill n1", "has crashed | now leads | survived"),
     (7, "kill n5 n6 n7; put a", "a is committed"),
 ];
 
@@ -145,6 +165,7 @@ fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
                 println!("{ms:5} {text}");
                 told += &text;
             }
+            told += &whole_caption(&store);
             store.pause_still();
         }
         let rest = points
@@ -154,44 +175,12 @@ fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
             || !points
                 .rsplit(" | ")
                 .take(1)
-                .all(|last| caption(&store).contains(last))
+                .all(|last| whole_caption(&store).contains(last))
         {
             faults.push(format!("{lines}: the captions miss “{points}”"));
         }
     }
     assert!(faults.is_empty(), "{faults:#?}");
-}
-
-#[test]
-fn a_plain_failover_reaches_its_outcome_within_20_s_and_the_pace_does_not_change_the_run() {
-    for system in SYSTEMS {
-        for seed in 0..12 {
-            let [played, skipped] = [(); 2].map(|()| Store::stepping_through(system, 5, seed));
-            let term = played.view().frame.leader().expect("there is one").term;
-            for store in [&played, &skipped] {
-                store.skip_still();
-                store.play_still(0.0);
-                act(store, "kill leader");
-            }
-            skipped.pause_still();
-            skipped.skip_still();
-            let seen = play(&played);
-            let is_plain = played
-                .view()
-                .frame
-                .leader()
-                .is_some_and(|new| new.term == term + 1);
-            let case = format!("{system:?}, seed {seed}, {} ms: {seen:?}", total_ms(&seen));
-            println!("{case}");
-            assert!(total_ms(&seen) <= 20_000 || !is_plain, "{case}");
-            assert!(
-                hurried(&seen).count() == 0 && !case.contains("no-op"),
-                "{case}"
-            );
-            (0..40).for_each(|_| played.play_still(100.0));
-            assert_eq!(played.view().outcome(), skipped.view().outcome(), "{case}");
-        }
-    }
 }
 
 #[test]

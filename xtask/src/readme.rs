@@ -8,7 +8,7 @@ use crate::page;
 use crate::run::{cargo, check};
 use crate::setup::{Tool, inter, set_up};
 use crate::ui::say;
-use anyhow::{Context as _, Result, ensure};
+use anyhow::{Context as _, Result, bail, ensure};
 use glassraft_launcher::Purpose;
 use glassraft_webdriver::{Browser, Session, VIEWS, View};
 use lexopt::{Arg, Parser, ValueExt as _};
@@ -24,7 +24,7 @@ const ANIMATION: &str = "failover";
 const MAX_BYTES: u64 = 1_300_000;
 
 /// The time between two frames in ms, and the maximum number of frames.
-const FRAME_MS: usize = 80;
+const FRAME_MS: usize = 100;
 const MAX_FRAMES: usize = 300;
 
 const LIMIT: Duration = Duration::from_secs(90);
@@ -50,7 +50,7 @@ const CLOCK: &str = "{
     };
 }";
 
-const LEADER: &str = "document.querySelector('[data-testid^=node-][data-role=leader]')";
+const HAS_OUTCOME: &str = "document.querySelector('.sentence').textContent.includes('survived')";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {
     let (mut builds, mut names) = (true, Vec::new());
@@ -140,7 +140,7 @@ fn use_inter(session: &Session) -> Result<()> {
     before_each_page(session, choose)
 }
 
-/// Presents a quiet cluster with one value in its catalogs.
+/// Presents a quiet cluster with three books in its catalogs.
 fn prepare_cluster(browser: &Browser) -> Result<()> {
     let session = &browser.session;
     session.set_view(VIEWS[2])?;
@@ -153,9 +153,15 @@ fn prepare_cluster(browser: &Browser) -> Result<()> {
         &format!("!!document.querySelector('{input}')"),
     )?;
     press(session, &["+", "+", "/"])?;
-    for (before, line) in ["until leader", "etcdctl put /shelf/4 dune", "sleep 2"]
-        .iter()
-        .enumerate()
+    for (before, line) in [
+        "until leader",
+        "etcdctl put /shelf/4 dune",
+        "etcdctl put /shelf/5 emma",
+        "etcdctl put /shelf/6 solaris",
+        "sleep 2",
+    ]
+    .iter()
+    .enumerate()
     {
         // The last character is WebDriver's Enter key.
         session.type_into(input, &format!("{line}\u{E007}"))?;
@@ -186,24 +192,20 @@ fn press(session: &Session, keys: &[&str]) -> Result<()> {
     session.run(script, &[json!(keys)]).map(drop)
 }
 
-/// Saves the frames from shortly before the leader's crash until shortly after the election of the next one.
+/// Saves the frames from shortly before the leader's crash until the outcome.
 fn record_failover(session: &Session, folder: &Path) -> Result<()> {
     let crash = 1_500 / FRAME_MS;
-    let mut end = None;
     for frame in 0..MAX_FRAMES {
         if frame == crash {
             press(session, &["l"])?;
         }
-        let has_leader = session.eval(&format!("await tick({FRAME_MS}), {LEADER} !== null"))?;
+        let has_outcome = session.eval(&format!("await tick({FRAME_MS}), {HAS_OUTCOME}"))?;
         session.screenshot(&folder.join(format!("{frame:03}.png")))?;
-        if frame > crash
-            && has_leader == true
-            && *end.get_or_insert(frame + 1_600 / FRAME_MS) == frame
-        {
-            break;
+        if has_outcome == true {
+            return Ok(());
         }
     }
-    end.map(drop).context("the cluster elected no new leader")
+    bail!("the failover has not come to its outcome")
 }
 
 fn encode(frames: &Path, file: &Path) -> Result<()> {
@@ -221,5 +223,5 @@ fn encode(frames: &Path, file: &Path) -> Result<()> {
         "-vf",
         "split[a][b];[a]palettegen[p];[b][p]paletteuse=dither=none",
     ]);
-    check(ffmpeg.args(["-final_delay", "200"]).arg(file))
+    check(ffmpeg.args(["-final_delay", "300"]).arg(file))
 }

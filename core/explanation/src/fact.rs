@@ -5,10 +5,12 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request};
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
-use glassraft_raft::{command_in, redirection_in};
+use glassraft_raft::{Order, command_in, redirection_in};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
+use glassraft_world::{
+    Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind, TimeoutRange,
+};
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
 #[derive(Clone, Debug)]
@@ -275,4 +277,11 @@ pub(crate) fn rules_out(node: &NodeFrame, entry: &LogEntry) -> bool {
     rival.is_some_and(|own| {
         own != entry && (own.index() == entry.index() || own.term() > entry.term())
     })
+}
+
+/// Whether an action changes how nodes choose their election timeouts.
+pub(crate) fn sets_timeouts(action: &Action) -> bool {
+    matches!(action, Action::ElectionTimeout { .. })
+        || TimeoutRange::of(action).is_some()
+        || matches!(Order::of(action), Some(Order::Timeouts(_)))
 }

@@ -25,6 +25,7 @@ const MAX_OBSERVATIONS: usize = 6;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Contact {
     pub at: Micros,
+    pub packet: Packet,
     /// The role and the term that the message reveals, if its sender was a leader or a candidate.
     pub claim: Option<(Role, u64)>,
 }
@@ -295,6 +296,7 @@ impl Witness {
             (_, EventKind::Delivered { packet, .. }) => {
                 let contact = Contact {
                     at: event.at,
+                    packet: *packet,
                     claim: claim(packet),
                 };
                 self.contacts

@@ -5,7 +5,7 @@
 //! - [`narration`] chooses the events that are worth a sentence;
 //! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`stop`] decides where the app's steps stop, and what each stop is about;
-//! - [`story`] follows a write, a read, an election, a recovery or a membership change from stop to stop;
+//! - [`story`] follows a write, a read, an election, a recovery or a membership change from stop to stop, and in phases;
 //! - [`outcome`] sums up what has come of the user's actions once the cluster is at rest;
 //! - [`roles`] gives the reason for each change of role;
 //! - [`knowledge`] is what a single node knows;

@@ -1,6 +1,6 @@
 //! Which nodes can work together.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{NodeId, NodeOptions, Role};
 use glassraft_raft::has_majority;
 use glassraft_run::{Frame, NodeFrame, NodeState};
 
@@ -51,4 +51,14 @@ pub(crate) fn working_leader(frame: &Frame) -> Option<&NodeFrame> {
             reaches(frame, leader.node, voter) && frame.nodes[voter.index()].term <= leader.term
         })
     })
+}
+
+/// Whether any node asks a quorum for pre-votes, because of the run's `options` or its own.
+#[must_use]
+pub fn has_pre_vote(frame: &Frame, options: &NodeOptions) -> bool {
+    options.pre_vote
+        || frame
+            .nodes
+            .iter()
+            .any(|node| node.next_options.as_ref().is_some_and(|own| own.pre_vote))
 }

@@ -24,7 +24,8 @@ impl Sides {
         if cut_links == 0 {
             return Self::default();
         }
-        let works = |a: NodeId, b: NodeId| !frame.links.get(a, b).cut && !frame.links.get(b, a).cut;
+        // Messages still cross a link of which only one direction is cut, so it separates no sides.
+        let works = |a: NodeId, b: NodeId| !frame.links.get(a, b).cut || !frame.links.get(b, a).cut;
         let nodes: Vec<NodeId> = frame.nodes.iter().map(|node| node.node).collect();
         let (mut groups, bridge) = groups(&nodes, works);
         groups.sort();
@@ -67,8 +68,8 @@ pub fn move_node(frame: &Frame, node: NodeId, companions: &[NodeId]) -> Vec<Acti
     }
 }
 
-/// The groups of nodes that are connected by working links. If one node connects all groups, it is
-/// the bridge, and belongs to none of them. Without a partition there is no group.
+/// The groups of nodes that are connected by working links. If one node connects two groups, it is
+/// the bridge, and belongs to neither. Without a partition there is no group.
 fn groups(
     nodes: &[NodeId],
     works: impl Fn(NodeId, NodeId) -> bool,
@@ -92,7 +93,7 @@ fn groups(
             .filter(|node| *node != bridge)
             .collect();
         let groups = connected(&others, &works);
-        (groups.len() > 1).then_some((groups, Some(bridge)))
+        (groups.len() == 2).then_some((groups, Some(bridge)))
     };
     nodes.iter().copied().find_map(without).unwrap_or_default()
 }

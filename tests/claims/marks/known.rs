@@ -16,6 +16,18 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         texts(column, ".remark")[0].ends_with(&format!("term {}", own.term)),
         || "the term is wrong".to_owned(),
     )?;
+    let vote = own.vote.map(|candidate| format!("voted for {candidate}"));
+    ensure(texts(column, ".remark").get(1) == vote.as_ref(), || {
+        "the vote is wrong".to_owned()
+    })?;
+    let heard = rendered
+        .read(".to-peer")
+        .into_iter()
+        .filter(|peer| attribute(*peer, "aria-label").contains("just now"));
+    ensure(
+        inside(rendered.read(".arrivals")[0], "path").len() == heard.count(),
+        || "the arrows are not those of the peers that are heard".to_owned(),
+    )?;
     for pair in texts(column, ".shelf ~ text") {
         let (key, value) = pair.split_once(" = ").unwrap();
         ensure(

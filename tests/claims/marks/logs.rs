@@ -15,7 +15,7 @@ use super::element::{
     after_key, attribute, ensure, has, has_class, inside, is_part_of, node_in, text, texts,
 };
 use super::nodes::known_commit;
-use super::rendered::{Rendered, is_acknowledged};
+use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     let rows = super::rows::shown(rendered);
@@ -165,21 +165,7 @@ fn check_entry(
         })?;
     }
     let frame = rendered.frame;
-    let is_awaited = frame.nodes.iter().any(|leader| {
-        (leader.role(), leader.term, Some(leader.node))
-            == (Some(Role::Leader), node.term, node.leader)
-            && leader.entry(index).map(LogEntry::term) == Some(term)
-            && rendered.frame.progress(leader.node, node.node).is_some()
-            && !is_acknowledged(rendered, leader, node.node, index)
-    });
-    let is_stored = rendered.view.setup.system_kind().has_raft_log()
-        && (node.commit + 1..=node.synced).contains(&index);
     let marks = [
-        (
-            "unacknowledged",
-            has(cell, ".unacknowledged"),
-            is_stored && is_awaited,
-        ),
         (
             "committed",
             !has_class(cell, "uncommitted"),

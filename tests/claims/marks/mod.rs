@@ -17,6 +17,7 @@ mod nodes;
 mod notes;
 mod rendered;
 pub(super) mod rows;
+mod status;
 mod tokens;
 
 use glassraft_lessons::scene::{Picture, SceneSource};
@@ -31,6 +32,7 @@ type Check = fn(&Rendered<'_>) -> Result<(), String>;
 
 const CHECKS: &[Check] = &[
     nodes::check,
+    status::check,
     rows::check,
     logs::check,
     catalogs::check,

@@ -1,15 +1,14 @@
-//! The network: links, the sides of a partition, and what is lost between them.
+//! The network: its links, and the sides of a partition.
 
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
 use glassraft_run::{Frame, NodeState};
-use glassraft_world::LossReason;
 use scraper::ElementRef;
 
 use crate::claims::moment::is_majority;
 
-use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
+use super::element::{attribute, ensure, has, has_class, inside, node_in, texts};
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
@@ -19,33 +18,22 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     }
     let nodes = rendered.read(".node");
     let sides = rendered.read("[data-testid='side']");
-    let members: Vec<Vec<NodeId>> = sides.iter().map(|side| members(*side, &nodes)).collect();
+    let mut members: Vec<Vec<NodeId>> = sides.iter().map(|side| members(*side, &nodes)).collect();
+    // The boxes overlap on a node that reaches both sides.
+    let boxed = members.concat();
+    for own in &mut members {
+        own.retain(|node| boxed.iter().filter(|other| *other == node).count() == 1);
+    }
     for (side, own) in sides.iter().zip(&members) {
         let others = members.iter().filter(|other| *other != own).flatten();
         for other in others {
-            let linked = own.iter().find(|node| works(frame, **node, *other));
+            let linked = own.iter().find(|node| !frame.links.get(**node, *other).cut);
             ensure(linked.is_none(), || {
                 format!("{other} is not cut off from {linked:?}")
             })?;
         }
         check_side(*side, own, &members, frame)
             .map_err(|error| format!("the side of {own:?}: {error}"))?;
-    }
-    for cross in rendered.read("[data-testid='lost-at-cut']") {
-        let count = |sender: NodeId| {
-            let lost = frame
-                .lost_messages
-                .iter()
-                .filter(|loss| loss.reason == LossReason::Cut && loss.packet.from == sender);
-            lost.count()
-        };
-        let shown = text(cross);
-        let number = shown.trim_end_matches(" lost").parse().unwrap_or(0);
-        let mut senders = frame.nodes.iter().map(|node| node.node);
-        ensure(
-            number > 0 && senders.any(|sender| count(sender) >= number),
-            || format!("“{shown}”, but no node has lost so many messages"),
-        )?;
     }
     Ok(())
 }
@@ -65,6 +53,10 @@ fn check_link(link: ElementRef<'_>, frame: &Frame) -> Result<(), String> {
     let is_cut = !works(frame, a, b);
     ensure(!is_drawn || has(link, ".cut-mark") == is_cut, || {
         format!("the link of {a} and {b} is shown as cut: {}", !is_cut)
+    })?;
+    let is_one_way = frame.links.get(a, b).cut != frame.links.get(b, a).cut;
+    ensure(has(link, ".one-way") == is_one_way, || {
+        format!("the link of {a} and {b} works one way: {is_one_way}")
     })?;
     let title = texts(link, "title").concat();
     ensure(!is_drawn || title.contains("cut") == is_cut, || {

@@ -17,21 +17,83 @@ use crate::texts::duration;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} took over {text} after {node} crashed."],
+        says: &["{node} now leads the cluster."],
+        holds: |moment, args| leads(moment, args.node(0)),
+    },
+    Claim {
+        says: &["The cluster was without a working leader for {text}."],
+        holds: |moment, args| duration(gap_us(moment)) == args.text(0),
+    },
+    Claim {
+        says: &[
+            "{node} returned with a higher term and deposed {node}, which PreVote would have prevented.",
+        ],
         holds: |moment, args| {
-            let crashes = |event: &Event| {
-                matches!(
-                    report(event),
-                    Some(NodeEvent::Crashed(_) | NodeEvent::Halted { .. })
-                ) && event.node() == args.node(2)
-            };
-            gap(moment, args)
-                .is_some_and(|since| past(moment).any(|event| event.at == since && crashes(event)))
+            let mut actions = moment
+                .earlier()
+                .filter(|(_, event)| matches!(event.kind, EventKind::Acted { .. }));
+            !moment.run.setup().options.pre_vote
+                && actions.any(|(id, _)| {
+                    let then = moment.run.frame_after(id.0).expect("it is recorded");
+                    leader(&then)
+                        .zip(then.node(args.node(0)))
+                        .is_some_and(|(own, absent)| {
+                            own.node == args.node(1)
+                                && absent.term > own.term
+                                && moment.node(own.node).term >= absent.term
+                        })
+                })
         },
     },
     Claim {
-        says: &["{node} leads after {text} without a working leader."],
-        holds: |moment, args| gap(moment, args).is_some(),
+        says: &["{node} leads, but it cannot store another write, because its disk is full."],
+        holds: |moment, args| {
+            leads(moment, args.node(0)) && moment.node(args.node(0)).machine.disk_full
+        },
+    },
+    Claim {
+        says: &[
+            "{node} cannot commit another write, because only {number} of {number} voters can store it.",
+        ],
+        holds: |moment, args| {
+            storing(moment, args.node(0)) == (args.number(1), args.number(2))
+                && 2 * args.number(1) <= args.number(2)
+        },
+    },
+    Claim {
+        says: &["The votes were split in {number} of them."],
+        holds: |moment, args| {
+            let terms = Vec::from_iter(past(moment).filter_map(|event| match report(event)? {
+                NodeEvent::Became {
+                    role: Role::Candidate,
+                    term,
+                    ..
+                } => Some(*term),
+                _ => None,
+            }));
+            terms
+                .chunk_by(u64::eq)
+                .filter(|rivals| rivals.len() > 1)
+                .count() as u64
+                >= args.number(0)
+        },
+    },
+    Claim {
+        says: &["With an outdated log, {nodes} could not win."],
+        holds: |moment, args| {
+            args.nodes(0).into_iter().all(|node| {
+                let end = |own: &NodeFrame| (own.term_at(own.last_index()), own.last_index());
+                moment
+                    .after
+                    .nodes
+                    .iter()
+                    .any(|other| end(other) > end(moment.node(node)))
+                    || moment.arrived().any(|(.., reply)| {
+                        (reply.kind, reply.to, reply.reject)
+                            == (MessageKind::VoteResponse, node, true)
+                    })
+            })
+        },
     },
     Claim {
         says: &["{node} still leads, and reaches every voter."],
@@ -42,7 +104,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             "{node} still leads and can commit, because {number} of {number} voters are a quorum.",
         ],
         holds: |moment, args| {
-            leads(moment, args.node(0)) && reached(moment) == (args.number(1), args.number(2))
+            leads(moment, args.node(0))
+                && storing(moment, args.node(0)) == (args.number(1), args.number(2))
         },
     },
     Claim {
@@ -168,7 +231,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "With {number} of {number} voters running, there is no quorum. Commits need at least {number} more.",
+            "With {number} of {number} voters running, nothing can be committed, because a quorum needs {number} more.",
         ],
         holds: |moment, args| {
             let mut groups = moment
@@ -279,10 +342,16 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} is committed, because {node} had it when it was elected."],
+        says: &[
+            "{entry} is committed, because {node} had it when it was elected and then committed an entry of its own term.",
+        ],
         holds: |moment, args| {
             each(moment, args, |entry| {
-                is_committed(moment, entry) && entry.term() < moment.node(args.node(1)).term
+                is_committed(moment, entry)
+                    && committed(moment)
+                        .last()
+                        .is_some_and(|own| own.term() > entry.term())
+                    && entry.term() < moment.node(args.node(1)).term
             })
         },
     },
@@ -356,7 +425,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Its client was never told."],
+        says: &[
+            "Its client never got OK, so no promise was broken.",
+            "Its client cannot know that it succeeded.",
+        ],
         holds: |moment, _| past(moment).any(is_failure),
     },
     Claim {
@@ -415,6 +487,23 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &[
+            "The duplicate of {node}'s {text} has reached {node}, and changed nothing, because its term is outdated.",
+            "{node}'s delayed {text} has reached {node}, and changed nothing, because its term is outdated.",
+        ],
+        holds: |moment, args| {
+            has_ended(moment, [args.node(0), args.node(2)], true)
+                && moment
+                    .arrived()
+                    .map(|(.., packet)| packet)
+                    .chain(arrival(moment))
+                    .any(|packet| {
+                        packet.from == args.node(0)
+                            && u64::from(packet.term) < moment.node(args.node(2)).term
+                    })
+        },
+    },
+    Claim {
         says: &["{node}'s {text} to {node} is still being held."],
         holds: |moment, args| {
             moment.shown.in_flight.iter().any(|it| {
@@ -462,8 +551,17 @@ fn report(event: &Event) -> Option<&NodeEvent> {
     }
 }
 
-/// When the last time without a leader began, if the first two arguments are the next leader and the length of that time.
-fn gap(moment: &Moment<'_>, args: &Args<'_>) -> Option<u64> {
+/// The voters that a node reaches and whose disks have room, and all its voters.
+fn storing(moment: &Moment<'_>, node: NodeId) -> (u64, u64) {
+    let voters = &moment.node(node).configuration.voters;
+    let able = voters.iter().filter(|voter| {
+        talks(&moment.shown, node, **voter) && !moment.node(**voter).machine.disk_full
+    });
+    (able.count() as u64, voters.len() as u64)
+}
+
+/// How long the last time without a leader was.
+fn gap_us(moment: &Moment<'_>) -> u64 {
     let (mut frame, mut last, mut ends) = (Frame::new(moment.run.setup().nodes), None, [0, 0]);
     for event in Vec::from_iter(past(moment)).into_iter().rev() {
         frame.apply(event);
@@ -473,7 +571,7 @@ fn gap(moment: &Moment<'_>, args: &Args<'_>) -> Option<u64> {
             last = now;
         }
     }
-    (leads(moment, args.node(0)) && duration(ends[1] - ends[0]) == args.text(1)).then_some(ends[0])
+    ends[1] - ends[0]
 }
 
 fn are_level(moment: &Moment<'_>, args: &Args<'_>) -> bool {

@@ -9,6 +9,7 @@ mod leaders;
 mod log;
 mod members;
 mod outcomes;
+mod phases;
 mod program;
 mod quiet;
 mod reach;
@@ -42,6 +43,7 @@ const ETCD: &[&[Claim]] = &[
     stops::CLAIMS,
     outcomes::CLAIMS,
     endings::CLAIMS,
+    phases::CLAIMS,
     reads::CLAIMS,
     streams::CLAIMS,
 ];
@@ -56,6 +58,7 @@ const OTHERS: &[&[Claim]] = &[
     stops::CLAIMS,
     outcomes::CLAIMS,
     endings::CLAIMS,
+    phases::CLAIMS,
     reads::CLAIMS,
 ];
 

@@ -11,6 +11,7 @@ use glassraft_world::{
 
 use super::super::claim::{Args, Claim};
 use super::super::moment::{Moment, is_majority};
+use super::reach::talks;
 use super::step::{arrival, is, named, reaches_minority, sent, stop, was};
 
 pub(super) const CLAIMS: &[Claim] = &[
@@ -323,6 +324,66 @@ pub(super) const CLAIMS: &[Claim] = &[
                 actions(moment).any(|action| action.cuts(args.node(from), args.node(to)))
             })
         },
+    },
+    Claim {
+        says: &["{node}'s messages no longer reach {nodes}."],
+        holds: |moment, args| {
+            links(moment)
+                == args
+                    .nodes(1)
+                    .into_iter()
+                    .map(|to| (args.node(0), to))
+                    .collect()
+        },
+    },
+    Claim {
+        says: &["{node} no longer hears from {nodes}."],
+        holds: |moment, args| {
+            links(moment)
+                == args
+                    .nodes(1)
+                    .into_iter()
+                    .map(|from| (from, args.node(0)))
+                    .collect()
+        },
+    },
+    Claim {
+        says: &["{node} loses its links to {nodes}."],
+        holds: |moment, args| {
+            links(moment)
+                == args
+                    .nodes(1)
+                    .into_iter()
+                    .flat_map(|other| [(other, args.node(0)), (args.node(0), other)])
+                    .collect()
+        },
+    },
+    Claim {
+        says: &["{node} now reaches only {nodes}."],
+        holds: |moment, args| {
+            let others = moment
+                .after
+                .nodes
+                .iter()
+                .map(|own| own.node)
+                .filter(|node| *node != args.node(0));
+            others
+                .filter(|node| talks(&moment.after, args.node(0), *node))
+                .eq(args.nodes(1))
+        },
+    },
+    Claim {
+        says: &["{node} has stored its vote, and sends it to {node}."],
+        holds: |moment, args| {
+            sent(moment).iter().any(|vote| {
+                (vote.kind, vote.from, vote.to, vote.reject)
+                    == (MessageKind::VoteResponse, args.node(0), args.node(1), false)
+            })
+        },
+    },
+    Claim {
+        says: &["It cannot acknowledge that until its disk has stored it."],
+        holds: |moment, _| is(moment).synced < is(moment).last_index(),
     },
     Claim {
         says: &["{number} messages are dropped."],

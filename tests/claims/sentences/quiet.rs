@@ -78,7 +78,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The leader, {node}, has no quorum, so it cannot commit."],
+        says: &["The leader, {node}, is still running, but cannot commit without a quorum."],
         holds: |moment, args| {
             leader(moment) == Some(args.node(0))
                 && is_up(shown(moment, args.node(0)))

@@ -198,8 +198,14 @@ fn exchange(diagram: &Diagram<'_>, arrow: ElementRef<'_>, id: u64) -> Result<(),
     let (at_node, at_other) = if leaves_node { (y, end_y) } else { (end_y, y) };
     let guests = diagram.all(".lane.guest").into_iter();
     let mut heights = guests.map(|lane| numbers(lane, "d")[1]);
-    let joins =
-        diagram.is_at(event.node(), at_node) && heights.any(|lane| (lane - at_other).abs() < 12.0);
+    // A client of the paper's Raft that has been redirected gets its answer from the leader.
+    let then = diagram.run.frame_after(id).expect("it is recorded");
+    let is_from_leader = leaves_node
+        && then
+            .leader()
+            .is_some_and(|own| own.has_paper_raft() && diagram.is_at(own.node, at_node));
+    let joins = (diagram.is_at(event.node(), at_node) || is_from_leader)
+        && heights.any(|lane| (lane - at_other).abs() < 12.0);
     ensure(joins || has(arrow, "circle.tip"), || {
         "joins other lanes".into()
     })

@@ -67,7 +67,9 @@ pub(super) fn KeyLine() -> Html {
     let (turn, is_improvising) = use_view(|view| (view.turn_onwards(), view.is_improvising()));
     let hides_run = use_view(|view| view.shows_slide() || view.asks_without_picture());
     let part = use_view(|view| view.followed_plan().map(|plan| plan.place.part));
+    let is_unfinished = use_view(View::can_skip);
     let is_needed = prompt.is_some()
+        || is_unfinished && !playing && !has_lesson
         || is_improvising
         || part == Some(0)
         || (!has_lesson && !hides_run && (is_fresh || paused.is_some()));
@@ -131,16 +133,17 @@ pub(super) fn KeyLine() -> Html {
                     { key_button(",", ",", comma) }
                     { key_button("w", "W", quick_actions::write_key()) }
                     if !has_lesson || has_left { { key_button("e", "E", lecture::step_write_key()) } }
-                    if !has_lesson { { key_button("t", "T", lecture::type_key()) } }
                     if let Some(node) = paused {
                         { key_button("p", "P", &lecture::wake_key(node).text()) }
-                    } else if nodes > 1 && !has_left {
-                        { digits(nodes, has_lesson) }
                     }
                     if nodes > 1 && (!has_lesson || has_left) { { key_button("c", "C", cut) } }
                     { key_button("i", "I", lecture::what_if_key()) }
-                    if may_start { { key_button("n", "N", lecture::anew_key()) } }
-                    if !has_left { { key_button("s", "S", lecture::speaker_key()) } }
+                    if has_lesson && !has_left { { key_button("s", "S", lecture::speaker_key()) } }
+                    // Without a keyboard, these buttons are the only way.
+                    if browser::is_touch_screen() {
+                        if !has_lesson { { key_button("t", "T", lecture::type_key()) } }
+                        if may_start { { key_button("n", "N", lecture::anew_key()) } }
+                    }
                     { key_button("?", "?", quick_actions::more()) }
                 </>
             }
@@ -171,23 +174,6 @@ fn arrows(turns_pages: bool) -> Html {
             { key_button("ArrowRight", "→", if turns_pages { quick_actions::step_keys() } else { quick_actions::step() }) }
         </span>
     }
-}
-
-/// The keys that crash and restart nodes. A lesson has no room for a button each.
-fn digits(nodes: usize, has_lesson: bool) -> Html {
-    let last = nodes.min(9);
-    if has_lesson {
-        return key_hint(&[&format!("1–{last}")], quick_actions::crash_keys());
-    }
-    let keys = (1..=last).map(|number| number.to_string());
-    let buttons = keys.map(|key| {
-        bare_key(
-            &key,
-            &key,
-            format!("n{key}: {}", texts::help::crash_or_restart()),
-        )
-    });
-    html! { <span class="digits">{ for buttons }{ quick_actions::crash_keys() }</span> }
 }
 
 fn comma_label(view: &View) -> &'static str {

@@ -12,12 +12,14 @@ use web_sys::{Element, KeyboardEvent};
 
 use crate::browser;
 use crate::model::{
-    Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, next_picture,
+    Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic,
+    next_picture,
 };
 use crate::session::{
     ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView, PlanCommand,
-    SessionCommand, Store, TraceCommand, View, WaitStatus,
+    SessionCommand, Store, TableCommand, TraceCommand, View, WaitStatus,
 };
+use crate::words;
 
 use super::actions::{
     OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
@@ -184,6 +186,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         "p" | "P" => pause_or_wake(view)?,
         // The page of a process shows its cluster, and no other.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
+        "z" | "Z" if view.throttled.other_ending.is_some() => SessionCommand::SwapEndings,
         "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
         "c" | "C" => cut_or_heal(view)?,
         "k" | "K" => see_as_follower(view)?,
@@ -300,10 +303,28 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
         _ if matches!(view.screen, Screen::Learn | Screen::Exam | Screen::Teach) => None,
         ("ArrowRight", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(1).into()),
         ("ArrowLeft", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(-1).into()),
+        ("ArrowRight" | "PageDown", PageView::Presenting) => turn_answer(view, true),
+        ("ArrowLeft" | "PageUp", PageView::Presenting) => turn_answer(view, false),
         ("Escape", PageView::Full) => Some(SessionCommand::Close),
         ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
         _ => None,
     }
+}
+
+/// A slide remote reveals the next covered answer about a table of logs, or covers the last one again.
+fn turn_answer(view: &View, reveals: bool) -> Option<SessionCommand> {
+    let draft = view.edited_table()?;
+    let cards = words::what_if::cards(&draft);
+    let mut topics = TableTopic::ALL
+        .into_iter()
+        .filter(|topic| cards.iter().any(|card| card.topic == *topic));
+    let mut covered = Vec::from_iter(topics.clone().filter(|topic| !draft.shows(*topic)));
+    if reveals {
+        covered = covered.get(1..)?.to_vec();
+    } else {
+        covered.push(topics.rfind(|topic| draft.shows(*topic))?);
+    }
+    Some(TableCommand::Cover(covered).into())
 }
 
 /// The keys of an open lecture, which also work while the lecturer improvises.

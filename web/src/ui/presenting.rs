@@ -16,7 +16,7 @@ use crate::ui::playback::ThinTimeline;
 use crate::ui::prompt::Prompted;
 use crate::ui::rules::RuleLine;
 use crate::ui::slide::Slide;
-use crate::ui::undo::UndoButtons;
+use crate::ui::undo::{OtherEnding, UndoButtons};
 use crate::ui::views::{DisplayKind, Views};
 use crate::ui::widgets::{key_button, phrase_html, use_lost_focus};
 
@@ -67,6 +67,7 @@ pub(crate) fn Presenting() -> Html {
                 <Views kind={DisplayKind::Projected} {on_sentence}>
                     <Prompted />
                     <RuleLine />
+                    <OtherEnding />
                     <NothingFollows />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Views>

@@ -39,3 +39,17 @@ pub(crate) fn UndoButtons() -> Html {
         </div>
     }
 }
+
+/// Beside an outcome, that of the action which the lecturer had tried first. A click exchanges the two runs.
+#[component]
+pub(crate) fn OtherEnding() -> Html {
+    let onclick = use_store().on_click(SessionCommand::SwapEndings);
+    let ending = use_view(|view| view.other_ending().filter(|_| view.stop().is_none()));
+    html! {
+        if let Some(told) = ending {
+            <button type="button" class="other-ending" data-testid="other-ending" title={told.text()} {onclick}>
+                <kbd>{ "Z" }</kbd><b>{ texts::undo::other_ending() }</b>{ " " }{ told.text() }
+            </button>
+        }
+    }
+}

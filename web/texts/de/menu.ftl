@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to } getrennt: Klick zeigt Aktionen
 
 # join-side = Join { $node }'s side
 join-side = Auf die Seite von { $node }
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = Alles Ausgehende trennen

@@ -7,12 +7,6 @@ skip = Zum Ergebnis springen
 # skip-key = outcome
 skip-key = Ergebnis
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $leader } hat { $time } nach dem Absturz von { $former } übernommen.
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = Nach { $time } ohne arbeitsfähigen Leader führt { $leader }.
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader } führt weiter und erreicht alle Voter.
 
@@ -40,8 +34,8 @@ caught-up = { $leader } hat { $nodes } auf den aktuellen Stand gebracht.
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = Kein Eintrag musste verworfen werden.
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = Mit { $count } von { $of } laufenden Votern gibt es kein Quorum. Zum Committen braucht es { $missing } mehr.
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = Mit { $count } von { $of } laufenden Votern lässt sich nichts committen, denn ein Quorum braucht { $missing } mehr.
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = Keine Seite hat ein Quorum, also wird nichts committet, bis wieder eine Mehrheit verbunden ist.
@@ -76,8 +70,8 @@ each-of-many = jeder von { $count } Einträgen
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = { CAPITAL($entry) } ist committet, weil eine Mehrheit den Eintrag gespeichert hat.
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = { CAPITAL($entry) } ist committet, weil { $leader } den Eintrag bei seiner Wahl hatte.
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = { CAPITAL($entry) } ist committet, weil { $leader } den Eintrag bei seiner Wahl hatte und dann einen aus seinem eigenen Term committet hat.
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = { CAPITAL($entry) } ist committet, weil die Anfrage wiederholt wurde.
@@ -106,8 +100,8 @@ awaits-quorum = { CAPITAL($entry) } ist offen: Der Eintrag liegt bei { $nodes } 
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = { CAPITAL($entry) } ist offen, weil die Anfrage noch einen Leader erreichen kann.
 
-# untold = Its client was never told.
-untold = Der Client hat das nie erfahren.
+# untold = Its client cannot know that it succeeded.
+untold = Der Client kann von diesem Erfolg nichts wissen.
 
 # current = That is the latest committed value.
 current = Das ist der neueste committete Wert.
@@ -171,3 +165,30 @@ all-committed = { CAPITAL($entries) } sind committet, weil eine Mehrheit sie ges
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = TCP hat { $message } noch vor Raft verworfen, sodass { $to } die Anfrage nur einmal erhielt.
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = { $leader } führt jetzt den Cluster.
+
+# gap = The cluster was without a working leader for { $time }.
+gap = Der Cluster war { $time } lang ohne arbeitsfähigen Leader.
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node } kam mit höherem Term zurück und hat { $leader } abgesetzt, was PreVote verhindert hätte.
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader } führt, kann aber nichts mehr speichern, weil seine Platte voll ist.
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = { $leader } kann nichts mehr committen, denn zum Speichern bleiben nur { $count } von { $of } Votern.
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = In { $count } davon gab es ein Patt.
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = Ein veraltetes Log hat { $nodes } am Sieg gehindert.
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = Der Client hat nie ein OK erhalten, also wurde keine Zusage gebrochen.
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { CAPITAL($message) } hat { $to } erreicht und nichts geändert, weil der Term veraltet ist.

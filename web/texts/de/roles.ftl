@@ -57,3 +57,9 @@ changed-rules = folgt den geänderten Regeln
 
 # start-as-learner = starts without a vote
 start-as-learner = startet ohne Stimme
+
+# term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+term-or-no-quorum = sieht höheren Term oder hört kein Quorum mehr
+
+# cut-off = cut off
+cut-off = getrennt

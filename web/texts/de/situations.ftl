@@ -53,8 +53,8 @@ no-commit = Ohne Quorum ist kein Commit möglich.
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = Solange Leader { $leader } pausiert ist, kann er nichts committen.
 
-# unheard-leader = The leader, { $leader }, has no quorum, so it cannot commit.
-unheard-leader = Leader { $leader } hat kein Quorum und kann nichts committen.
+# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
+unheard-leader = Leader { $leader } läuft noch, kann aber ohne Quorum nichts committen.
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } hält sich noch für den Leader, doch nur { $new } kann neue Writes committen.

@@ -237,3 +237,21 @@ handed-over = { $node } hat ihn dazu aufgefordert, um die Führung zu übergeben
 
 # reunited = { $nodes } now have a quorum.
 reunited = { $nodes } haben jetzt ein Quorum.
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node } hat seine Stimme gespeichert und sendet sie an { $candidate }.
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = Bestätigen darf er erst, wenn seine Platte das gespeichert hat.
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node } ist von { $nodes } getrennt.
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = Die Nachrichten von { $node } erreichen { $nodes } nicht mehr.
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node } hört nichts mehr von { $nodes }.
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node } erreicht nur noch { $nodes }.

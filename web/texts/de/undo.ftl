@@ -52,3 +52,6 @@ redo-key = Strg+Y
 
 # help = undo / redo
 help = rückgängig / wiederholen
+
+# other-ending = The other ending:
+other-ending = Der andere Ausgang:

@@ -171,9 +171,6 @@ alone = isoliert
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = auf derselben Seite der Partition wie { $nodes }
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = { GROUPED($messages) } weg
-
 # no-such-key = no such key
 no-such-key = kein Schlüssel
 
@@ -326,9 +323,6 @@ legend-meter = Voter, die den Eintrag nachweislich gespeichert haben
 
 # legend-committed = the leader has committed the entry
 legend-committed = der Leader hat den Eintrag committet
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = gespeichert, aber dem Leader fehlt noch die Bestätigung
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = { $node } von den anderen wegziehen, um ihn zu isolieren.

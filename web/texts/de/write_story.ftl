@@ -412,3 +412,6 @@ meter-read = Read
 
 # newer = { $value }, not { $newer }
 newer = { $value } statt { $newer }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = Der Timer von { $nodes } läuft zuerst ab

@@ -20,6 +20,7 @@ resume-clients = Resume clients
 start-election = Time out and start an election
 take-leadership = Take over as leader
 isolate = Isolate node
+cut-outgoing = Cut everything outgoing
 heal-links = Heal all links
 open-links = Cut or change a link…
 cut-link-to = Cut the link to { $node }

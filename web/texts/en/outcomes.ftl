@@ -5,8 +5,11 @@ skip = Skip to the outcome
 skip-key = outcome
 
 # Who leads.
-took-over = { $leader } took over { $time } after { $former } crashed.
-leads-after = { $leader } leads after { $time } without a working leader.
+leads-now = { $leader } now leads the cluster.
+gap = The cluster was without a working leader for { $time }.
+deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
 leads-all = { $leader } still leads, and reaches every voter.
 leads-most = { $leader } still leads and can commit, because { SPELL($count) } of { SPELL($of) } voters are a quorum.
 survived-one = The committed write, { $entry }, survived.
@@ -20,11 +23,13 @@ caught-up = { $leader } has brought { $nodes } up to date.
 nothing-discarded = No entry had to be discarded.
 
 # A cluster that is stuck.
-too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
+too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
 divided = No side has a quorum, so no write can be committed until a majority is connected again.
 unstable = In { $time }, { SPELL($terms) } elections brought no lasting leader.
 needs-links = Nodes that cannot reach each other keep competing, so healing the network would help.
 needs-timing = Raft needs random timeouts that are long enough for heartbeats and votes to get through.
+split-votes = The votes were split in { SPELL($count) } of them.
+outdated-logs = With an outdated log, { $nodes } could not win.
 unsettled = After { $time }, the cluster had not come to rest. Restoring its nodes, links and timing may help.
 
 # Membership changes.
@@ -36,7 +41,7 @@ unhealthy = etcd refuses the membership change, because too few voters have been
 each-of = each of { $entries }
 each-of-many = each of { SPELL($count) } writes
 committed = { CAPITAL($entry) } is committed, because a majority has stored it.
-inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
+inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
 repeated = { CAPITAL($entry) } is committed, because it was requested again.
 overruled = { CAPITAL($entry) } is lost, because a conflicting entry was committed instead.
 discarded = { CAPITAL($entry) } is lost: it was never committed, and { $nodes } discarded it.
@@ -46,7 +51,8 @@ awaits-entry = { CAPITAL($entry) } is undecided until { $leader } commits an ent
 doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next commit would rule it out.
 awaits-quorum = { CAPITAL($entry) } is undecided: it is on { $nodes }, and survives if the next leader to commit has it.
 under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
-untold = Its client was never told.
+no-promise = Its client never got OK, so no promise was broken.
+untold = Its client cannot know that it succeeded.
 
 # Reads.
 current = That is the latest committed value.
@@ -61,6 +67,7 @@ vote = vote
 message-lost = { CAPITAL($message) } never reached { $to }.
 message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-idle = { CAPITAL($message) } has reached { $to }, and changed nothing.
+message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-counted = { CAPITAL($message) } has reached { $to }, which counts each node only once.
 message-handled = { $to } handled { $message } like any other.
 held = { $from }'s { $kind } to { $to } is still being held.

@@ -24,3 +24,5 @@ no-quorum = no longer hears from a quorum
 membership = the voters change
 changed-rules = follows the changed rules
 start-as-learner = starts without a vote
+term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+cut-off = cut off

@@ -110,3 +110,11 @@ which-message = It is { $from }'s { $kind } to { $to }.
 sender-down = { $node } sent the message before it went down.
 handed-over = { $node } has told it to, in order to hand over the leadership.
 reunited = { $nodes } now have a quorum.
+
+# What waits for a disk, and several cut links at one node.
+sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+unstored = It cannot acknowledge that until its disk has stored it.
+cut-from = { $node } loses its links to { $nodes }.
+cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-hear = { $node } no longer hears from { $nodes }.
+reaches-only = { $node } now reaches only { $nodes }.

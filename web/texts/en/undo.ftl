@@ -24,3 +24,6 @@ what = { $kind ->
 undo-key = Ctrl-Z
 redo-key = Ctrl-Y
 help = undo / redo
+
+# Before an action that was undone and replaced, and its outcome.
+other-ending = The other ending:

@@ -103,7 +103,6 @@ no-majority = no majority
 # For screen readers.
 alone = isolated
 cut-off-with = on the same side of the partition as { $nodes }
-lost-at-cut = { GROUPED($messages) } lost
 
 # In the box of a node's clients: the last response, or what they are waiting for.
 no-such-key = no such key
@@ -179,7 +178,6 @@ elected = elected
 # In the legend.
 legend-meter = voters known to have stored the entry
 legend-committed = the leader has committed the entry
-legend-unacknowledged = stored, but the leader has no acknowledgement yet
 
 # While a node is being dragged.
 drag-away = Drag { $node } away from the others to cut it off.

@@ -175,3 +175,4 @@ no-rule = No rule of Raft decides anything in this step.
 meter-confirmed = { $count } of { $of } confirmed
 meter-read = read
 newer = { $value }, not { $newer }
+timed-out = { $nodes }'s timer runs out first

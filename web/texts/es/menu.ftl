@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to } cortado: clic para ver acciones
 
 # join-side = Join { $node }'s side
 join-side = Unirse al lado de { $node }
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = Cortar todo lo saliente

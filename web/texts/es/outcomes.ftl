@@ -7,12 +7,6 @@ skip = Saltar al resultado
 # skip-key = outcome
 skip-key = resultado
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $leader } tomó el relevo { $time } después de la caída de { $former }.
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = { $leader } lidera tras { $time } sin un líder operativo.
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader } sigue liderando y llega a todos los votantes.
 
@@ -40,8 +34,8 @@ caught-up = { $leader } ha puesto al día a { $nodes }.
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = No hubo que descartar ninguna entrada.
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = Con { $count } de { $of } votantes activos no hay quórum. Para confirmar hace falta recuperar al menos { $missing }.
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = Con { $count } de { $of } votantes activos no se puede confirmar nada, porque el quórum exige { $missing } más.
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = Ningún lado tiene quórum, así que no se confirma nada hasta que una mayoría vuelva a conectarse.
@@ -76,8 +70,8 @@ each-of-many = cada una de { $count } escrituras
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = Se ha confirmado { $entry }, porque una mayoría guardó la entrada.
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = Se ha confirmado { $entry }, porque { $leader } tenía la entrada al ser elegido.
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = Se ha confirmado { $entry }, porque { $leader } tenía la entrada al ser elegido y luego confirmó una de su propio mandato.
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = Se ha confirmado { $entry }, porque se repitió la petición.
@@ -106,8 +100,8 @@ awaits-quorum = { CAPITAL($entry) } sigue sin decidirse: está en { $nodes } y s
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = { CAPITAL($entry) } sigue sin decidirse, porque aún puede llegar a un líder.
 
-# untold = Its client was never told.
-untold = Su cliente nunca lo supo.
+# untold = Its client cannot know that it succeeded.
+untold = Su cliente no puede saber que tuvo éxito.
 
 # current = That is the latest committed value.
 current = Es el último valor confirmado.
@@ -171,3 +165,30 @@ all-committed = Se han confirmado { $entries }, porque una mayoría guardó las 
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = TCP descartó { $message } antes de que llegara a Raft, así que { $to } recibió la petición una sola vez.
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = { $leader } lidera ahora el clúster.
+
+# gap = The cluster was without a working leader for { $time }.
+gap = El clúster estuvo { $time } sin un líder operativo.
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node } volvió con un mandato mayor y depuso a { $leader }, algo que PreVote habría evitado.
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader } lidera, pero no puede guardar otra escritura, porque su disco está lleno.
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = { $leader } no puede confirmar otra escritura, porque solo cuenta con { $count } de { $of } votantes para guardarla.
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = En { $count } de ellas se dividió el voto.
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = Un log desactualizado impidió ganar a { $nodes }.
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = Su cliente nunca recibió OK, así que no se rompió ninguna promesa.
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { CAPITAL($message) } llegó a { $to } y no cambió nada, porque su mandato ya pasó.

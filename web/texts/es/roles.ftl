@@ -57,3 +57,9 @@ changed-rules = sigue las reglas cambiadas
 
 # start-as-learner = starts without a vote
 start-as-learner = arranca sin voto
+
+# term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+term-or-no-quorum = ve un mandato mayor o deja de oír a un quórum
+
+# cut-off = cut off
+cut-off = aislado

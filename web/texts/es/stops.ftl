@@ -237,3 +237,21 @@ handed-over = { $node } se lo ha pedido para cederle el liderazgo.
 
 # reunited = { $nodes } now have a quorum.
 reunited = { $nodes } tienen ahora quórum.
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node } ha guardado su voto y lo envía a { $candidate }.
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = No puede acusar recibo hasta que su disco lo haya guardado.
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node } queda aislado de { $nodes }.
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = Los mensajes de { $node } ya no llegan a { $nodes }.
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node } ya no recibe nada de { $nodes }.
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node } ya solo alcanza a { $nodes }.

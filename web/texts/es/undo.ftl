@@ -52,3 +52,6 @@ redo-key = Ctrl+Y
 
 # help = undo / redo
 help = deshacer / rehacer
+
+# other-ending = The other ending:
+other-ending = El otro desenlace:

@@ -174,12 +174,6 @@ alone = aislado
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = en el mismo lado de la partición que { $nodes }
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = { $messages ->
-    [one] 1 perdido
-   *[other] { GROUPED($messages) } perdidos
-}
-
 # no-such-key = no such key
 no-such-key = no existe
 
@@ -332,9 +326,6 @@ legend-meter = votantes de los que se sabe que guardaron la entrada
 
 # legend-committed = the leader has committed the entry
 legend-committed = el líder ha confirmado la entrada
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = guardada, pero el líder aún no tiene el acuse de recibo
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Aleja { $node } de los demás para aislarlo.

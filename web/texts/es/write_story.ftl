@@ -412,3 +412,6 @@ meter-read = lectura
 
 # newer = { $value }, not { $newer }
 newer = { $value }, no { $newer }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = El temporizador de { $nodes } vence primero

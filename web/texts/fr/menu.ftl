@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to } coupé : cliquer pour agir
 
 # join-side = Join { $node }'s side
 join-side = Rejoindre le côté de { $node }
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = Couper tout ce qui sort

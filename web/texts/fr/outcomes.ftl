@@ -7,12 +7,6 @@ skip = Passer au résultat
 # skip-key = outcome
 skip-key = résultat
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $leader } a pris le relais { $time } après la panne de { $former }.
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = { $leader } dirige après { $time } sans leader opérationnel.
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader } dirige toujours et joint tous les votants.
 
@@ -40,8 +34,8 @@ caught-up = { $leader } a mis { $nodes } à jour.
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = Aucune entrée n’a dû être supprimée.
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = Avec { $count } sur { $of } votants en marche, il n’y a pas de quorum. Il en faut { $missing } de plus pour valider.
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = Avec { $count } sur { $of } votants en marche, rien ne peut être validé, car un quorum en demande { $missing } de plus.
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = Aucun côté n’a de quorum, donc rien n’est validé tant qu’une majorité n’est pas reconnectée.
@@ -76,8 +70,8 @@ each-of-many = chacune des { $count } écritures
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = Le cluster a validé { $entry }, car une majorité a stocké l’entrée.
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = Le cluster a validé { $entry }, car { $leader } avait l’entrée lors de son élection.
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = Le cluster a validé { $entry }, car { $leader } avait l’entrée lors de son élection, puis en a validé une de son propre mandat.
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = Le cluster a validé { $entry }, car la requête a été répétée.
@@ -106,8 +100,8 @@ awaits-quorum = { CAPITAL($entry) } reste en suspens sur { $nodes }, et survit s
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = { CAPITAL($entry) } reste en suspens, car la requête peut encore atteindre un leader.
 
-# untold = Its client was never told.
-untold = Son client ne l’a jamais su.
+# untold = Its client cannot know that it succeeded.
+untold = Son client ne peut pas savoir qu’elle a réussi.
 
 # current = That is the latest committed value.
 current = C’est la dernière valeur validée.
@@ -171,3 +165,30 @@ all-committed = Le cluster a validé { $entries }, car une majorité a stocké c
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = TCP a écarté { $message } avant que Raft ne le voie, donc { $to } n’a reçu la requête qu’une fois.
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = { $leader } dirige maintenant le cluster.
+
+# gap = The cluster was without a working leader for { $time }.
+gap = Le cluster est resté { $time } sans leader opérationnel.
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node } est revenu avec un mandat plus élevé et a destitué { $leader }, ce que PreVote aurait évité.
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader } dirige, mais ne peut plus rien stocker, car son disque est plein.
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = { $leader } ne peut plus rien valider, car il n’a que { $count } des { $of } votants pour stocker.
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = Les voix ont été partagées dans { $count } d’entre elles.
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = Un journal en retard a empêché { $nodes } de gagner.
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = Son client n’a jamais reçu OK, donc aucune promesse n’est rompue.
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { CAPITAL($message) } a atteint { $to } sans rien changer, car son mandat est périmé.

@@ -57,3 +57,9 @@ changed-rules = suit les règles modifiées
 
 # start-as-learner = starts without a vote
 start-as-learner = démarre sans voix
+
+# term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+term-or-no-quorum = voit un mandat supérieur ou n’entend plus de quorum
+
+# cut-off = cut off
+cut-off = isolé

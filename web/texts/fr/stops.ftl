@@ -237,3 +237,21 @@ handed-over = { $node } le lui a demandé pour lui passer la main.
 
 # reunited = { $nodes } now have a quorum.
 reunited = { $nodes } ont maintenant un quorum.
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node } a stocké son vote et l’envoie à { $candidate }.
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = Il ne peut pas acquitter avant la fin de l’écriture sur son disque.
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node } est coupé de { $nodes }.
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = Les messages de { $node } n’atteignent plus { $nodes }.
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node } ne reçoit plus rien de { $nodes }.
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node } ne joint plus que { $nodes }.

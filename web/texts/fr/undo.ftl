@@ -52,3 +52,6 @@ redo-key = Ctrl+Y
 
 # help = undo / redo
 help = annuler / refaire
+
+# other-ending = The other ending:
+other-ending = L’autre issue :

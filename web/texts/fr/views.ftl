@@ -177,12 +177,6 @@ alone = isolé
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = du même côté de la partition que { $nodes }
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = { $messages ->
-    [one] { $messages } perdu
-   *[other] { GROUPED($messages) } perdus
-}
-
 # no-such-key = no such key
 no-such-key = clé absente
 
@@ -335,9 +329,6 @@ legend-meter = votants dont on sait qu’ils ont stocké l’entrée
 
 # legend-committed = the leader has committed the entry
 legend-committed = le leader a validé l’entrée
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = stockée, mais le leader n’a pas encore l’acquittement
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Éloignez { $node } des autres pour l’isoler.

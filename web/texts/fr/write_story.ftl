@@ -412,3 +412,6 @@ meter-read = lecture
 
 # newer = { $value }, not { $newer }
 newer = { $value }, et non { $newer }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = Le délai de { $nodes } expire en premier

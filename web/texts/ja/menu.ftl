@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to }は切断中：クリックで操作
 
 # join-side = Join { $node }'s side
 join-side = { $node }の側に移る
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = 送信方向をすべて切断

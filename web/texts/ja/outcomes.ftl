@@ -7,12 +7,6 @@ skip = 結果まで進む
 # skip-key = outcome
 skip-key = 結果
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $former }のクラッシュから{ $time }後に、{ $leader }が引き継ぎました。
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = 機能するリーダーがいない{ $time }を経て、{ $leader }がリーダーです。
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader }は引き続きリーダーで、すべての投票ノードと通信できます。
 
@@ -40,8 +34,8 @@ caught-up = { $nodes }は{ $leader }に追いつきました。
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = 破棄されたエントリはありません。
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = 動作中の投票ノードは{ $of }台中{ $count }台で、過半数に届きません。コミットにはあと{ $missing }台必要です。
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = 動作中の投票ノードは{ $of }台中{ $count }台で、過半数にあと{ $missing }台足りないため、コミットできません。
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = どの側にも過半数がないため、過半数が再びつながるまでコミットできません。
@@ -76,8 +70,8 @@ each-of-many = { $count }件の書き込み
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = 過半数が保存したので、{ $entry }はコミットされました。
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = { $leader }が当選時に持っていたので、{ $entry }はコミットされました。
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = { $leader }が当選時に持っていて、その後自分のタームのエントリをコミットしたので、{ $entry }もコミットされました。
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = 要求が再送されたので、{ $entry }はコミットされました。
@@ -106,8 +100,8 @@ awaits-quorum = { $entry }は未確定です。{ $nodes }にあり、次にコ�
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = まだリーダーに届く可能性があるので、{ $entry }は未確定です。
 
-# untold = Its client was never told.
-untold = クライアントには知らされていません。
+# untold = Its client cannot know that it succeeded.
+untold = クライアントには、成功したことがわかりません。
 
 # current = That is the latest committed value.
 current = これは最新のコミット済みの値です。
@@ -171,3 +165,30 @@ all-committed = 過半数が保存したので、{ $entries }はコミットさ�
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = Raftに届く前にTCPが{ $message }を破棄したため、{ $to }はリクエストを1回だけ受け取りました。
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = 現在のリーダーは{ $leader }です。
+
+# gap = The cluster was without a working leader for { $time }.
+gap = 機能するリーダーがいなかった時間は{ $time }です。
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node }が大きいタームで復帰して{ $leader }を退任させましたが、PreVoteがあれば防げました。
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader }はリーダーですが、ディスクが満杯で次の書き込みを保存できません。
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = 保存できる投票ノードが{ $of }台中{ $count }台だけなので、{ $leader }は次の書き込みをコミットできません。
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = そのうち{ $count }回は票割れでした。
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = { $nodes }はログが古く、当選できませんでした。
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = クライアントはOKを受け取っていないので、約束は破られていません。
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { $message }は{ $to }に届きましたが、タームが古いので何も変わりませんでした。

@@ -237,3 +237,21 @@ handed-over = リーダーを譲るために、{ $node }がそう指示しまし
 
 # reunited = { $nodes } now have a quorum.
 reunited = これで{ $nodes }が過半数になります。
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node }が投票を保存し、{ $candidate }に送ります。
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = ディスクに保存するまで、確認応答は送れません。
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node }が{ $nodes }から切り離されました。
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = { $node }のメッセージが{ $nodes }に届かなくなりました。
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node }に{ $nodes }からのメッセージが届かなくなりました。
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node }が通信できるのは{ $nodes }だけです。

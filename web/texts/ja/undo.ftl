@@ -52,3 +52,6 @@ redo-key = Ctrl+Y
 
 # help = undo / redo
 help = 元に戻す / やり直す
+
+# other-ending = The other ending:
+other-ending = もう一つの結末：

@@ -162,9 +162,6 @@ alone = 孤立
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = 分断で{ $nodes }と同じ側
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = { GROUPED($messages) }件消失
-
 # no-such-key = no such key
 no-such-key = キーなし
 
@@ -305,9 +302,6 @@ legend-meter = エントリを保存したと分かっている投票ノード
 
 # legend-committed = the leader has committed the entry
 legend-committed = リーダーがエントリをコミット済み
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = 保存済みだが、確認応答はリーダーに未着
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = { $node }を他のノードから離すと孤立します。

@@ -361,3 +361,6 @@ meter-read = 読み取り
 
 # newer = { $value }, not { $newer }
 newer = { $newer }ではなく{ $value }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = { $nodes }のタイマーが最初に切れる

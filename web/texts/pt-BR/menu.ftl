@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to } cortado: clique para ver ações
 
 # join-side = Join { $node }'s side
 join-side = Ir para o lado de { $node }
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = Cortar tudo o que sai

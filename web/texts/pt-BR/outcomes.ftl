@@ -7,12 +7,6 @@ skip = Pular para o resultado
 # skip-key = outcome
 skip-key = resultado
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $leader } assumiu { $time } depois da queda de { $former }.
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = { $leader } lidera após { $time } sem um líder operante.
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader } continua liderando e alcança todos os votantes.
 
@@ -40,8 +34,8 @@ caught-up = { $leader } atualizou { $nodes }.
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = Nenhuma entrada precisou ser descartada.
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = Com { $count } de { $of } votantes ativos, não há quórum. Para efetivar, é preciso pelo menos mais { $missing }.
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = Com { $count } de { $of } votantes ativos, nada pode ser efetivado, pois o quórum exige mais { $missing }.
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = Nenhum lado tem quórum, então nada é efetivado até que uma maioria volte a se conectar.
@@ -76,8 +70,8 @@ each-of-many = cada uma de { $count } escritas
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = O cluster efetivou { $entry }, pois uma maioria gravou a entrada.
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = O cluster efetivou { $entry }, pois { $leader } tinha a entrada ao ser eleito.
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = O cluster efetivou { $entry }, pois { $leader } tinha a entrada ao ser eleito e depois efetivou uma do próprio mandato.
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = O cluster efetivou { $entry }, pois a requisição foi repetida.
@@ -106,8 +100,8 @@ awaits-quorum = { CAPITAL($entry) } está em aberto em { $nodes }, e sobrevive s
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = { CAPITAL($entry) } está em aberto, pois ainda pode chegar a um líder.
 
-# untold = Its client was never told.
-untold = Seu cliente nunca soube disso.
+# untold = Its client cannot know that it succeeded.
+untold = Seu cliente não tem como saber que deu certo.
 
 # current = That is the latest committed value.
 current = Esse é o último valor efetivado.
@@ -171,3 +165,30 @@ all-committed = O cluster efetivou { $entries }, pois uma maioria gravou as entr
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = O TCP descartou { $message } antes que o Raft a visse, então { $to } recebeu a requisição só uma vez.
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = { $leader } agora lidera o cluster.
+
+# gap = The cluster was without a working leader for { $time }.
+gap = O cluster ficou { $time } sem um líder operante.
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node } voltou com um mandato maior e depôs { $leader }, o que o PreVote teria evitado.
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader } lidera, mas não pode gravar outra escrita, pois seu disco está cheio.
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = { $leader } não pode efetivar outra escrita, pois só conta com { $count } de { $of } votantes para gravá-la.
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = Em { $count } delas, a votação ficou dividida.
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = Um log desatualizado impediu a vitória de { $nodes }.
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = Seu cliente nunca recebeu OK, então nenhuma promessa foi quebrada.
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { CAPITAL($message) } chegou a { $to } e não mudou nada, pois seu mandato já passou.

@@ -57,3 +57,9 @@ changed-rules = segue as regras alteradas
 
 # start-as-learner = starts without a vote
 start-as-learner = inicia sem voto
+
+# term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+term-or-no-quorum = vê um mandato maior ou deixa de ouvir um quórum
+
+# cut-off = cut off
+cut-off = isolado

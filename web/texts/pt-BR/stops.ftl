@@ -237,3 +237,21 @@ handed-over = { $node } pediu isso para lhe passar a liderança.
 
 # reunited = { $nodes } now have a quorum.
 reunited = { $nodes } agora têm quórum.
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node } gravou seu voto e o envia a { $candidate }.
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = Ele só pode confirmar depois que o disco terminar a gravação.
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node } fica isolado de { $nodes }.
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = As mensagens de { $node } não chegam mais a { $nodes }.
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node } não recebe mais nada de { $nodes }.
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node } agora só alcança { $nodes }.

@@ -52,3 +52,6 @@ redo-key = Ctrl+Y
 
 # help = undo / redo
 help = desfazer / refazer
+
+# other-ending = The other ending:
+other-ending = O outro desfecho:

@@ -174,12 +174,6 @@ alone = isolado
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = do mesmo lado da partição que { $nodes }
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = { $messages ->
-    [1] 1 perda
-   *[other] { GROUPED($messages) } perdas
-}
-
 # no-such-key = no such key
 no-such-key = chave ausente
 
@@ -332,9 +326,6 @@ legend-meter = votantes que sabidamente gravaram a entrada
 
 # legend-committed = the leader has committed the entry
 legend-committed = o líder efetivou a entrada
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = gravada, mas o líder ainda não tem a confirmação
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Afaste { $node } dos outros para isolá-lo.

@@ -412,3 +412,6 @@ meter-read = leitura
 
 # newer = { $value }, not { $newer }
 newer = { $value }, não { $newer }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = O temporizador de { $nodes } expira primeiro

@@ -156,3 +156,6 @@ half-cut-link = { $from } → { $to } 已切断：点击进行操作
 
 # join-side = Join { $node }'s side
 join-side = 加入 { $node } 一侧
+
+# cut-outgoing = Cut everything outgoing
+cut-outgoing = 切断所有发出方向

@@ -7,12 +7,6 @@ skip = 跳到结果
 # skip-key = outcome
 skip-key = 结果
 
-# took-over = { $leader } took over { $time } after { $former } crashed.
-took-over = { $former } 崩溃 { $time }后，{ $leader } 接任。
-
-# leads-after = { $leader } leads after { $time } without a working leader.
-leads-after = 在 { $time }没有可用的领导者之后，由 { $leader } 领导。
-
 # leads-all = { $leader } still leads, and reaches every voter.
 leads-all = { $leader } 仍是领导者，能联系到所有投票节点。
 
@@ -40,8 +34,8 @@ caught-up = { $nodes } 已追上 { $leader }。
 # nothing-discarded = No entry had to be discarded.
 nothing-discarded = 没有条目被丢弃。
 
-# too-few = With { $count } of { $of } voters running, there is no quorum. Commits need at least { SPELL($missing) } more.
-too-few = { $of } 个投票节点中有 { $count } 个在运行，不足多数。还需恢复 { $missing } 个才能提交。
+# too-few = With { $count } of { $of } voters running, nothing can be committed, because a quorum needs { SPELL($missing) } more.
+too-few = { $of } 个投票节点中有 { $count } 个在运行，距多数还差 { $missing } 个，无法提交。
 
 # divided = No side has a quorum, so no write can be committed until a majority is connected again.
 divided = 任何一侧都没有多数，在多数节点重新连通之前无法提交写入。
@@ -76,8 +70,8 @@ each-of-many = { $count } 次写入
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = 多数节点已存储，因此 { $entry } 已提交。
 
-# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected.
-inherited = { $leader } 当选时持有该条目，因此 { $entry } 已提交。
+# inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
+inherited = { $leader } 当选时持有该条目，随后又提交了本任期的条目，因此 { $entry } 已提交。
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = 请求被重新发送，因此 { $entry } 已提交。
@@ -106,8 +100,8 @@ awaits-quorum = { $entry } 尚无定论：它在 { $nodes } 上，若下一个�
 # under-way = { CAPITAL($entry) } is undecided, because it may still reach a leader.
 under-way = { $entry } 尚无定论，因为它仍可能到达领导者。
 
-# untold = Its client was never told.
-untold = 客户端对此并不知情。
+# untold = Its client cannot know that it succeeded.
+untold = 客户端无从得知写入已成功。
 
 # current = That is the latest committed value.
 current = 这是最新提交的值。
@@ -171,3 +165,30 @@ all-committed = 多数节点已存储，因此 { $entries } 已提交。
 
 # message-discarded = TCP discarded { $message } before Raft could see it, so { $to } received the request only once.
 message-discarded = TCP 在 Raft 看到之前就丢弃了 { $message }，所以 { $to } 只收到一次请求。
+
+# leads-now = { $leader } now leads the cluster.
+leads-now = 现在由 { $leader } 领导集群。
+
+# gap = The cluster was without a working leader for { $time }.
+gap = 集群有 { $time }没有可用的领导者。
+
+# deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+deposed = { $node } 带着更高的任期回来，迫使 { $leader } 退位，而 PreVote 本可避免这一点。
+
+# full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
+full-disk = { $leader } 是领导者，但磁盘已满，无法保存新的写入。
+
+# too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
+too-few-disks = { $of } 个投票节点中只有 { $count } 个能落盘，{ $leader } 无法提交新的写入。
+
+# split-votes = The votes were split in { SPELL($count) } of them.
+split-votes = 其中 { $count } 次选票被瓜分。
+
+# outdated-logs = With an outdated log, { $nodes } could not win.
+outdated-logs = { $nodes } 的日志过旧，无法当选。
+
+# no-promise = Its client never got OK, so no promise was broken.
+no-promise = 客户端从未收到 OK，因此没有违背任何承诺。
+
+# message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
+message-outdated = { $message }已到达 { $to }，但任期已过时，没有带来任何变化。

@@ -57,3 +57,9 @@ changed-rules = 遵循修改后的规则
 
 # start-as-learner = starts without a vote
 start-as-learner = 以无投票权身份启动
+
+# term-or-no-quorum = sees a higher term, or no longer hears from a quorum
+term-or-no-quorum = 看到更高的任期，或不再收到多数的消息
+
+# cut-off = cut off
+cut-off = 被隔开

@@ -237,3 +237,21 @@ handed-over = 这是 { $node } 为了移交领导权而要求的。
 
 # reunited = { $nodes } now have a quorum.
 reunited = { $nodes } 现在构成多数。
+
+# sends-vote = { $node } has stored its vote, and sends it to { $candidate }.
+sends-vote = { $node } 已把选票落盘，并发给 { $candidate }。
+
+# unstored = It cannot acknowledge that until its disk has stored it.
+unstored = 落盘之前，它不能发出确认。
+
+# cut-from = { $node } loses its links to { $nodes }.
+cut-from = { $node } 与 { $nodes } 断开了。
+
+# cannot-send = { $node }'s messages no longer reach { $nodes }.
+cannot-send = { $node } 的消息到不了 { $nodes } 了。
+
+# cannot-hear = { $node } no longer hears from { $nodes }.
+cannot-hear = { $node } 收不到 { $nodes } 的消息了。
+
+# reaches-only = { $node } now reaches only { $nodes }.
+reaches-only = { $node } 现在只能联系到 { $nodes }。

@@ -52,3 +52,6 @@ redo-key = Ctrl+Y
 
 # help = undo / redo
 help = 撤销 / 重做
+
+# other-ending = The other ending:
+other-ending = 另一种结局：

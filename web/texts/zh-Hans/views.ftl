@@ -168,9 +168,6 @@ alone = 已被隔离
 # cut-off-with = on the same side of the partition as { $nodes }
 cut-off-with = 与 { $nodes } 位于分区的同一侧
 
-# lost-at-cut = { GROUPED($messages) } lost
-lost-at-cut = 丢{ GROUPED($messages) }条
-
 # no-such-key = no such key
 no-such-key = 键不存在
 
@@ -311,9 +308,6 @@ legend-meter = 已知保存了该条目的投票成员
 
 # legend-committed = the leader has committed the entry
 legend-committed = 领导者已提交该条目
-
-# legend-unacknowledged = stored, but the leader has no acknowledgement yet
-legend-unacknowledged = 已保存，但领导者尚未收到确认
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = 把 { $node } 拖离其他节点即可将其隔离。

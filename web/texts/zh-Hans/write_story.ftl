@@ -361,3 +361,6 @@ meter-read = 读取
 
 # newer = { $value }, not { $newer }
 newer = { $value }，而非 { $newer }
+
+# timed-out = { $nodes }'s timer runs out first
+timed-out = { $nodes } 的计时器最先到期

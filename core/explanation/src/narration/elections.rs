@@ -102,7 +102,7 @@ pub(super) fn narrate_vote_arrival(
 }
 
 /// Why a node will refuse its vote to the candidate that sends this request. `None` if it may vote for it.
-pub(super) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
+pub(crate) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
     if voter.term == u64::from(request.term) {
         if let Some(other) = voter.vote.filter(|other| *other != request.from) {
             return Some(Refusal::Voted(other));

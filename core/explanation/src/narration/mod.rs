@@ -16,6 +16,7 @@ mod situation;
 mod tally;
 
 pub use describe::{describe, describe_message_step};
+pub(crate) use elections::refusal;
 pub(crate) use entries::last_written;
 pub use glassraft_world::raft_log::Subject;
 pub use keys::{recent_keys, writes_need_keys, writes_number};

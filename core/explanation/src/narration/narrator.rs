@@ -62,6 +62,15 @@ impl Narrator {
         narrator
     }
 
+    /// Takes note of a handover, which may have begun before the narration.
+    pub(crate) fn recall_handover(&mut self, event: &Event) {
+        if let EventKind::Sent { packet, .. } = &event.kind
+            && packet.kind == MessageKind::TimeoutNow
+        {
+            self.handed_over = self.handed_over.max(u64::from(packet.term) + 1);
+        }
+    }
+
     /// Returns a sentence if the event is important. `before` and `after` are the frames around
     /// the event.
     pub fn narrate(&mut self, event: &Event, before: &Frame, after: &Frame) -> Option<Sentence> {
@@ -94,9 +103,7 @@ impl Narrator {
                 None
             }
             EventKind::Sent { packet, .. } => {
-                if packet.kind == MessageKind::TimeoutNow {
-                    self.handed_over = u64::from(packet.term) + 1;
-                }
+                self.recall_handover(event);
                 let is_refusal = packet.kind == MessageKind::VoteResponse && packet.reject;
                 let reason = is_refusal.then(|| self.refusal_of(packet, before))?;
                 // The paper's Raft also refuses candidates of earlier terms, who do not stand in the term of its reply.

@@ -4,17 +4,16 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId, Role};
-use glassraft_raft::Order;
+use glassraft_raft::has_majority;
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
-use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, TimeoutRange};
+use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet};
 
+use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
 use super::requests::Requests;
-use super::rest::{
-    can_be_disturbed, has_rivals_apart, is_at_rest, is_cut, is_level, obstacle, sides,
-};
-use crate::fact::Fact;
+use super::rest::{can_be_disturbed, is_at_rest, is_cut, is_level, obstacle, sides};
+use crate::fact::{Fact, sets_timeouts};
 use crate::narration::{Sentence, Tally};
 use crate::quorum::{has_quorum, is_up, reaches, working_leader};
 use crate::stop::{Tampered, arrival};
@@ -51,6 +50,9 @@ pub(super) struct Episode {
     /// The number of such terms since the last victory, and how many that victory took.
     elections: u64,
     winning_round: u64,
+    failures: FailedElections,
+    /// A node that had a higher term than the working leader at the last action, and that leader.
+    disruptor: Option<(NodeId, NodeId)>,
     /// The nodes that have installed a leader's snapshot.
     restored: BTreeSet<NodeId>,
     /// The nodes that have been down, paused or cut off.
@@ -78,6 +80,7 @@ impl Episode {
     /// Notes an action of the user, which is the next event.
     pub(super) fn act(&mut self, at: Micros, fact: &Fact<'_>, before: &Frame) {
         (self.acted_at, self.terms) = (at, 0);
+        self.failures = FailedElections::default();
         let Fact::Acted(action) = *fact else {
             return;
         };
@@ -94,14 +97,8 @@ impl Episode {
                 change: LinkChange::Cut(_),
                 ..
             } => self.has_links = true,
-            Action::Link { .. } | Action::Clock { .. } | Action::ElectionTimeout { .. } => {
-                self.is_on_probation = true;
-            }
-            _ if TimeoutRange::of(action).is_some()
-                || matches!(Order::of(action), Some(Order::Timeouts(_))) =>
-            {
-                self.is_on_probation = true;
-            }
+            Action::Link { .. } | Action::Clock { .. } => self.is_on_probation = true,
+            _ if sets_timeouts(action) => self.is_on_probation = true,
             Action::Join { node } => self.absent.extend([*node]),
             Action::Message { sent, fault } if let Some(flight) = before.in_flight.get(*sent) => {
                 match fault {
@@ -125,6 +122,10 @@ impl Episode {
             _ => {}
         }
         self.has_fault = true;
+        self.disruptor = leader.and_then(|own| {
+            let ahead = before.nodes.iter().filter(|other| other.term > own.term);
+            Some((ahead.max_by_key(|other| other.term)?.node, own.node))
+        });
     }
 
     /// The end of a message, for a cluster that has not carried on.
@@ -140,6 +141,7 @@ impl Episode {
 
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
+        self.failures.observe(node, fact, frame);
         match *fact {
             Fact::Stood { term, .. } if term > self.term && has_quorum(frame, node) => {
                 (self.terms, self.elections, self.term) =
@@ -183,7 +185,7 @@ impl Episode {
             return Some(Finding::Unstable {
                 terms: self.terms,
                 span_us,
-                is_cut: has_rivals_apart(frame),
+                causes: self.failures.causes(self.terms, frame),
             });
         }
         (span_us >= MAX_SPAN_US).then_some(Finding::Unsettled(span_us))
@@ -238,6 +240,7 @@ impl Episode {
         let mut findings = Vec::new();
         if is_new {
             findings.push(leadership.takeover(leader.node));
+            findings.extend(self.deposition(frame));
         }
         if is_new && sides.is_empty() && members.is_none() && !is_healed {
             findings.extend(self.detail_of_failover(frame).filter(|_| has_room));
@@ -270,11 +273,8 @@ impl Episode {
             }
             other => other.clone(),
         });
-        if self.has_fault && findings.is_empty() {
-            let reached = Tally::of(&leader.configuration.voters, |voter| {
-                reaches(frame, leader.node, voter)
-            });
-            findings.push(Finding::StillLeads(leader.node, reached));
+        if self.has_fault {
+            add_ability_to_commit(&mut findings, leader, frame);
         }
         findings.extend(
             (is_healed && has_room && !self.has_truncated && !requests.has_writes())
@@ -282,6 +282,40 @@ impl Episode {
         );
         findings.extend(answers);
         findings
+    }
+
+    /// Sums up an episode among simulated clients, which never let the cluster rest. `None` until a leader has committed in its
+    /// own term, or no leader can.
+    pub(super) fn findings_under_load(
+        &self,
+        leadership: &Leadership,
+        is_sound: bool,
+        frame: &Frame,
+    ) -> Option<Vec<Finding>> {
+        let Some(leader) = working_leader(frame) else {
+            return obstacle(frame)
+                .or_else(|| self.overdue(leadership, frame))
+                .map(|finding| vec![finding]);
+        };
+        if self.leader == leadership.present {
+            return Some(Vec::new());
+        }
+        (leader.term_at(leader.commit) == Some(leader.term)).then(|| {
+            let survivors = leadership
+                .survivors(leader)
+                .filter(|_| is_sound)
+                .map(|_| Finding::Survived(Vec::new()));
+            [leadership.takeover(leader.node)]
+                .into_iter()
+                .chain(survivors)
+                .collect()
+        })
+    }
+
+    fn deposition(&self, frame: &Frame) -> Option<Finding> {
+        let (node, leader) = self.disruptor?;
+        (self.absent.contains(&node) && has_quorum(frame, leader) && reaches(frame, leader, node))
+            .then_some(Finding::Deposed { node, leader })
     }
 
     fn detail_of_failover(&self, frame: &Frame) -> Option<Finding> {
@@ -292,6 +326,25 @@ impl Episode {
         paused
             .map(|old| Finding::Unaware(old.node))
             .or((self.winning_round > 1).then_some(Finding::Elections(self.winning_round)))
+    }
+}
+
+/// Says whether the leader can commit, if it cannot or there is nothing else to say.
+fn add_ability_to_commit(findings: &mut Vec<Finding>, leader: &NodeFrame, frame: &Frame) {
+    let can_store = |voter: NodeId| {
+        reaches(frame, leader.node, voter) && !frame.nodes[voter.index()].machine.disk_full
+    };
+    let storing = Tally::of(&leader.configuration.voters, can_store);
+    if leader.machine.disk_full || !has_majority(&leader.configuration, can_store) {
+        findings
+            .retain(|finding| !matches!(finding, Finding::Majority(_) | Finding::Unreached(..)));
+        findings.push(if leader.machine.disk_full {
+            Finding::FullDisk(leader.node)
+        } else {
+            Finding::TooFewDisks(leader.node, storing)
+        });
+    } else if findings.is_empty() {
+        findings.push(Finding::StillLeads(leader.node, storing));
     }
 }
 

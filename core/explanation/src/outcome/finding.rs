@@ -21,19 +21,21 @@ pub struct Outcome {
 /// One or two sentences of an outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Finding {
-    /// A leader works, after this long without one. `crashed` is its predecessor, if that time began with its crash.
-    TookOver {
-        leader: NodeId,
-        gap_us: Micros,
-        crashed: Option<NodeId>,
-    },
+    /// A leader works, after this long without one.
+    TookOver { leader: NodeId, gap_us: Micros },
+    /// A node has returned with a higher term, and has thereby deposed a leader that had a quorum.
+    Deposed { node: NodeId, leader: NodeId },
+    /// The leader could not commit another write, because only these voters have room on their disks.
+    TooFewDisks(NodeId, Tally),
+    /// The disk of this leader is full.
+    FullDisk(NodeId),
     /// That has taken this many elections.
     Elections(u64),
     /// This former leader is paused or cut off, and does not know that it has been replaced.
     Unaware(NodeId),
     /// It has all writes that were committed before. They are listed unless there are too many, or they cannot be told apart.
     Survived(Vec<Subject>),
-    /// The leader is the same, and reaches these voters.
+    /// The leader is the same, and these voters can store its entries.
     StillLeads(NodeId, Tally),
     /// Only these nodes can commit.
     Majority(Vec<NodeId>),
@@ -45,11 +47,11 @@ pub enum Finding {
     TooFew(Tally),
     /// Enough are running, but none reaches a majority.
     Divided,
-    /// So many terms have begun in this time, without a lasting leader. `is_cut` says whether cut links are to blame.
+    /// So many terms have begun in this time, without a lasting leader.
     Unstable {
         terms: u64,
         span_us: Micros,
-        is_cut: bool,
+        causes: Vec<Cause>,
     },
     /// The cluster has not come to rest in this time, for another reason.
     Unsettled(Micros),
@@ -89,12 +91,25 @@ pub enum Finding {
     Dropped,
 }
 
+/// Why elections have brought no lasting leader.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Cause {
+    /// Nodes that cannot reach each other compete.
+    Links,
+    /// The timeouts are all the same, or they expire before heartbeats and votes arrive.
+    Timing,
+    /// The votes were split in this many terms.
+    SplitVotes(usize),
+    /// These nodes stood with a log that was too old to win a majority.
+    OutdatedLogs(Vec<NodeId>),
+}
+
 /// What has become of a write, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fate {
     /// The leader that appended it has committed it.
     Committed,
-    /// This later leader had it in its log, and has committed it.
+    /// This later leader had it in its log, and has committed it along with an entry of its own term.
     Inherited(NodeId),
     /// A second entry for it is committed.
     Repeated,

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId};
-use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_run::{Frame, NodeFrame};
 
 use super::finding::Finding;
 use crate::fact::is_configuration;
@@ -21,8 +21,6 @@ pub(super) struct Leadership {
     /// When the last one ceased to work, and when the present one began.
     lost_at: Micros,
     pub(super) gained_at: Micros,
-    /// The last one, if it ceased to work because it crashed.
-    crashed: Option<NodeId>,
     /// The highest commit index so far, and when the last one ceased to work.
     commit: u64,
     inherited: u64,
@@ -51,10 +49,8 @@ impl Leadership {
         if former == self.present {
             return;
         }
-        if let Some((node, _)) = former {
+        if former.is_some() {
             (self.lost_at, self.inherited) = (frame.at, self.commit);
-            self.crashed =
-                Some(node).filter(|_| frame.nodes[node.index()].state == NodeState::Down);
         }
         self.gained_at = frame.at;
     }
@@ -63,7 +59,6 @@ impl Leadership {
         Finding::TookOver {
             leader,
             gap_us: self.gained_at - self.lost_at,
-            crashed: self.crashed.filter(|node| *node != leader),
         }
     }
 

@@ -5,16 +5,18 @@
 //!
 //! - `episode.rs`: what has happened since the action, and the findings that sum it up;
 //! - `leadership.rs`: the current leader, and how long the cluster was without one;
+//! - `failed_elections.rs`: why elections have brought no lasting leader;
 //! - `rest.rs`: whether the cluster is at rest, or stuck;
 //! - `requests.rs`: the fate of each write, and the answers to other requests;
 //! - `outcomes.rs`: the episodes of a run.
 
 mod episode;
+mod failed_elections;
 mod finding;
 mod leadership;
 mod outcomes;
 mod requests;
 mod rest;
 
-pub use finding::{Fate, Finding, Outcome};
+pub use finding::{Cause, Fate, Finding, Outcome};
 pub use outcomes::Outcomes;

@@ -15,6 +15,7 @@ use super::finding::{Finding, Outcome};
 use super::leadership::Leadership;
 use super::requests::Requests;
 use crate::fact::Fact;
+use crate::quorum::has_pre_vote;
 use crate::stop::Tampered;
 
 /// How many outcomes are kept, and how many stretches that a step passes over. The oldest are dropped.
@@ -140,11 +141,10 @@ impl Outcomes {
             .any(|events| events.contains(&id.0))
     }
 
-    /// A cluster with a workload is never at rest, and one in manual mode always is. With changed rules, no reason holds.
+    /// A cluster in manual mode is always at rest. With changed rules, no reason holds.
     fn can_tell(&self, frame: &Frame) -> bool {
         let settings = frame.raft_settings();
-        frame.workload.clients == 0
-            && settings.timers()
+        settings.timers()
             && settings.sending()
             && !frame.has_kubernetes()
             && self
@@ -174,6 +174,9 @@ impl Outcomes {
             .then(|| Tampered::of(trace, event, before))
             .flatten();
         let is_news = match fact {
+            _ if before.workload.clients > 0 => {
+                matches!(fact, Fact::Crashed { .. } | Fact::Configured(_))
+            }
             Fact::Asked { .. } | Fact::Answered { .. } | Fact::Halted(_) | Fact::Crashed { .. } => {
                 true
             }
@@ -209,7 +212,7 @@ impl Outcomes {
             *until = self.step;
             self.requests.forget(&outcome.findings);
         }
-        if self.stage == Stage::Idle {
+        if self.stage == Stage::Idle || before.workload.clients > 0 {
             self.requests.forget(&self.requests.fates(before));
         }
         if matches!(self.stage, Stage::Idle | Stage::Ended) && !is_unseen {
@@ -284,7 +287,14 @@ impl Outcomes {
         {
             return;
         }
-        if !self.is_waiting && self.episode.has_ended(frame) {
+        if frame.workload.clients > 0 {
+            if let Some(findings) =
+                self.episode
+                    .findings_under_load(&self.leadership, !self.requests.is_unsound, frame)
+            {
+                self.conclude(Stage::Ended, findings, frame);
+            }
+        } else if !self.is_waiting && self.episode.has_ended(frame) {
             self.open(frame.at, frame);
             self.conclude(
                 Stage::Ended,
@@ -304,7 +314,14 @@ impl Outcomes {
         }
     }
 
-    fn conclude(&mut self, stage: Stage, findings: Vec<Finding>, frame: &Frame) {
+    fn conclude(&mut self, stage: Stage, mut findings: Vec<Finding>, frame: &Frame) {
+        if self
+            .options
+            .as_ref()
+            .is_some_and(|options| has_pre_vote(frame, options))
+        {
+            findings.retain(|finding| !matches!(finding, Finding::Deposed { .. }));
+        }
         (self.stage, self.repair.is_under_way) = (stage, false);
         if !findings.is_empty() {
             let outcome = Outcome {

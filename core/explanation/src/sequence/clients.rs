@@ -1,10 +1,11 @@
 //! What clients ask and hear.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use glassraft_base::etcd_api::{Error, Response, StreamRequest, StreamResponse};
 use glassraft_base::markers::WORKER;
 use glassraft_base::{NodeId, RequestId};
+use glassraft_raft::redirection_in;
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, StreamEvent, SystemKind};
 
@@ -24,7 +25,8 @@ pub(super) struct Exchange {
 #[derive(Default)]
 pub(super) struct Clients {
     requests: BTreeMap<RequestId, Party>,
-    programs: BTreeSet<RequestId>,
+    /// Each with the node to which it was last redirected.
+    programs: BTreeMap<RequestId, Option<NodeId>>,
 }
 
 impl Clients {
@@ -64,7 +66,10 @@ impl Clients {
                 (Party::User, Some(node), watched(of)?)
             }
             EventKind::Program { id, event: of, .. } => {
-                let (remark, peer) = self.of_program(*id, of, (node, responder))?;
+                let redirected = self.programs.get(id).copied().flatten();
+                let leader =
+                    redirected.filter(|to| frame.leader().is_some_and(|own| own.node == *to));
+                let (remark, peer) = self.of_program(*id, of, (node, leader.or(responder)))?;
                 let party = match &*frame.programs.get(id)?.words {
                     [name, number] if name == WORKER => Party::Worker(number.parse().ok()?),
                     _ => Party::User,
@@ -90,14 +95,15 @@ impl Clients {
     ) -> Option<(Remark, Option<NodeId>)> {
         match event {
             ProgramEvent::Typed(words) => {
-                self.programs.insert(id);
+                self.programs.insert(id, None);
                 Some((Remark::Types(words.clone()), Some(node)))
             }
             ProgramEvent::Printed(output) => {
-                let outcome = output.outcome?;
-                if !self.programs.remove(&id) {
+                let Some(outcome) = output.outcome else {
+                    *self.programs.get_mut(&id)? = Some(redirection_in(&output.text)?);
                     return None;
-                }
+                };
+                self.programs.remove(&id)?;
                 let line = output.text.lines().next().unwrap_or_default();
                 Some(match outcome {
                     Outcome::Unknown => (Remark::Hears(Answer::Unknown), None),

@@ -2,7 +2,8 @@
 //!
 //! With a Raft log, a step by [`StepKind::Change`] stops after every change that the picture shows, and after every decision
 //! that a story tells, even one that changes nothing. The exception is a follower that receives a new entry, which shares the
-//! stop at which it has stored that entry. A step by [`StepBy::Raft`] stops at the arrival instead, and at every other step of Raft.
+//! stop at which it has stored that entry, unless the user has slowed its disk. A step by [`StepBy::Raft`] stops at the arrival instead,
+//! and at every other step of Raft.
 
 use std::iter::from_fn;
 use std::mem::take;
@@ -177,7 +178,12 @@ impl Finder {
                 packet.label == 0 && self.needs_decision(trace, id, packet)
             }
             EventKind::Sent { packet, .. } => {
-                packet.kind == MessageKind::Snapshot && reaches(frame, packet.from, packet.to)
+                let is_vote = packet.kind == MessageKind::VoteResponse
+                    && packet.label == 0
+                    && !packet.reject
+                    && frame.changed_rules().is_empty();
+                (is_vote || packet.kind == MessageKind::Snapshot)
+                    && reaches(frame, packet.from, packet.to)
             }
             EventKind::Lost {
                 packet,
@@ -258,6 +264,7 @@ fn changes_node(trace: &Trace, id: EventId, event: &NodeEvent, was: &NodeFrame) 
             let finds_leader = leader.is_some() && was.leader.is_none();
             term != was.term || finds_leader && arrived().is_some_and(|packet| packet.entries == 0)
         }
+        Fact::Appended { leads: false, .. } if was.machine.sync_latency.is_some() => true,
         // The node catches up on what was committed without it.
         Fact::Appended { .. } => arrived().is_some_and(|packet| {
             packet.kind == MessageKind::Append && u64::from(packet.commit) > was.last_index()

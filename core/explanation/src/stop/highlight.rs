@@ -88,6 +88,12 @@ pub enum Highlight {
     CannotWin(Tally),
     /// The node ignores a candidate, because it is in contact with a leader.
     Ignored { candidate: NodeId, leader: NodeId },
+    /// The node has its vote on its disk, and sends it to this candidate.
+    SentVote(NodeId),
+    /// The node's slow disk has yet to store what it has received.
+    Unstored,
+    /// After links have been cut, a node reaches only these others.
+    ReachesOnly(NodeId, Vec<NodeId>),
     /// A vote arrives. `votes` is `None` if the node has already won.
     Vote { from: NodeId, votes: Option<Tally> },
     /// The new leader appends a no-op entry.

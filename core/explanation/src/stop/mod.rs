@@ -4,8 +4,8 @@
 //! one subject, from which the app draws the caption, the meter, the message and the rule in every view. The console's `step`
 //! uses none of this.
 //!
-//! Lesson files and scripts count the console's steps, so those cannot change. While the run plays, the narrator's
-//! caption selects the stop.
+//! Lesson files and scripts count the console's steps, so those cannot change. While the run plays, the present
+//! phase selects the stop.
 
 mod acknowledgements;
 mod change;

@@ -6,7 +6,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Action, EventKind, MessageKind, ProgramEvent, SystemKind};
+use glassraft_world::{Action, EventKind, LinkChange, MessageKind, ProgramEvent, SystemKind};
 
 use super::change::{Change, narrated};
 use super::highlight::Highlight;
@@ -16,7 +16,7 @@ use super::reads::ReadStep;
 use super::tampered::{Effect, Tampered};
 use crate::fact::Fact;
 use crate::narration::{Sentence, Subject, Tally, describe, last_written};
-use crate::quorum::with_quorum;
+use crate::quorum::{has_quorum, reaches, with_quorum};
 
 /// Whether a node's log has writes that it does not know to be committed.
 pub(crate) fn catalog_lags(node: &NodeFrame) -> bool {
@@ -70,7 +70,7 @@ impl Change<'_> {
                     .map(Highlight::Tampered)
                     .or_else(|| self.sender_down()),
             );
-            told.extend(self.reunion());
+            told.extend(self.reunion().or_else(|| self.remaining_peers()));
         }
         told
     }
@@ -93,6 +93,26 @@ impl Change<'_> {
         let nodes = with_quorum(self.after);
         (nodes.len() > 1 && with_quorum(self.before).is_empty())
             .then_some(Highlight::Reunited(nodes))
+    }
+
+    /// Whom a node still reaches, after cuts have left it with less than a majority.
+    fn remaining_peers(&self) -> Option<Highlight> {
+        let Fact::Acted(&Action::Link {
+            from,
+            to,
+            change: LinkChange::Cut(true),
+        }) = self.facts[0]
+        else {
+            return None;
+        };
+        let node = [from, to]
+            .into_iter()
+            .find(|end| has_quorum(self.before, *end) && !has_quorum(self.after, *end))?;
+        let others = self.after.nodes.iter().map(|other| other.node);
+        let peers = Vec::from_iter(
+            others.filter(|other| *other != node && reaches(self.after, node, *other)),
+        );
+        (!peers.is_empty()).then_some(Highlight::ReachesOnly(node, peers))
     }
 
     fn actions(&self) -> Option<Highlight> {
@@ -134,7 +154,7 @@ impl Change<'_> {
         told.extend(self.pending().or(fell_back));
         if has_sent {
             told.push(Highlight::LastMessages);
-        } else if told.len() == 1 && down.len() > 1 {
+        } else if down.len() > 1 {
             told.push(Highlight::Down(down));
         }
         Some(told)

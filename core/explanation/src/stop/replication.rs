@@ -35,10 +35,20 @@ impl Change<'_> {
         let installed = narrated!(self, Sentence::RestoredSnapshot { .. });
         let truncated = narrated!(self, Sentence::TruncatedLog { .. });
         let received = self.receiving(truncated.is_some());
-        [decision.or_else(plain), installed, truncated, received]
-            .into_iter()
-            .flatten()
-            .collect()
+        let is_unstored = received.is_some()
+            && self.is.machine.sync_latency.is_some()
+            && self.is.synced < self.is.last_index()
+            && self.applied().is_none();
+        [
+            decision.or_else(plain),
+            installed,
+            truncated,
+            received,
+            is_unstored.then_some(Highlight::Unstored),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 
     /// What the node has appended as a leader.

@@ -4,11 +4,10 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_run::{Frame, NodeFrame, RaftStep, Run, StepBy, StepKind};
+use glassraft_run::{Frame, NodeFrame, RaftStep, Run, StepBy, StepKind, Trace};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Event, EventId, EventKind, MessageKind, NodeEvent, Outcome, ProgramEvent, RaftMessage,
-    SystemKind,
 };
 
 use super::change::Change;
@@ -65,7 +64,7 @@ impl Stop {
                 .take_while(|(each, _)| each.0 < ids.end),
         );
         let before = run.frame_after(ids.start).ok()?;
-        let (after, facts, sentences) = narrate(trace.system_kind(), &before, &events);
+        let (after, facts, sentences) = narrate(trace, &before, &events);
         let stepping = events
             .iter()
             .rev()
@@ -141,7 +140,7 @@ impl Stop {
 
 /// The frame after some events, their facts, and the narrator's sentences about them.
 fn narrate<'a>(
-    system: SystemKind,
+    trace: &Trace,
     before: &Frame,
     events: &[(EventId, &'a Event)],
 ) -> (Frame, Vec<Fact<'a>>, Vec<(EventId, Sentence)>) {
@@ -150,7 +149,11 @@ fn narrate<'a>(
         (Narrator::at(before), before.clone(), Vec::new());
     for (id, event) in events {
         let previous = frame.clone();
-        facts.push(Fact::of(system, event, &frame));
+        let fact = Fact::of(trace.system_kind(), event, &frame);
+        if matches!(fact, Fact::Followed { led: true, .. }) {
+            earlier(trace, *id).for_each(|(_, past)| narrator.recall_handover(past));
+        }
+        facts.push(fact);
         frame.apply(event);
         sentences.extend(
             narrator
@@ -173,6 +176,9 @@ fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<Raft
                     .iter()
                     .any(|entry| entry.index() == is.synced)
             })
+        }
+        Highlight::SentVote(_) => {
+            own.find(|(_, event)| matches!(node_event(event), Some(NodeEvent::Voted { .. })))
         }
         Highlight::StoredSnapshot(_) => own.find(|(_, event)| {
             matches!(
@@ -221,7 +227,8 @@ fn meter(change: &Change<'_>, told: &Highlight) -> Option<Meter> {
         Highlight::Vote { .. } | Highlight::Narrated(Sentence::Elected { .. }, _) => {
             return Some(Meter::Votes(is.node));
         }
-        Highlight::Narrated(Sentence::Voted { candidate, .. }, _) => {
+        Highlight::Narrated(Sentence::Voted { candidate, .. }, _)
+        | Highlight::SentVote(candidate) => {
             return Some(Meter::Votes(*candidate));
         }
         Highlight::Read(ReadStep::Checks(_)) => {

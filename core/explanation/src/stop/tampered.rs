@@ -28,6 +28,8 @@ pub enum Effect {
     Nothing,
     /// The same for a vote or an acknowledgement whose sender the receiver has already counted.
     AlreadyCounted,
+    /// It changes nothing, because the receiver is in a later term.
+    Outdated,
     /// It is handled like any other.
     Usual,
 }
@@ -95,6 +97,9 @@ fn effect(trace: &Trace, event: &Event, packet: &Packet, before: &Frame) -> Effe
         || !ReadStep::beginning_with(trace, event, before).is_empty()
     {
         return Effect::Usual;
+    }
+    if (1..receiver.term).contains(&packet.term.into()) {
+        return Effect::Outdated;
     }
     let is_counted = match packet.kind {
         _ if packet.reject || u64::from(packet.term) != receiver.term => false,

@@ -53,7 +53,7 @@ impl Change<'_> {
     /// What has become of the node's role, its term and its vote.
     pub(super) fn election(&self) -> Vec<Highlight> {
         let role = self.vote().or_else(|| self.role());
-        let answer = self.answer();
+        let answer = self.answer().or_else(|| self.sent_vote());
         // A vote names its term.
         let is_told = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
         let term = self.following().filter(|_| !is_told);
@@ -140,6 +140,13 @@ impl Change<'_> {
                 _ => self.decision(),
             }
         })
+    }
+
+    fn sent_vote(&self) -> Option<Highlight> {
+        let vote = self.sent().find(|packet| {
+            packet.kind == MessageKind::VoteResponse && packet.label == 0 && !packet.reject
+        })?;
+        (!matches!(self.facts[0], Fact::Acted(_))).then_some(Highlight::SentVote(vote.to))
     }
 
     /// Why the vote that the node has just cast, perhaps for itself, will elect nobody.

@@ -46,6 +46,7 @@ pub(super) fn story_event(
             Fact::Voted { candidate, .. } if system != SystemKind::ZooKeeper => {
                 StoryEvent::Voted(candidate)
             }
+            Fact::TimedOut if is_raft => StoryEvent::TimedOut,
             Fact::Polled => StoryEvent::Polled,
             Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
             Fact::Followed {

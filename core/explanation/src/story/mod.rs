@@ -1,18 +1,25 @@
 //! A write, a read, an election, a recovery or a membership change, from stop to stop.
 //!
 //! [`Stories`] records the course of each from the events, so a later event never changes what was told of an earlier one.
+//! While the run plays, they are told in [`Phases`].
 
 mod ahead;
 mod election;
 mod focus;
+mod outline;
+mod phases;
 mod read;
 mod recorded;
 mod recovery;
+mod stage;
 mod stories;
 mod story_event;
 mod write;
 
 pub use ahead::Ahead;
+pub use outline::OutlineItem;
+pub use phases::{Ballots, Content, Phase, Phases, Rank};
 pub use recorded::Story;
+pub use stage::Stage;
 pub use stories::Stories;
 pub use story_event::{Line, StoryEvent, Topic};

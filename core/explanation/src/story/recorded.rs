@@ -1,5 +1,7 @@
 //! The recorded course of a story, and how it reads at a given moment.
 
+use std::mem::discriminant;
+
 use glassraft_base::{Micros, NodeId};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::Subject;
@@ -39,6 +41,18 @@ struct Record {
     story_event: StoryEvent,
     /// See [`AFTERMATH_US`].
     is_late: bool,
+}
+
+/// What a node has just done in a story.
+pub(super) struct News<'a> {
+    /// The event with which the story began.
+    pub(super) story: EventId,
+    pub(super) topic: &'a Topic,
+    pub(super) event: EventId,
+    pub(super) node: NodeId,
+    pub(super) story_event: &'a StoryEvent,
+    /// Whether no node has done anything of this kind before.
+    pub(super) is_first: bool,
 }
 
 /// All that has been recorded of a story. It only grows.
@@ -137,6 +151,25 @@ impl RecordedStory {
             .iter()
             .rfind(|record| record.event.0 < events && !record.is_late);
         last.map(|record| record.event)
+    }
+
+    /// What has drawn attention to the story from an event on.
+    pub(super) fn news(&self, since: EventId) -> impl Iterator<Item = News<'_>> {
+        let (old, new) = self
+            .records
+            .split_at(self.records.partition_point(|record| record.event < since));
+        new.iter()
+            .filter(|record| !record.is_late)
+            .map(move |record| News {
+                story: self.start,
+                topic: &self.topic,
+                event: record.event,
+                node: record.node,
+                story_event: &record.story_event,
+                is_first: old.iter().all(|earlier| {
+                    discriminant(&earlier.story_event) != discriminant(&record.story_event)
+                }),
+            })
     }
 
     /// The story after the first `events` events.

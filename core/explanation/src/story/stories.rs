@@ -10,6 +10,7 @@ use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Event, EventId, EventKind, ProgramEvent, SystemKind};
 
 use super::ahead::is_called_off;
+use super::phases::Phases;
 use super::read::Read;
 use super::recorded::{RecordedStory, Story};
 use super::recovery::Recovery;
@@ -54,6 +55,9 @@ pub struct Stories {
     survival: Survival,
     outcomes: Outcomes,
     transitions: Transitions,
+    phases: Phases,
+    /// The first event of the present step of the world.
+    step: EventId,
     /// Whether a candidate without a quorum has had a line since the user's last action.
     has_told_minority: bool,
 }
@@ -77,6 +81,8 @@ impl Stories {
             acknowledgements: VecDeque::new(),
             survival: Survival::new(run),
             outcomes: Outcomes::new(run, &oldest),
+            phases: Phases::new(run.setup()),
+            step: EventId(oldest.events),
             frame: oldest,
             transitions: Transitions::default(),
             has_told_minority: false,
@@ -90,8 +96,18 @@ impl Stories {
             *self = Self::new(run);
         }
         let unread = trace.since(EventId(self.frame.events));
-        for (_, event) in unread.take_while(|(id, _)| id.0 < events) {
+        for (id, event) in unread.take_while(|(id, _)| id.0 < events) {
+            let was_open = self.outcomes.is_open();
             self.observe(trace, event);
+            if !was_open && self.outcomes.is_open() {
+                self.phases.follow_outcome(id);
+            }
+            if trace
+                .get(EventId(id.0 + 1))
+                .is_none_or(Event::is_first_of_step)
+            {
+                self.end_step(trace);
+            }
         }
     }
 
@@ -121,6 +137,12 @@ impl Stories {
             .filter(|recorded_story| recorded_story.start == story.start);
         let mut told = begun.map(|recorded_story| recorded_story.story(self.system, events));
         told.find(|later| later.topic == story.topic)
+    }
+
+    /// The phases in which the stories are told.
+    #[must_use]
+    pub fn phases(&self) -> &Phases {
+        &self.phases
     }
 
     /// The points of no return among the events that have been read.
@@ -174,6 +196,8 @@ impl Stories {
         self.outcomes
             .prepare(trace, event, &fact, is_by_user, &self.frame);
         self.transitions.prepare(event, &fact, &self.frame);
+        self.phases
+            .prepare(trace, event, &fact, is_by_user, &self.frame);
         self.frame.apply(event);
         self.transitions.observe(event, &fact, &self.frame);
         self.outcomes.observe(trace, event, &fact, &self.frame);
@@ -220,6 +244,27 @@ impl Stories {
             push(&mut self.acknowledgements, ack, MAX_ACKNOWLEDGEMENTS);
         }
         self.find_writes(event, fact);
+    }
+
+    /// Hands the news of the step that has just ended to the phases.
+    fn end_step(&mut self, trace: &Trace) {
+        let first = std::mem::replace(&mut self.step, EventId(self.frame.events));
+        let stories = (self.ended.iter().rev().take(MAX_OPEN))
+            .chain(
+                self.recoveries
+                    .iter()
+                    .map(|recovery| &recovery.recorded_story),
+            )
+            .chain(self.reads.iter().map(|read| &read.recorded_story))
+            .chain(self.writes.iter().map(|write| &write.recorded_story))
+            .chain(&self.election);
+        let news = Vec::from_iter(stories.flat_map(|story| story.news(first)));
+        let is_by_user = self
+            .actions
+            .back()
+            .is_some_and(|action| action.start == first.0);
+        self.phases
+            .end_step(trace, &news, is_by_user.then_some(first), &self.frame);
     }
 
     /// Returns whether the next event belongs to an action of the user.
@@ -291,6 +336,13 @@ impl Stories {
             && election::is_hopeless(node, &story_event, &self.frame)
             && std::mem::replace(&mut self.has_told_minority, true)
         {
+            return;
+        }
+        let last = self
+            .election
+            .as_ref()
+            .and_then(|story| story.story_events().last());
+        if story_event == StoryEvent::TimedOut && last != Some(&StoryEvent::Crashed) {
             return;
         }
         if election::begins(&story_event, self.election.as_ref()) {

@@ -82,6 +82,8 @@ pub enum StoryEvent {
     Superseded,
     /// It replaces its data with a snapshot of the leader's.
     Replaced,
+    /// Its election timer is the first to run out after the leader has crashed.
+    TimedOut,
     /// It asks for pre-votes.
     Polled,
     /// It starts an election, for this term if the story tells the terms apart.

@@ -23,6 +23,8 @@ pub enum MenuAction {
     TakeLeadership,
     /// Cut all links of the node.
     Isolate,
+    /// Cut the directions that lead away from a node.
+    CutOutgoing,
     /// Move the node to the side of a partition that this node is on.
     Join(NodeId),
     /// Heal all links of the node.
@@ -92,10 +94,10 @@ impl MenuAction {
             Self::HandMessage
             | Self::TakeSnapshot
             | Self::CrashInSnapshot
-            | Self::Member(_)
             | Self::ChangeMembers => system == SystemKind::Raft,
             // The messages of the other systems are parts of TCP connections, which keep their order.
             Self::SeeAs(_)
+            | Self::Member(_)
             | Self::Campaign
             | Self::ElectionTimeout
             | Self::Deliver

@@ -231,6 +231,15 @@ pub(super) fn several(
                 _ => first.then(stops::both_ways(voice)),
             }
         }
+        Action::Link {
+            from,
+            to,
+            change: LinkChange::Cut(true),
+        } if let Some(told) =
+            cuts_at(voice, from, &links).or_else(|| cuts_at(voice, to, &links)) =>
+        {
+            told
+        }
         Action::Link { .. } if links.len() > 1 => first.then(stops::many_links(voice, links.len())),
         Action::Message { .. } => stops::dropped(voice, all.len()),
         _ => {
@@ -245,5 +254,39 @@ pub(super) fn several(
                 first.then(stops::other_nodes(voice, list(others)))
             }
         }
+    }
+}
+
+/// Several cut links in one sentence, if they all lead from one node, to it, or both ways.
+fn cuts_at(voice: Voice, node: NodeId, links: &BTreeSet<(NodeId, NodeId)>) -> Option<Phrase> {
+    let receivers = Vec::from_iter(
+        links
+            .iter()
+            .filter(|(from, _)| *from == node)
+            .map(|(_, to)| *to),
+    );
+    let senders = Vec::from_iter(
+        links
+            .iter()
+            .filter(|(_, to)| *to == node)
+            .map(|(from, _)| *from),
+    );
+    if receivers.len() == links.len() {
+        Some(phrase!(
+            stops::CannotSend,
+            voice,
+            node,
+            nodes = list(receivers)
+        ))
+    } else if senders.len() == links.len() {
+        Some(phrase!(
+            stops::CannotHear,
+            voice,
+            node,
+            nodes = list(senders)
+        ))
+    } else {
+        (senders == receivers && 2 * senders.len() == links.len())
+            .then(|| phrase!(stops::CutFrom, voice, node, nodes = list(senders)))
     }
 }

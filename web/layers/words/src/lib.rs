@@ -28,6 +28,7 @@ mod notice;
 pub mod outcome;
 pub mod panel;
 pub mod paper;
+pub mod phases;
 pub mod plan;
 pub mod playback;
 pub mod practice;

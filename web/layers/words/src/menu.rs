@@ -39,6 +39,7 @@ pub fn item(action: MenuAction) -> String {
         MenuAction::PauseClients(false) => texts::menu::resume_clients().into(),
         MenuAction::Campaign => texts::menu::start_election().into(),
         MenuAction::TakeLeadership => texts::menu::take_leadership().into(),
+        MenuAction::CutOutgoing => texts::menu::cut_outgoing().into(),
         MenuAction::Isolate => texts::menu::isolate().into(),
         MenuAction::Join(node) => texts::menu::join_side(node),
         MenuAction::Reconnect => texts::menu::heal_links().into(),

@@ -2,27 +2,112 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Subject, Tally};
-use glassraft_explanation::outcome::{Fate, Finding, Outcome};
+use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome};
 use glassraft_world::SystemKind;
 
 use crate::narrated::sentence;
 use crate::tampering::{kind_of, tampered};
-use crate::texts::{Phrase, Voice, duration, list, outcomes, phrase};
+use crate::texts::{Phrase, Piece, Voice, duration, list, outcomes, phrase};
 use crate::{keyed, shared, stops};
 
 /// More writes than this are counted instead of named.
 const MAX_NAMED: usize = 3;
 
-/// All that an outcome says. `names_keys` is whether a value needs its key beside it.
+/// The most sentences above the picture.
+const MAX_SENTENCES: usize = 2;
+
+/// The caption of an outcome, which says what matters most. `names_keys` is whether a value needs its key beside it.
 pub fn caption(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
-    let parts = outcome
-        .findings
-        .iter()
+    let mut count = 0;
+    let parts = by_importance(outcome)
+        .into_iter()
         .map(|each| finding(system, each, names_keys));
-    parts.reduce(Phrase::then).unwrap_or_default()
+    let fitting = parts.take_while(|part| {
+        let is_first = count == 0;
+        count += sentences(part);
+        is_first || count <= MAX_SENTENCES
+    });
+    fitting.reduce(Phrase::then).unwrap_or_default()
 }
 
-/// One part of that caption.
+/// All that an outcome says, for the panel.
+pub fn in_full(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
+    let parts = by_importance(outcome)
+        .into_iter()
+        .map(|each| finding(system, each, names_keys));
+    parts
+        .chain(outcome.findings.iter().filter_map(detail))
+        .reduce(Phrase::then)
+        .unwrap_or_default()
+}
+
+/// The consequences for the cluster and its clients come first, and how they came about last.
+fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
+    use Finding as F;
+    let mut findings = Vec::from_iter(&outcome.findings);
+    let has_survivors = findings.iter().any(|found| matches!(found, F::Survived(_)));
+    findings.sort_by_key(|found| match found {
+        F::Writes {
+            fate: Fate::Committed,
+            is_untold: false,
+            ..
+        } if has_survivors => 6,
+        F::Writes { fate, .. } if fate.is_lost() => 0,
+        F::TooFew(_)
+        | F::Divided
+        | F::Unstable { .. }
+        | F::Unsettled(_)
+        | F::TooFewDisks(..)
+        | F::FullDisk(_)
+        | F::Members(..)
+        | F::Unhealthy => 1,
+        F::Writes { .. } | F::Read { .. } | F::Unanswered(..) | F::Response(..) => 2,
+        F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) => 3,
+        F::Majority(_)
+        | F::Unreached(..)
+        | F::CaughtUp(..)
+        | F::Snapshot
+        | F::Tampered(_)
+        | F::Held(_)
+        | F::Resent(..)
+        | F::Dropped => 4,
+        F::Unaware(_) | F::Survived(_) | F::Minority(_) | F::NothingDiscarded => 5,
+        F::Elections(_) => 6,
+    });
+    findings
+}
+
+fn sentences(text: &Phrase) -> usize {
+    let ends = text.0.iter().map(|piece| match piece {
+        Piece::Text(words) => {
+            words.matches(". ").count()
+                + words.matches('。').count()
+                + usize::from(words.ends_with('.'))
+        }
+        _ => 0,
+    });
+    ends.sum::<usize>().max(1)
+}
+
+/// What only the panel adds to a finding.
+pub fn detail(found: &Finding) -> Option<Phrase> {
+    match found {
+        Finding::TookOver { gap_us, .. } => Some(outcomes::gap(duration(*gap_us))),
+        Finding::Unstable { causes, .. } => causes.get(1).map(cause),
+        _ => None,
+    }
+}
+
+fn cause(of: &Cause) -> Phrase {
+    match of {
+        Cause::Links => outcomes::needs_links().into(),
+        Cause::Timing => outcomes::needs_timing().into(),
+        Cause::SplitVotes(terms) => outcomes::split_votes(*terms),
+        Cause::OutdatedLogs(nodes) => outcomes::outdated_logs(names(nodes)),
+    }
+}
+
+/// One or two sentences of an outcome.
 pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
     let named = |subject: &Subject| {
         keyed::writes(
@@ -31,14 +116,12 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
         )
     };
     match found {
-        Finding::TookOver {
-            leader,
-            gap_us,
-            crashed: Some(former),
-        } => phrase!(outcomes::TookOver, leader, former, time = duration(*gap_us)),
-        Finding::TookOver { leader, gap_us, .. } => {
-            phrase!(outcomes::LeadsAfter, leader, time = duration(*gap_us))
+        Finding::TookOver { leader, .. } => outcomes::leads_now(*leader),
+        Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, node, leader),
+        &Finding::TooFewDisks(leader, Tally { count, of }) => {
+            phrase!(outcomes::TooFewDisks, leader, count, of)
         }
+        Finding::FullDisk(leader) => outcomes::full_disk(*leader),
         Finding::Survived(writes) => match &writes[..] {
             [] => outcomes::survived_all().into(),
             [only] => outcomes::survived_one(named(only)),
@@ -67,12 +150,11 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
         Finding::Unstable {
             terms,
             span_us,
-            is_cut,
-        } => phrase!(outcomes::Unstable, terms, time = duration(*span_us)).then(if *is_cut {
-            outcomes::needs_links()
-        } else {
-            outcomes::needs_timing()
-        }),
+            causes,
+        } => causes.iter().take(1).map(cause).fold(
+            phrase!(outcomes::Unstable, terms, time = duration(*span_us)),
+            Phrase::then,
+        ),
         Finding::Unsettled(span_us) => outcomes::unsettled(duration(*span_us)),
         Finding::CaughtUp(nodes, leader) => {
             phrase!(outcomes::CaughtUp, leader, nodes = names(nodes))
@@ -149,7 +231,11 @@ fn writes(all: Vec<Phrase>, fate: &Fate, is_untold: bool) -> Phrase {
     followed(
         fate_of(entry, fate),
         is_untold && (fate.is_committed() || fate.is_lost()),
-        outcomes::untold(),
+        if fate.is_lost() {
+            outcomes::no_promise()
+        } else {
+            outcomes::untold()
+        },
     )
 }
 

@@ -140,6 +140,14 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::Vote { from, votes } => {
             stops::vote(voice, *from).then(votes_of(voice, stop, *votes))
         }
+        Highlight::SentVote(candidate) => phrase!(stops::SendsVote, voice, node, candidate),
+        Highlight::Unstored => stops::unstored(voice).into(),
+        Highlight::ReachesOnly(cut_off, peers) => phrase!(
+            stops::ReachesOnly,
+            voice,
+            node = cut_off,
+            nodes = list(peers.iter().copied())
+        ),
         Highlight::NoOp => stops::no_op(voice, node),
         Highlight::SplitVote(candidates) => {
             stops::split_vote(voice, list(candidates.iter().copied()))

@@ -33,6 +33,7 @@ pub(super) fn tampered(
         Effect::Discarded => phrase!(outcomes::MessageDiscarded, message, to),
         Effect::Nothing => phrase!(outcomes::MessageIdle, message, to),
         Effect::AlreadyCounted => phrase!(outcomes::MessageCounted, message, to),
+        Effect::Outdated => phrase!(outcomes::MessageOutdated, message, to),
         Effect::Usual => phrase!(outcomes::MessageHandled, message, to),
     }
 }

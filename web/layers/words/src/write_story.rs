@@ -71,6 +71,7 @@ pub fn line(system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
         StoryEvent::Overwritten => phrase!(story::Overwritten, nodes, count),
         StoryEvent::Superseded => story::superseded(nodes),
         StoryEvent::Replaced => phrase!(story::Replaced, nodes, count),
+        StoryEvent::TimedOut => story::timed_out(nodes),
         StoryEvent::Polled => phrase!(story::Polled, nodes, count),
         StoryEvent::Stood(Some(term)) => phrase!(story::StoodFor, nodes, term),
         StoryEvent::Stood(None) => phrase!(story::Stood, nodes, count),

@@ -130,13 +130,18 @@ impl Caches {
 
     /// Their outcomes.
     pub(super) fn outcomes(&mut self, branch: BranchId, run: &Run, events: u64) -> &Outcomes {
+        self.read_stories(branch, run, events).outcomes()
+    }
+
+    /// The stories of the active branch, for a caller outside this file.
+    pub(super) fn read_stories(&mut self, branch: BranchId, run: &Run, events: u64) -> &Stories {
         drop(self.stories(branch, run, events));
         let (_, stories) = self
             .stories
             .get_mut()
             .as_ref()
             .expect("they were just read");
-        stories.outcomes()
+        stories
     }
 
     /// What explains the shown moment. During the animation of a step, it is still about the moment before.

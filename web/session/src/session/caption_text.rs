@@ -1,8 +1,10 @@
-//! The words of the caption about the run, on which its reading time depends.
+//! The words of the caption about the run.
 
-use glassraft_explanation::narration::{Sentence, Situation, writes_need_keys};
+use glassraft_explanation::narration::{Sentence, writes_need_keys};
 use glassraft_explanation::outcome::Outcome;
-use glassraft_explanation::stop::{Highlight, Stop};
+use glassraft_explanation::quorum::has_pre_vote;
+use glassraft_explanation::stop::Highlight;
+use glassraft_explanation::story::Phase;
 
 use crate::words::{self, Phrase};
 
@@ -10,13 +12,13 @@ use super::lesson_view::LessonView;
 use super::view::View;
 
 impl View {
-    /// The outcome, if it is the caption.
+    /// The outcome, once the story has come to it.
     pub fn outcome(&self) -> Option<&Outcome> {
         self.throttled.insight.outcome.as_deref()
     }
 
-    /// Its words.
-    pub fn outcome_caption(&self) -> Option<Phrase> {
+    /// What the outcome says above the picture.
+    fn outcome_caption(&self) -> Option<Phrase> {
         Some(words::outcome::caption(
             self.setup.system_kind(),
             self.outcome()?,
@@ -24,34 +26,46 @@ impl View {
         ))
     }
 
-    /// The caption of the present stop. Some stops keep theirs while the run plays on, because no single event tells the point.
+    /// All that the outcome says.
+    pub fn outcome_in_full(&self) -> Option<Phrase> {
+        Some(words::outcome::in_full(
+            self.setup.system_kind(),
+            self.outcome()?,
+            writes_need_keys(&self.throttled.frame),
+        ))
+    }
+
+    /// The action that the last one has replaced after an *Undo*, and its outcome.
+    pub fn other_ending(&self) -> Option<Phrase> {
+        let ending = self.throttled.other_ending.as_ref()?;
+        let action = words::stops::highlighted(
+            self.voice,
+            &self.setup,
+            &ending.action,
+            &ending.action.highlights[0],
+        );
+        let outcome = ending.outcome.iter().map(|own| {
+            words::outcome::caption(self.setup.system_kind(), own, ending.action.names_keys)
+        });
+        Some(outcome.fold(action, Phrase::then))
+    }
+
+    /// The phase, if it is the caption.
+    pub fn phase(&self) -> Option<&Phase> {
+        Some(&self.throttled.insight.phase.as_ref()?.phase)
+    }
+
+    /// The caption of the phase or of the outcome.
+    pub fn story_caption(&self) -> Option<Phrase> {
+        let phase = self.throttled.insight.phase.as_ref();
+        phase
+            .map(|told| told.caption(self.voice, &self.setup))
+            .or_else(|| self.outcome_caption())
+    }
+
+    /// The caption of the stop at which the run is paused.
     pub fn stop_caption(&self) -> Option<Phrase> {
-        let lasts = |stop: &&Stop| {
-            self.throttled.lesson.is_none()
-                && stop.events.end <= self.frame.events
-                && stop.highlights.iter().any(|highlight| {
-                    matches!(
-                        highlight,
-                        Highlight::Actions(_)
-                            | Highlight::Restarted
-                            | Highlight::Unreachable(_)
-                            | Highlight::Outnumbered(_)
-                            | Highlight::Abandoned(_)
-                            | Highlight::SplitVote(_)
-                            | Highlight::Found(_)
-                            | Highlight::Tampered(_)
-                            | Highlight::SenderDown(_)
-                            | Highlight::HandedOver(_)
-                            | Highlight::Reunited(_)
-                            | Highlight::CannotWin(_)
-                            | Highlight::Rival(_)
-                    )
-                })
-        };
-        let stop = self
-            .stop()
-            .or(self.throttled.insight.subject.as_deref().filter(lasts))?;
-        Some(words::stops::caption(self.voice, &self.setup, stop))
+        Some(words::stops::caption(self.voice, &self.setup, self.stop()?))
     }
 
     /// What has happened, and what follows from it. `told` takes the place of the narrator's sentence.
@@ -60,7 +74,7 @@ impl View {
             .throttled
             .perception
             .clone()
-            .or_else(|| self.outcome_caption())
+            .or_else(|| self.story_caption())
         {
             return Some(whole);
         }
@@ -79,12 +93,7 @@ impl View {
                 plain
             }
         });
-        let mut nodes = self.throttled.frame.nodes.iter();
-        let has_pre_vote = self.setup.options.pre_vote
-            || nodes.any(|node| {
-                let options = node.next_options.as_ref();
-                options.is_some_and(|options| options.pre_vote)
-            });
+        let has_pre_vote = has_pre_vote(&self.throttled.frame, &self.setup.options);
         let situation = &self.throttled.situation;
         let keyed = |phrase, about| {
             if self.names_keys() {
@@ -97,15 +106,7 @@ impl View {
             .map(|phrase| keyed(phrase, situation));
         // What follows is often the answer.
         let scene = self.throttled.lesson.as_ref();
-        // These states pass before they can be read.
-        let is_fleeting = self.playing
-            && self.can_skip()
-            && matches!(
-                **situation,
-                Situation::Behind { .. } | Situation::OldLeader { .. }
-            );
-        let after = consequence
-            .filter(|_| !is_fleeting && !scene.is_some_and(LessonView::waits_for_answer));
+        let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
         let whole = match after {
             Some(after) => sentence.then(after),
             None => sentence,

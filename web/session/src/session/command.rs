@@ -143,6 +143,8 @@ pub enum SessionCommand {
     /// Pause, and return to the moment before the last action.
     Undo,
     Redo,
+    /// Exchange the run with the one that its last action has replaced after an *Undo*.
+    SwapEndings,
 
     // The console.
     /// Run a line at the prompt of a node.

@@ -43,7 +43,7 @@ impl Properties {
                     ..ON_RUN
                 }
             }
-            C::Undo | C::Redo => Self {
+            C::Undo | C::Redo | C::SwapEndings => Self {
                 pauses: true,
                 replaces_action: true,
                 ..ON_RUN

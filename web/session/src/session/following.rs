@@ -156,8 +156,6 @@ impl Session {
             let violation = self.console.observer().first_violation();
             self.playback
                 .check_condition(self.playback.now(), violation);
-            let system = self.setup().system_kind();
-            self.playback.update_caption(system);
         } else {
             self.playback.stay_behind(self.branches.run());
         }

@@ -12,6 +12,7 @@ use glassraft_run::Run;
 use glassraft_world::EventId;
 
 use super::playback::Playback;
+use super::told_phase::ToldPhase;
 
 #[derive(Debug, Default)]
 pub struct Insight {
@@ -19,11 +20,13 @@ pub struct Insight {
     /// The recent stories that it has interrupted or followed.
     pub others: Vec<Story>,
     /// What the caption, the meter, the message and the rule are about: the stop at the shown moment, or else the one with
-    /// the event of the narrator's caption.
+    /// the event of the phase or of the narrator's sentence.
     pub subject: Option<Rc<Stop>>,
     /// The subject, if the shown moment is exactly its end.
     pub stop: Option<Rc<Stop>>,
-    /// The outcome, if it is the caption. There is no subject then.
+    /// The phase, if it is the caption.
+    pub phase: Option<Rc<ToldPhase>>,
+    /// The outcome, once the story has come to it. There is no subject then.
     pub outcome: Option<Rc<Outcome>>,
     /// Whether there is one to skip to.
     pub awaits_outcome: bool,
@@ -61,26 +64,26 @@ impl Insight {
         let stop = present
             .and_then(around)
             .filter(|stop| stop.is_step && stop.events.end == events);
+        let told = &playback.picture().told;
         let narrated = || {
+            if let Some(phase) = &told.phase {
+                return phase.stop.clone();
+            }
             let caption = playback
                 .picture()
-                .captions
-                .shown()
+                .caption
+                .as_ref()
                 .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
             around(EventId(caption.events.checked_sub(1)?))
         };
-        let outcome = playback
-            .picture()
-            .captions
-            .outcome()
-            .filter(|_| stop.is_none())
-            .cloned();
-        let (story, others) = stories.around(outcome.as_ref().map_or(events, |told| told.events));
+        let outcome = told.outcome.as_ref().filter(|_| stop.is_none()).cloned();
+        let (story, others) = stories.around(outcome.as_ref().map_or(events, |end| end.events));
         Self {
             story,
             others,
             subject: stop.clone().or_else(narrated).filter(|_| outcome.is_none()),
-            awaits_outcome: playback.picture().brevity.is_some() && outcome.is_none(),
+            awaits_outcome: (told.awaits_outcome || told.outcome.is_some()) && outcome.is_none(),
+            phase: told.phase.clone(),
             outcome,
             stop,
             shows_table: playback.picture().shows_table(),

@@ -16,6 +16,8 @@
 //! - [`undo_stack`]: the branches as they were before each action;
 //! - [`caches`]: what queries remember.
 //!
+//! While the run plays, [`telling`] chooses the phase that the caption is about, and [`paced_play`] lets the run wait for it.
+//!
 //! Work that takes longer than an animation frame, for example a replay, continues in the
 //! next frames as a [`work::Work`].
 //!
@@ -36,7 +38,6 @@ mod actions;
 mod arranging;
 mod background;
 mod branches;
-mod brevity;
 mod caches;
 mod caption_text;
 mod captions;
@@ -73,10 +74,12 @@ mod open_trace;
 mod origin;
 mod outcomes;
 mod pace;
+mod paced_play;
 mod picture;
 mod playback;
 mod playing;
 mod program;
+mod reading;
 mod remote;
 mod replies;
 mod requests;
@@ -90,9 +93,11 @@ mod store;
 mod talk;
 mod task;
 mod task_progress;
+mod telling;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
 mod timeline;
+mod told_phase;
 mod undo;
 mod undo_stack;
 #[cfg(all(test, not(target_family = "wasm")))]
@@ -104,7 +109,6 @@ mod witnessing;
 mod work;
 mod workloads;
 
-pub use captions::{READING_MS, reading_ms};
 pub use class::ClassCommand;
 pub use client_form::FormCommand;
 pub use command::{
@@ -119,6 +123,7 @@ pub use lesson_view::LessonView;
 pub use moments_chart::{ChartMessage, MomentsChart};
 pub use open_trace::{OpenTrace, TraceSource, TraceState};
 pub use program::{ProgramLine, STRAY_SHOWN_US, StrayMessage};
+pub use reading::{READING_MS, reading_ms};
 pub use requests::{ClientRequest, ClientRow};
 pub use side_by_side::{Lane, LaneNode, LanePlayer, LaneStep};
 pub use state::Session;

@@ -76,7 +76,6 @@ pub(super) fn quiet_caption(
         sentence,
         at,
         events,
-        is_essential: false,
     })
 }
 
@@ -89,7 +88,6 @@ fn last_caption(run: &Run, events: u64) -> Option<Caption> {
                 sentence,
                 at: run.trace().get(id).map_or(0, |event| event.at),
                 events: id.0 + 1,
-                is_essential: false,
             };
             if !last.as_ref().is_some_and(|last| last.outranks(&next)) {
                 last = Some(next);

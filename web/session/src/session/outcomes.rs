@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_explanation::outcome::{Outcome, Outcomes};
 use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
+use glassraft_explanation::story::Stage;
 use glassraft_run::{Run, StepBy};
 use glassraft_world::{Event, EventId};
 
@@ -33,7 +34,7 @@ impl Session {
         })
     }
 
-    fn first_own_event(&self) -> Option<u64> {
+    pub(super) fn first_own_event(&self) -> Option<u64> {
         let first = self.run().action(self.origin.prepared())?.1.events.start;
         Some(
             self.coursework
@@ -42,27 +43,14 @@ impl Session {
         )
     }
 
-    /// Lets the captions know about the outcome at the shown moment.
-    pub(super) fn follow_outcome(&mut self, is_playing: bool) {
-        if self.stepping.is_gliding() {
-            return;
-        }
+    /// The outcome of the user's own actions that holds at the shown moment. A video ends before it.
+    pub(super) fn holding_outcome(&mut self) -> Option<Rc<Outcome>> {
         let (shown, first) = (self.playback.shown(), self.first_own_event());
-        let known = self.outcomes().map(|all| {
-            (
-                all.at(shown.events, shown.at).cloned(),
-                all.is_awaited(shown.events, shown.at),
-            )
-        });
-        let (holding, is_awaited) = known.unwrap_or_default();
-        self.playback.conclude(
-            holding.filter(|outcome| Some(outcome.events) > first),
-            is_awaited,
-            is_playing,
-        );
+        let holding = self.outcomes()?.at(shown.events, shown.at).cloned();
+        holding.filter(|outcome| Some(outcome.events) > first && !self.playback.is_filmed())
     }
 
-    fn awaits_outcome(&mut self) -> bool {
+    pub(super) fn awaits_outcome(&mut self) -> bool {
         let shown = self.playback.shown();
         self.outcomes()
             .is_some_and(|all| all.is_awaited(shown.events, shown.at))
@@ -121,7 +109,7 @@ impl Session {
         let run = self.run();
         let ends_stop = Stop::around(run, EventId(shown.events - 1))
             .is_some_and(|stop| stop.is_step && stop.events.end == shown.events);
-        let is_shown = self.playback.picture().captions.outcome().is_some()
+        let is_shown = self.playback.picture().told.outcome.is_some()
             && !(ends_stop && self.playback.present_event().is_some());
         if is_shown {
             return if ends_stop {
@@ -151,7 +139,7 @@ impl Session {
             .filter(|_| self.is_in_script())
             .map_or(0, |(_, receipt)| receipt.events.end);
         let Some(all) = self.outcomes() else {
-            return;
+            return self.skip_first_election();
         };
         if !all.is_awaited(shown.events, shown.at) && acted <= shown.events {
             if let Some(holding) = all.at(shown.events, shown.at).cloned() {
@@ -177,6 +165,30 @@ impl Session {
         }
     }
 
+    /// The first election is not the user's doing and has no outcome, so skipping leads to the rest that follows it.
+    fn skip_first_election(&mut self) {
+        if self.plays_recording()
+            || self.scripted().is_some()
+            || self.follows()
+            || self.run().action_count() > 0
+        {
+            return;
+        }
+        let branch = self.branch();
+        self.search(|caches, run| {
+            let events = run.trace().len();
+            let latest = caches
+                .read_stories(branch, run, events)
+                .phases()
+                .until(events, run.now())
+                .next();
+            latest
+                .is_none_or(|phase| phase.stage == Stage::Rest)
+                .then_some(Next::Nothing)
+        });
+        self.show_newest();
+    }
+
     /// Looks at the recorded events, and then lets the run continue unless another process drives it.
     fn search(&mut self, mut find: impl FnMut(&mut Caches, &Run) -> Option<Next>) -> Next {
         let recorded = find(&mut self.caches, self.branches.run());
@@ -198,8 +210,9 @@ impl Session {
         if let Some(at) = self
             .playback
             .picture()
-            .captions
-            .outcome()
+            .told
+            .outcome
+            .as_ref()
             .map(|outcome| outcome.at)
             && (self.event_count(), self.end() + 1) == (self.playback.frame().events, at)
         {

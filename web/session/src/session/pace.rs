@@ -17,11 +17,8 @@ const LONGEST_WAIT_MS: f64 = 2_000.0;
 /// Heartbeats fly this much faster than other messages.
 const HEARTBEATS: f64 = 3.0;
 
-/// All messages fly this much slower while an important caption waits for its turn.
-const READING: f64 = 5.0;
-
 /// Virtual time per real time while a client, a lease or a command waits, at most.
-const WAITING: f64 = 2.5;
+pub(super) const WAITING: f64 = 2.5;
 
 /// The same while a disk writes.
 const WRITING: f64 = 0.4;
@@ -48,11 +45,6 @@ fn flight_us(setup: &Setup) -> f64 {
 /// The virtual time per real time if a message flies for `flight_ms`.
 fn while_flying(setup: &Setup, flight_ms: f64) -> f64 {
     flight_us(setup) / (flight_ms * 1_000.0)
-}
-
-/// The same while the run waits for its captions. It creeps on, so that it does not seem to have paused.
-pub(super) fn while_reading(setup: &Setup, flight_ms: f64) -> f64 {
-    while_flying(setup, flight_ms * READING)
 }
 
 /// The same for one node, which has last noticed something this long ago. The replies to what it sent then come slowly.
@@ -97,23 +89,8 @@ pub(super) fn of_frame(
         // Something is always under way, and the whole is what matters.
         return LONGEST_WAIT_MS / flight_ms;
     }
-    // The others do not wait for a message that a user delays.
-    let is_moving = |message: &&InFlightMessage| {
-        !message.is_delayed && message.arrives_at.is_some_and(|at| at > now)
-    };
-    let moving = frame
-        .in_flight
-        .iter()
-        .filter(is_moving)
-        .filter(|message| {
-            !(setup.system_kind().has_raft_log() && is_futile(frame, &message.packet))
-        })
-        .filter(|message| frame.news(&message.packet).is_some());
-    let flight_us = |message: &InFlightMessage| message.arrives_at.unwrap_or(0) - message.sent_at;
-    if let Some(longest_us) = moving.map(flight_us).max() {
-        // On a slow link, a message takes no more real time than on another.
-        let slow = longest_us as f64 / (flight_ms * 1_000.0);
-        return slow.max(while_flying(setup, flight_ms));
+    if let Some(pace) = while_news_flies(frame, setup, now, flight_ms) {
+        return pace;
     }
     let running = || frame.nodes.iter().filter(|node| node.role().is_some());
     if running().any(|node| node.synced < node.last_index()) {
@@ -132,6 +109,31 @@ pub(super) fn of_frame(
         return WAITING * faster;
     }
     while_flying(setup, flight_ms / HEARTBEATS)
+}
+
+/// The virtual time per real time if a message is under way that tells its receiver something new.
+pub(super) fn while_news_flies(
+    frame: &Frame,
+    setup: &Setup,
+    now: Micros,
+    flight_ms: f64,
+) -> Option<f64> {
+    // The others do not wait for a message that a user delays.
+    let is_moving = |message: &&InFlightMessage| {
+        !message.is_delayed && message.arrives_at.is_some_and(|at| at > now)
+    };
+    let moving = frame
+        .in_flight
+        .iter()
+        .filter(is_moving)
+        .filter(|message| {
+            !(setup.system_kind().has_raft_log() && is_futile(frame, &message.packet))
+        })
+        .filter(|message| frame.news(&message.packet).is_some());
+    let flight_us = |message: &InFlightMessage| message.arrives_at.unwrap_or(0) - message.sent_at;
+    // On a slow link, a message takes no more real time than on another.
+    let slow = moving.map(flight_us).max()? as f64 / (flight_ms * 1_000.0);
+    Some(slow.max(while_flying(setup, flight_ms)))
 }
 
 /// The parts of a run in which something happens.

@@ -4,15 +4,32 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::narration::{Narrator, describe};
-use glassraft_explanation::stop::Tampered;
+use glassraft_explanation::narration::Narrator;
+use glassraft_explanation::outcome::Outcome;
 use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
+use glassraft_share::Position;
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
-use super::brevity::{Brevity, Weight};
-use super::captions::{Caption, CaptionScheduler};
+use super::captions::Caption;
 use super::narration::quiet_caption;
 use super::replies::{ClientReply, MAX_REPLIES, REPLY_SHOWN_US};
+use super::told_phase::ToldPhase;
+
+/// The phase or the outcome that takes the place of the narrator's sentence.
+#[derive(Default)]
+pub(super) struct Told {
+    pub(super) phase: Option<Rc<ToldPhase>>,
+    /// It is the caption unless there is a phase as well.
+    pub(super) outcome: Option<Rc<Outcome>>,
+    /// Whether an outcome is still to come.
+    pub(super) awaits_outcome: bool,
+    /// How much longer the caption needs to be read, in ms of real time.
+    pub(super) unread_ms: f64,
+    /// Whether the run is playing, and so only passes through its stops.
+    pub(super) is_moving: bool,
+    /// The moment for which all this holds.
+    pub(super) moment: Option<Position>,
+}
 
 /// The content of the view: the state of the cluster, the time, the caption and recent replies.
 pub(super) struct Picture {
@@ -20,15 +37,13 @@ pub(super) struct Picture {
     pub(super) frame: Frame,
     /// The shown time, not before that of the frame.
     pub(super) now: Micros,
-    pub(super) captions: CaptionScheduler,
+    /// The narrator's latest sentence.
+    pub(super) caption: Option<Rc<Caption>>,
+    pub(super) told: Told,
     /// Replies to clients, oldest first.
     pub(super) replies: Rc<VecDeque<ClientReply>>,
     pub(super) steps: RaftStepTracker,
     narrator: Narrator,
-    /// The real time for which the run has played, in ms.
-    pub(super) clock_ms: f64,
-    /// `None` unless the captions lead to an outcome.
-    pub(super) brevity: Option<Brevity>,
 }
 
 impl Picture {
@@ -37,12 +52,11 @@ impl Picture {
         Self {
             frame: Frame::new(nodes),
             now: 0,
-            captions: CaptionScheduler::default(),
+            caption: None,
+            told: Told::default(),
             replies: Rc::default(),
             steps: RaftStepTracker::default(),
             narrator: Narrator::default(),
-            clock_ms: 0.0,
-            brevity: None,
         }
     }
 
@@ -65,27 +79,19 @@ impl Picture {
             }
             replies.push_back(reply);
         }
-        let tampered = || {
-            self.brevity
-                .as_ref()
-                .and_then(|_| Tampered::of(trace, event, &before))
-                .map(|_| describe(event))
-        };
-        let narrated = self.narrator.narrate(event, &before, &self.frame);
-        if let Some(sentence) = tampered().or(narrated) {
-            let weight = self.brevity.as_mut().map_or(Weight::Usual, |brevity| {
-                brevity.weigh(&sentence, &before, &self.frame)
-            });
-            let caption = Caption {
+        if let Some(sentence) = self.narrator.narrate(event, &before, &self.frame) {
+            let next = Caption {
                 sentence,
                 at: event.at,
                 events: self.frame.events,
-                is_essential: weight == Weight::Essential,
             };
-            if weight == Weight::Minor && !force_caption {
-                self.captions.push_minor(caption);
-            } else {
-                self.captions.push(caption, self.clock_ms, force_caption);
+            if force_caption
+                || !self
+                    .caption
+                    .as_ref()
+                    .is_some_and(|last| last.outranks(&next))
+            {
+                self.caption = Some(Rc::new(next));
             }
         }
     }
@@ -134,26 +140,25 @@ impl Picture {
         }
     }
 
-    /// Shows the newest caption once the current one was shown long enough. If nothing happens any more, that is a
-    /// sentence about the whole cluster.
-    pub(super) fn update_caption(&mut self, system: SystemKind) {
-        let newest = self.captions.newest().cloned();
-        if self.brevity.is_none()
-            && let Some(quiet) = quiet_caption(&self.frame, self.now, system, newest.as_deref())
+    /// Lets the narrator describe the whole cluster if nothing happens any more, unless an outcome does.
+    pub(super) fn notice_quiet(&mut self, system: SystemKind) {
+        if !self.told.awaits_outcome
+            && self.told.outcome.is_none()
+            && let Some(quiet) =
+                quiet_caption(&self.frame, self.now, system, self.caption.as_deref())
         {
-            self.captions.push(quiet, self.clock_ms, false);
+            self.caption = Some(Rc::new(quiet));
         }
-        self.captions.update(self.clock_ms);
     }
 
     /// Shows another moment.
     pub(super) fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
         self.narrator = Narrator::at(&frame);
-        self.brevity = None;
+        self.told = Told::default();
         self.frame = frame;
         debug_assert!(self.frame.at <= now);
         self.now = now;
         self.replies = Rc::default();
-        self.captions.replace(caption);
+        self.caption = caption.map(Rc::new);
     }
 }

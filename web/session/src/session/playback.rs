@@ -5,7 +5,6 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_console::ConditionWait;
 use glassraft_explanation::narration::{Sentence, describe, describe_message_step};
-use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::stop::arrival;
 use glassraft_run::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_share::Position;
@@ -16,7 +15,7 @@ use crate::model::CommandError;
 
 use super::captions::Caption;
 use super::narration::{caption_at, narrate};
-use super::picture::Picture;
+use super::picture::{Picture, Told};
 use super::replies::REPLY_SHOWN_US;
 use super::wait::Wait;
 
@@ -31,8 +30,6 @@ pub(super) struct Playback {
     copy: Option<Box<Replay>>,
     /// Whether the moments are the pictures of a video.
     is_filmed: bool,
-    /// Whether the run plays towards an outcome, so that its captions may lag behind it.
-    is_narrated: bool,
 }
 
 impl Playback {
@@ -44,7 +41,6 @@ impl Playback {
             wait: Wait::default(),
             copy: None,
             is_filmed: false,
-            is_narrated: false,
         }
     }
 
@@ -85,10 +81,16 @@ impl Playback {
         self.live
     }
 
-    /// The last event, if no time has passed since. A video only passes through such moments.
+    /// The last event, if no time has passed since. A video or a phase only passes through such moments.
     pub(super) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
-        last.filter(|_| self.now() == self.frame().at && !self.is_filmed && !self.is_narrated)
+        let told = &self.picture.told;
+        last.filter(|_| {
+            self.now() == self.frame().at
+                && !self.is_filmed
+                && told.phase.is_none()
+                && !told.is_moving
+        })
     }
 
     pub(super) fn wait(&self) -> &Wait {
@@ -99,49 +101,26 @@ impl Playback {
         &mut self.wait
     }
 
-    /// Shows the newest caption, because the user has time to read it.
-    pub(super) fn pause(&mut self) {
-        self.picture.captions.show_newest();
+    pub(super) fn is_filmed(&self) -> bool {
+        self.is_filmed
     }
 
-    /// Shows the next caption, if the present one was shown long enough.
-    pub(super) fn update_caption(&mut self, system: SystemKind) {
-        self.picture.update_caption(system);
+    pub(super) fn told_mut(&mut self) -> &mut Told {
+        &mut self.picture.told
     }
 
-    /// Lets real time pass for the captions.
+    /// Lets the narrator describe the whole cluster if nothing happens any more.
+    pub(super) fn notice_quiet(&mut self, system: SystemKind) {
+        self.picture.notice_quiet(system);
+    }
+
+    /// Lets real time pass, in which the caption is read.
     pub(super) fn pass(&mut self, passed_ms: f64) {
-        self.picture.clock_ms += passed_ms;
-    }
-
-    pub(super) fn set_reading_ms(&mut self, reading_ms: f64) {
-        self.picture.captions.reading_ms = reading_ms;
-    }
-
-    /// Tells the captions which outcome holds, or that they lead to one.
-    pub(super) fn conclude(
-        &mut self,
-        holding: Option<Rc<Outcome>>,
-        is_awaited: bool,
-        is_playing: bool,
-    ) {
-        let picture = &mut self.picture;
-        let is_brief = is_awaited || holding.is_some();
-        picture.brevity = is_brief.then(|| picture.brevity.take().unwrap_or_default());
-        self.is_narrated = is_brief && is_playing;
-        if self.is_narrated {
-            picture.captions.play_on(picture.clock_ms, !self.live);
-        }
-        picture.captions.conclude(
-            holding.filter(|_| !self.is_filmed),
-            picture.clock_ms,
-            is_playing,
-        );
-    }
-
-    /// Whether the run has to wait until the captions on the way to an outcome have been read.
-    pub(super) fn awaits_reader(&self) -> bool {
-        self.picture.brevity.is_some() && self.picture.captions.is_behind(self.picture.clock_ms)
+        let told = &mut self.picture.told;
+        // The pace is divided by what is left, so a rounding error must not remain.
+        told.unread_ms = Some(told.unread_ms - passed_ms)
+            .filter(|left| *left > 0.01)
+            .unwrap_or(0.0);
     }
 
     /// Jumps to a frame, at its own time if `at` is `None`. This ends any wait.
@@ -176,7 +155,7 @@ impl Playback {
         }
         self.picture.set_time(at);
         let caption = caption_at(run, &self.picture.frame, at);
-        self.picture.captions.replace(caption);
+        self.picture.caption = caption.map(Rc::new);
     }
 
     /// Shows what the members of a real cluster report. The caption changes only with the leader.
@@ -187,7 +166,6 @@ impl Playback {
             sentence: Sentence::Elected { node, term },
             at: 0,
             events: 0,
-            is_essential: false,
         });
         if leader(&reported) == leader(&self.picture.frame) {
             self.picture.frame = reported;
@@ -198,10 +176,16 @@ impl Playback {
 
     /// Shows all events that follow the shown moment.
     pub(super) fn catch_up(&mut self, run: &Run) {
-        for (_, event) in run.trace().since(EventId(self.picture.frame.events)) {
+        self.catch_up_until(run, run.now());
+    }
+
+    /// Shows the newest events up to a time. The moment stays live, although the world may be a step ahead.
+    pub(super) fn catch_up_until(&mut self, run: &Run, until: Micros) {
+        let later = run.trace().since(EventId(self.picture.frame.events));
+        for (_, event) in later.take_while(|(_, event)| event.at <= until) {
             self.picture.apply(run.trace(), event, false);
         }
-        self.picture.set_time(run.now());
+        self.picture.set_time(until.min(run.now()));
         self.live = true;
     }
 
@@ -228,7 +212,6 @@ impl Playback {
             }
         }
         self.picture.set_time(now);
-        self.picture.update_caption(run.setup().system_kind());
         self.live = self.is_at_end(run);
         self.check_condition(now, violation);
     }
@@ -278,7 +261,7 @@ impl Playback {
             StepKind::Message | StepKind::Change => trace.trigger(last),
             _ => last,
         };
-        let newest = self.picture.captions.newest();
+        let newest = self.picture.caption.as_ref();
         let told = newest.map_or(0, |caption| caption.events);
         // After a step back, an earlier sentence of the same instant may have outranked it.
         let mut later = None;
@@ -302,11 +285,8 @@ impl Playback {
                 sentence,
                 at,
                 events: end,
-                is_essential: false,
             };
-            self.picture
-                .captions
-                .push(caption, self.picture.clock_ms, true);
+            self.picture.caption = Some(Rc::new(caption));
         }
     }
 

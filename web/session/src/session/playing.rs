@@ -8,7 +8,6 @@ use glassraft_world::promises::Verdict;
 use crate::browser;
 use crate::model::{CommandError, Notice, Speed};
 
-use super::captions::is_for_class;
 use super::pace::{self, whole_us};
 use super::playback::repeat;
 use super::playback::replay_target;
@@ -34,7 +33,6 @@ impl Session {
         deadline_ms: f64,
     ) -> Result<(), CommandError> {
         let over_budget = || browser::now_ms() >= deadline_ms;
-        self.playback.pass(passed_ms);
         if self.is_busy() {
             return self.continue_work(over_budget);
         }
@@ -45,6 +43,7 @@ impl Session {
             let passed_us = whole_us(passed_ms * 1_000.0);
             self.continue_following(passed_us, speed.is_some(), over_budget)?;
             if self.playback.is_live() {
+                self.playback.pass(passed_ms);
                 return Ok(());
             }
         }
@@ -56,31 +55,15 @@ impl Session {
         } else {
             speed
         };
+        if let Some(flight_ms) = speed.flight_ms().filter(|_| self.waits_for_captions(speed)) {
+            return self.play_paced(passed_ms, speed, flight_ms, over_budget);
+        }
+        self.playback.pass(passed_ms);
         let start = self.playback.now();
-        let events = self.playback.frame().events;
-        let awaits_time = self
-            .outcomes()
-            .is_some_and(|all| all.is_waiting(events, start));
-        let awaits_reader = is_for_class(speed) && self.playback.awaits_reader();
-        let passed_us = speed.flight_ms().map(|flight_ms| {
-            let is_waited_for = awaits_time
-                || self.console.advances_time()
-                || self.playback.wait().is_waiting()
-                || self.coursework.task_waits(self.playback.now());
-            let pace = self
-                .witness_pace(flight_ms)
-                .or_else(|| self.lesson_pace(flight_ms))
-                .unwrap_or_else(|| {
-                    let frame = self.playback.frame();
-                    if awaits_reader {
-                        return pace::while_reading(self.setup(), flight_ms);
-                    }
-                    pace::of_frame(frame, self.setup(), start, flight_ms, is_waited_for)
-                });
-            whole_us(passed_ms * 1_000.0 * pace).max(1)
-        });
-        // The last pause of a lesson can be at the newest moment.
-        if !self.playback.is_live() || self.next_stop().is_some() {
+        let passed_us = speed
+            .flight_ms()
+            .map(|flight_ms| whole_us(passed_ms * 1_000.0 * self.usual_pace(flight_ms)).max(1));
+        if self.plays_recording() {
             let at = start + passed_us.unwrap_or(MAX_SPEED_FRAME_US / 4);
             return self.play_recorded(at, over_budget);
         }
@@ -94,10 +77,35 @@ impl Session {
                 }
             }
         }
-        let system = self.setup().system_kind();
-        self.playback.update_caption(system);
-        self.console.poll(self.branches.run_mut());
+
         Ok(())
+    }
+
+    /// The virtual time per real time at the shown moment, if no caption has to be waited for.
+    pub(super) fn usual_pace(&mut self, flight_ms: f64) -> f64 {
+        let (events, now) = (self.playback.frame().events, self.playback.now());
+        let is_waited_for = self
+            .outcomes()
+            .is_some_and(|all| all.is_waiting(events, now))
+            || self.console.advances_time()
+            || self.playback.wait().is_waiting()
+            || self.coursework.task_waits(now);
+        self.witness_pace(flight_ms)
+            .or_else(|| self.lesson_pace(flight_ms))
+            .unwrap_or_else(|| {
+                pace::of_frame(
+                    self.playback.frame(),
+                    self.setup(),
+                    now,
+                    flight_ms,
+                    is_waited_for,
+                )
+            })
+    }
+
+    /// Whether playing shows recorded events. The last pause of a lesson can be at the newest moment.
+    pub(super) fn plays_recording(&self) -> bool {
+        !self.playback.is_live() || self.next_stop().is_some()
     }
 
     /// Whether time passes though the run is paused.
@@ -125,14 +133,27 @@ impl Session {
 
     /// Runs the world up to a time, or until the wait ends.
     fn advance_live(&mut self, at: Micros, over_budget: impl FnMut() -> bool) {
+        self.run_ahead(at, over_budget);
+        self.catch_up();
+    }
+
+    /// Runs the world up to a time without showing it. Returns whether a wait or a violation has ended it, which is shown at once.
+    pub(super) fn run_ahead(&mut self, at: Micros, over_budget: impl FnMut() -> bool) -> bool {
+        let needed_time = self.needs_time();
         // A command that lets time pass ends first.
         let may_pause = self.console.observer().violations() == 0 && !self.console.advances_time();
         self.playback.drop_copy();
         let (wait, run) = (self.playback.wait_mut(), self.branches.run_mut());
         let result = wait.advance(&mut self.console, run, at, over_budget);
-        self.catch_up();
+        self.run_checks();
         if may_pause && self.seen_by.is_none() {
             self.pause_at_violation();
+        }
+        let has_ended = result.is_some()
+            || self.playback.wait().is_pause_requested()
+            || needed_time && !self.needs_time();
+        if has_ended {
+            self.catch_up();
         }
         if let Some(result) = result {
             let shown = self.playback.shown();
@@ -140,10 +161,12 @@ impl Session {
                 .wait_mut()
                 .finish(result, shown.events, shown.at);
         }
+        self.console.poll(self.branches.run_mut());
+        has_ended
     }
 
     /// Plays events of the past up to a time. After the last one the run is live again.
-    fn play_recorded(
+    pub(super) fn play_recorded(
         &mut self,
         at: Micros,
         over_budget: impl FnMut() -> bool,

@@ -14,6 +14,7 @@ use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{Action, Setup, SetupError};
 
 use crate::model::Notice;
+use crate::texts::Voice;
 
 use super::caches::Caches;
 use super::coursework::Coursework;
@@ -52,6 +53,8 @@ pub struct Session {
     pub(super) newcomer: Option<NodeId>,
     /// The node whose knowledge is all that is shown.
     pub(super) seen_by: Option<NodeId>,
+    /// The voice of the captions, on which their reading time depends.
+    pub(super) voice: Voice,
     /// The work that goes on in the background.
     pub(super) work: Option<Work>,
     /// The cluster of another process that the page follows.
@@ -77,6 +80,7 @@ impl Session {
             stepping: SteppingState::default(),
             newcomer: None,
             seen_by: None,
+            voice: Voice::default(),
             work: None,
             remote: None,
             notice: None,
@@ -178,7 +182,7 @@ impl Session {
         let Picture {
             frame,
             now,
-            captions,
+            caption,
             ..
         } = self.playback.picture();
         let record = self.run().trace();
@@ -203,8 +207,7 @@ impl Session {
                 || self.playback.picture().latest_step(),
                 |stop| stop.step.clone(),
             ),
-            caption: captions.shown().cloned(),
-            announcement: captions.announced().cloned(),
+            caption: caption.clone(),
             timeline: Rc::new(TimelineWindow::around(
                 self.window_start(),
                 timeline_end,
@@ -218,6 +221,7 @@ impl Session {
             forecast: self.forecast(),
             undoable: self.undoable(),
             redoable: self.redoable(),
+            other_ending: self.other_ending(),
             promises: self.promises(),
             undecided: self.console.observer().undecided_so_far(),
             explanation: self.explanation(),

@@ -10,9 +10,7 @@ use glassraft_world::{EventId, Setup};
 
 use crate::model::{Item, QuizQuestion, Speed};
 
-use super::captions::{Caption, CaptionScheduler, READING_MS};
 use super::glide::GlideTarget;
-use super::narration::narrate;
 use super::state::Session;
 
 fn fresh() -> Session {
@@ -108,49 +106,6 @@ fn a_question_comes_back_with_its_right_answer_at_any_position() {
     };
     let (positions, texts): (BTreeSet<_>, BTreeSet<_>) = (0..30).map(right_answer).unzip();
     assert_eq!((positions.len(), texts.len()), (3, 1), "{texts:?}");
-}
-
-/// An election and two writes play in slow motion, with one frame for every 100 µs.
-#[test]
-fn each_caption_stays_long_enough_to_be_read_and_no_commit_is_left_out() {
-    let session = fresh();
-    let (run, mut told) = (session.run(), Vec::new());
-    narrate(run, 0, run.trace().len(), |id, sentence| {
-        let (at, events) = (run.trace().get(id).unwrap().at, id.0 + 1);
-        told.push(Caption {
-            sentence,
-            at,
-            events,
-            is_essential: false,
-        });
-    });
-    let mut scheduler = CaptionScheduler::default();
-    let mut coming = told.iter().peekable();
-    let mut seen: Vec<(Caption, f64)> = Vec::new();
-    for now in (0..run.now()).step_by(100) {
-        let now_ms = now as f64 / 10.0;
-        while let Some(caption) = coming.next_if(|next| next.at <= now) {
-            scheduler.push(caption.clone(), now_ms, false);
-        }
-        scheduler.update(now_ms);
-        seen.extend(scheduler.shown().map(|shown| ((**shown).clone(), now_ms)));
-    }
-    seen.dedup_by_key(|(caption, _)| caption.events);
-    for pair in seen.windows(2) {
-        assert!(pair[1].1 - pair[0].1 >= READING_MS, "{pair:?}");
-        let counts = matches!(
-            pair[0].0.sentence,
-            Sentence::GotVote { .. }
-                | Sentence::Persisted {
-                    is_counted: true,
-                    ..
-                }
-        );
-        assert!(!counts, "{pair:?}");
-    }
-    let is_commit = |caption: &&Caption| matches!(caption.sentence, Sentence::Committed { .. });
-    let commits = seen.iter().map(|(caption, _)| caption).filter(is_commit);
-    assert!(commits.clone().count() >= 2 && commits.eq(told.iter().filter(is_commit)));
 }
 
 /// In the past, before there is a leader, the write starts a branch and waits for the election.

@@ -3,16 +3,19 @@
 //! Undo returns to a saved copy of the branches. It needs no branch of its own, but a branch can lose actions while it
 //! keeps its id.
 
+use std::rc::Rc;
+
 use glassraft_base::etcd_api::Request;
+use glassraft_explanation::stop::Stop;
 use glassraft_run::{BranchId, Branches, Replay, Run, RunPosition, SavedBranches};
 use glassraft_share::Position;
-use glassraft_world::{Action, SystemKind};
+use glassraft_world::{Action, EventId, SystemKind};
 
 use crate::model::{CommandError, Notice, Undoable};
 
 use super::playback::{repeat, replay_target};
 use super::state::Session;
-use super::undo_stack::{Begun, Checkpoint, States};
+use super::undo_stack::{Begun, Checkpoint, Ending, States};
 use super::work::Work;
 
 impl Session {
@@ -80,6 +83,12 @@ impl Session {
             let named = last.filter(|_| is_new).map(|it| Undoable::of(&it.action));
             let kind = begun.kind.or(named).unwrap_or(Undoable::Other);
             self.undo.earlier.push(kind, begun.before);
+            let replaced = self.undo.later.pop(self.lesson_pause());
+            self.undo.other = self
+                .undo
+                .undone
+                .take()
+                .zip(replaced.map(|(_, state)| state));
             self.undo.later = States::default();
         } else if self.console.waiting_entry().is_none() {
             self.undo.begun = None;
@@ -122,6 +131,7 @@ impl Session {
         let Some((kind, state)) = remembered.or_else(|| self.before_last_recorded()) else {
             return Ok(());
         };
+        (self.undo.undone, self.undo.other) = (self.ending(), None);
         self.undo.later.push(kind, self.checkpoint());
         self.return_to(state)
     }
@@ -131,8 +141,36 @@ impl Session {
         let Some((kind, state)) = self.undo.later.pop(self.lesson_pause()) else {
             return Ok(());
         };
+        self.undo.undone = None;
         self.undo.earlier.push(kind, self.checkpoint());
         self.return_to(state)
+    }
+
+    /// Exchanges the run with the one that its last action has replaced after an *Undo*.
+    pub(super) fn swap_endings(&mut self) -> Result<(), CommandError> {
+        let Some((_, state)) = self.undo.other.take() else {
+            return Ok(());
+        };
+        self.undo.other = self.ending().map(|own| (own, self.checkpoint()));
+        self.return_to(state)
+    }
+
+    /// The ending to compare with, unless it belongs to another pause of a lesson.
+    pub(super) fn other_ending(&self) -> Option<Ending> {
+        let (ending, state) = self.undo.other.as_ref()?;
+        (state.pause == self.lesson_pause() && self.scripted().is_none() && self.seen_by.is_none())
+            .then(|| ending.clone())
+    }
+
+    fn ending(&mut self) -> Option<Ending> {
+        let (_, receipt) = self
+            .run()
+            .action(self.run().action_count().checked_sub(1)?)?;
+        let action = Rc::new(Stop::around(self.run(), EventId(receipt.events.start))?);
+        Some(Ending {
+            action,
+            outcome: self.holding_outcome(),
+        })
     }
 
     fn return_to(&mut self, state: Checkpoint) -> Result<(), CommandError> {

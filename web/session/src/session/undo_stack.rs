@@ -4,7 +4,10 @@
 //! action has started.
 
 use std::ops::Range;
+use std::rc::Rc;
 
+use glassraft_explanation::outcome::Outcome;
+use glassraft_explanation::stop::Stop;
 use glassraft_lessons::questions::Arrangement;
 use glassraft_run::{BranchId, SavedBranches};
 use glassraft_share::Position;
@@ -76,8 +79,19 @@ impl States {
     }
 }
 
+/// An action, and what had come of it when the user took it back.
+#[derive(Clone, Debug)]
+pub struct Ending {
+    pub(super) action: Rc<Stop>,
+    pub(super) outcome: Option<Rc<Outcome>>,
+}
+
 #[derive(Default)]
 pub(super) struct UndoStack {
+    /// What the last *Undo* has taken back.
+    pub(super) undone: Option<Ending>,
+    /// That ending with its state, once another action has taken its place. The action after that drops it.
+    pub(super) other: Option<(Ending, Checkpoint)>,
     pub(super) earlier: States,
     pub(super) later: States,
     pub(super) begun: Option<Begun>,

@@ -38,6 +38,7 @@ use super::open_trace::OpenTrace;
 use super::replies::ClientReply;
 use super::task_progress::TaskView;
 use super::timeline::TimelineWindow;
+use super::undo_stack::Ending;
 use super::wait::WaitStatus;
 
 /// Everything that the page shows.
@@ -125,10 +126,8 @@ pub struct ThrottledView {
     pub situation: Rc<Situation>,
     /// The step of the present stop, or else the latest one in which a node of the raft crate changed or decided something.
     pub step: Option<Rc<RaftStep>>,
-    /// The sentence above the view.
+    /// The narrator's latest sentence.
     pub caption: Option<Rc<Caption>>,
-    /// The sentence for screen readers.
-    pub announcement: Option<Rc<Caption>>,
     pub timeline: Rc<TimelineWindow>,
     /// The number of events in the active branch, shown or not.
     pub recorded: u64,
@@ -147,6 +146,8 @@ pub struct ThrottledView {
     pub forecast: Option<Rc<Forecast>>,
     pub undoable: Option<Undoable>,
     pub redoable: Option<Undoable>,
+    /// What the last action has replaced after an *Undo*.
+    pub other_ending: Option<Ending>,
     /// The promises, each with its first violation.
     pub promises: Vec<(Promise, Option<Violation>)>,
     /// The promises whose checks have reached a limit in this run.

@@ -68,7 +68,7 @@ impl Session {
                 whole.wait_status
             },
             caption: None,
-            announcement: None,
+
             insight: Rc::default(),
             running_question: None,
             futures: Vec::new(),

@@ -1,13 +1,13 @@
-//! A story, in which each line leads to its moment, and the way to the other recent ones.
+//! A story, with one line for each phase, whose parts lead to their moments, and the way to the other recent ones.
 
 use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_explanation::stop::stop_of;
-use glassraft_explanation::story::{Line, Story, Topic};
+use glassraft_explanation::story::{Line, OutlineItem, Story, Topic};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{outcomes, write_story};
 use crate::ui::widgets::{phrase_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
@@ -28,7 +28,12 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             writes_need_keys(&view.throttled.frame),
         )
     });
-    let outcome = use_view(View::outcome_caption);
+    let (outcome, stage) = use_view(|view| {
+        (
+            view.outcome_in_full(),
+            view.phase().map(|phase| phase.stage),
+        )
+    });
     // The user's choice holds until the run turns to another story.
     let (choice, told) = (
         use_state_eq(|| None),
@@ -71,13 +76,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             show_present(list);
         },
     );
-    let Some(Story {
-        topic,
-        lines,
-        ahead,
-        ..
-    }) = shown
-    else {
+    let Some(whole @ Story { topic, .. }) = shown else {
         return html! {
             <div class="story">
                 if let Some(line) = last_line {
@@ -100,16 +99,33 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             ));
         };
         html! {
-            <li aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
-                data-step={format!("{:?}", line.story_event)}>
-                <button type="button" {onclick}>{ text(words::write_story::line(system, topic, line), topic) }</button>
-            </li>
+            <button type="button" aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
+                data-step={format!("{:?}", line.story_event)} {onclick}>
+                { text(words::write_story::line(system, topic, line), topic) }
+            </button>
         }
     };
-    let future = ahead.iter().filter(|_| ending.is_none()).map(|step| html! {
-        <li class="ahead" data-step={format!("{step:?}")}>
-            <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }
-        </li>
+    let mut outline = whole.outline();
+    if ending.is_some() {
+        outline.retain_mut(|item| {
+            item.ahead.clear();
+            !item.lines.is_empty()
+        });
+    }
+    let present = outline
+        .iter()
+        .rposition(|item| Some(item.stage) == stage && ending.is_none())
+        .or_else(|| {
+            outline
+                .iter()
+                .position(|item| latest.is_some_and(|line| item.lines.contains(&line)))
+        });
+    let phases = outline.iter().enumerate().map(|(place, item)| {
+        phase_line(
+            item,
+            Some(place) == present,
+            item.lines.iter().copied().map(past).collect(),
+        )
     });
     html! {
         <div class="story" data-testid="story-so-far">
@@ -117,10 +133,25 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             if let Topic::Write(_, Some(command)) = topic {
                 <code class="kubectl">{ words_html(command) }</code>
             }
-            <ol ref={list}><>{ for lines.iter().map(past) }</><>{ for future }</>{ last_line }</ol>
+            <ol ref={list}><>{ for phases }</>{ last_line }</ol>
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
             { others }
         </div>
+    }
+}
+
+/// The name of a phase, what has happened in it, and what it still lacks.
+fn phase_line(item: &OutlineItem<'_>, is_present: bool, past: Html) -> Html {
+    let future = item.ahead.iter().map(|step| html! {
+        <span class="ahead" data-step={format!("{step:?}")}>
+            <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }
+        </span>
+    });
+    html! {
+        <li class={classes!("phase", is_present.then_some("present"), (!item.ahead.is_empty()).then_some("open"))}
+            data-stage={format!("{:?}", item.stage)}>
+            <b>{ words::phases::title(item.stage) }</b><div>{ past }<>{ for future }</></div>
+        </li>
     }
 }
 

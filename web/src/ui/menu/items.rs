@@ -23,6 +23,8 @@ pub(crate) enum MenuChoice {
     Ask(Prompt),
     /// Put this node into the client's form.
     Request(NodeId),
+    /// Remove this member from etcd, which takes a client's request.
+    Remove(NodeId),
     /// Show only what this node knows.
     SeeAs(NodeId),
 }
@@ -86,6 +88,19 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
         }
     }
     let mut items = rows.items;
+    if view.seen_by().is_some() {
+        // The other items would tell who leads, and which links are cut.
+        items.retain(|item| {
+            matches!(
+                item.action,
+                MenuAction::Crash
+                    | MenuAction::Restart
+                    | MenuAction::Pause
+                    | MenuAction::Resume
+                    | MenuAction::Campaign
+            )
+        });
+    }
     items.retain(|item| item.action.works_in(view.setup.system_kind()));
     items.retain(
         |item| !matches!(&item.choice, MenuChoice::Act(actions) if !is_allowed(view, actions)),
@@ -191,7 +206,17 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
     client_rows(rows, frame, node);
     if of.has_paper_raft() {
         paper_rows(rows, frame, of);
+    } else if frame.leader().is_some_and(|leader| {
+        let members = &leader.configuration;
+        members.voters != [node] && (members.is_voter(node) || members.learners.contains(&node))
+    }) {
+        rows.row(MenuAction::Member(false), MenuChoice::Remove(node));
     }
+    network_rows(rows, frame, node);
+    machine_rows(rows, of, setup);
+}
+
+fn network_rows(rows: &mut Rows, frame: &Frame, node: NodeId) {
     rows.group();
     let groups = Sides::of(frame).groups;
     let hosts = groups
@@ -209,13 +234,21 @@ fn node_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame, setup: &Setup) {
             rows.act(action, actions);
         }
     }
+    let receivers = frame
+        .nodes
+        .iter()
+        .map(|other| other.node)
+        .filter(|to| *to != node && !is_cut(frame, node, *to));
+    let cuts = Vec::from_iter(receivers.map(|to| link(node, to, LinkChange::Cut(true))));
+    if !cuts.is_empty() {
+        rows.act(MenuAction::CutOutgoing, cuts);
+    }
     if frame.nodes.len() > 1 {
         rows.row(
             MenuAction::Links,
             MenuChoice::Open(MenuTarget::LinksOf(node)),
         );
     }
-    machine_rows(rows, of, setup);
 }
 
 /// Snapshots and membership changes.

@@ -7,6 +7,7 @@ mod place;
 pub(crate) use items::{companions, is_allowed};
 pub(crate) use message::{message_card, sent_message};
 
+use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
@@ -83,6 +84,12 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
                 on_change.emit(None);
                 open_form(&store, node, None);
             }
+            MenuChoice::Remove(node) => {
+                on_change.emit(None);
+                store.send(SessionCommand::Arrange(Arrangement::Members(
+                    MembershipChange::Remove(node),
+                )));
+            }
             MenuChoice::SeeAs(node) => {
                 on_change.emit(None);
                 store.send(SessionCommand::SeeAs(Some(node)));
@@ -103,7 +110,10 @@ pub(crate) fn Menu(props: &MenuProps) -> Html {
             let (choose, chosen) = (choose.clone(), choice.clone());
             Callback::from(move |event: MouseEvent| {
                 choose.emit(chosen.clone());
-                if matches!(chosen, MenuChoice::Act(_) | MenuChoice::SeeAs(_)) {
+                if matches!(
+                    chosen,
+                    MenuChoice::Act(_) | MenuChoice::Remove(_) | MenuChoice::SeeAs(_)
+                ) {
                     release_focus(&event);
                 }
             })

@@ -18,7 +18,10 @@ pub(crate) fn ThinTimeline() -> Html {
     let place = use_node_ref();
     let size = use_size(&place);
     let past = use_view(|view| Rc::clone(&view.throttled.timeline));
-    let (_, start, end) = use_times();
+    let (now, start, end) = use_times();
+    // What a question has recorded ahead would give its answer away.
+    let is_asking = use_view(|view| view.throttled.running_question.is_some());
+    let drawn_end = if is_asking { now } else { end };
     let scene = use_view(|view| view.throttled.lesson.clone());
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
     let naming = scene.is_none().then_some(Naming {
@@ -46,7 +49,7 @@ pub(crate) fn ThinTimeline() -> Html {
             <svg width={px(size.width)} height={px(size.height)}>
                 <g transform={format!("translate({side:.1} 0)")}>
                     <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
-                    { ribbon(&past, end, (y, bar), naming, &x) }
+                    { ribbon(&past, drawn_end, (y, bar), naming, &x) }
                     { for scene.map(|scene| moments(&scene, scale, x)) }
                 </g>
             </svg>

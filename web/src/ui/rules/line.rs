@@ -1,5 +1,6 @@
 //! The deciding rule in one line, wherever the panel has no room.
 
+use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::stop::{Highlight, Verdict};
 use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
@@ -31,7 +32,23 @@ impl DecidingRule {
     /// `None` while a question is open, and in views that have no line for it.
     pub(crate) fn of(view: &View) -> Option<Self> {
         let insight = &view.throttled.insight;
-        let is_present = present_step(view).is_some() || insight.stop.is_some();
+        // What survives a crash would jar below a caption about what the crash has lost.
+        let has_lost = insight.subject.as_ref().is_some_and(|stop| {
+            matches!(
+                stop.highlights[0],
+                Highlight::Narrated(
+                    Sentence::Crashed {
+                        lost_entries: 1..,
+                        ..
+                    },
+                    _
+                )
+            )
+        });
+        let is_present = !has_lost
+            && (present_step(view).is_some()
+                || insight.stop.is_some()
+                || insight.phase.is_some() && view.picture == Picture::Logs);
         let reasoning = (has_rule_line(view) && is_present).then(|| reasoning(view, insight))??;
         let check = reasoning.check(reasoning.deciding?)?;
         // The short text of the rule about terms does not mention the majority, which is the point of this stop.
@@ -89,7 +106,7 @@ pub(crate) fn RuleLine() -> Html {
         let has_room = has_rule_line(view) && !is_question_open(view);
         let step = present_step(view).filter(|_| has_room).cloned().map(PtrEq);
         let stop = (!view.playing).then(|| PtrEq(view.throttled.insight.clone()));
-        (has_room, step, stop, view.language)
+        (has_room, step, stop, view.phase().cloned(), view.language)
     });
     let has_room = inputs.0;
     let remembered = use_memo(inputs, |_| DecidingRule::of(&store.view()));

@@ -31,7 +31,11 @@ impl<'a> Explained<'a> {
         let shows_steps = view.picture == Picture::Logs
             || view.seen_by().is_some()
             || view.throttled.lesson.is_some();
-        if insight.stop.is_none() && insight.outcome.is_none() && shows_steps {
+        if insight.stop.is_none()
+            && insight.outcome.is_none()
+            && insight.phase.is_none()
+            && shows_steps
+        {
             return latest();
         }
         insight
@@ -83,7 +87,7 @@ pub(super) fn present_step(view: &View) -> Option<&Rc<RaftStep>> {
     let step = throttled
         .step
         .as_ref()
-        .filter(|_| view.outcome().is_none())?;
+        .filter(|_| view.outcome().is_none() && view.phase().is_none())?;
     let caption = throttled.caption.as_deref();
     let has_just_ended = step.events.end == throttled.frame.events && step.at == throttled.now;
     let is_overtaken = caption.is_some_and(|caption| {

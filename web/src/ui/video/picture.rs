@@ -69,7 +69,7 @@ pub(super) fn video_size(width: u16) -> (u16, u16) {
 
 impl Picture {
     pub(super) async fn draw(studio: &Studio, shot: &Shot, look: Look) -> Result<Self, JsValue> {
-        let store = studio.show(shot).map_err(|error| {
+        let store = studio.show(shot, look != Look::Paper).map_err(|error| {
             let notice = dated::notice(&Notice::CommandFailed(error));
             JsValue::from(notice.text())
         })?;

@@ -1,5 +1,6 @@
 //! The sentence above the view.
 
+use glassraft_explanation::story::Rank;
 use yew::prelude::*;
 
 use crate::browser::{set_style, shrink_to_fit, use_size};
@@ -7,7 +8,7 @@ use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, use_store, use_view};
 use crate::texts;
 use crate::ui::caption::{current_caption, step_heading, step_text};
-use crate::ui::widgets::phrase_html;
+use crate::ui::widgets::{caption_html, phrase_html};
 use crate::words::{self, Phrase};
 
 use super::cluster::is_mesh;
@@ -36,18 +37,17 @@ pub(super) struct CaptionBarProps {
 pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let events = use_view(|view| view.throttled.frame.events);
     let announcement = use_view(|view| {
-        // On the way to an outcome, there are few enough captions to read out all of them.
-        if view.seen_by().is_some() || view.can_skip() || view.outcome().is_some() {
-            return view.narration(view.stop_caption());
-        }
-        view.stop_caption().or_else(|| {
-            let caption = view.throttled.announcement.as_ref()?;
-            Some(words::sentence(
-                view.voice,
-                view.setup.system_kind(),
-                &caption.sentence,
-            ))
-        })
+        // Only the story is read out while the run plays, because a screen reader could not keep up with more.
+        let is_story = view.outcome().is_some()
+            || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
+        (is_story || !view.playing || view.seen_by().is_some())
+            .then(|| view.narration(view.stop_caption()))?
+    });
+    let leader = use_view(|view| {
+        view.frame
+            .leader()
+            .map(|own| own.node)
+            .filter(|_| view.seen_by().is_none())
     });
     let (told, store) = (use_view(current_caption), use_store());
     let heading = use_view(|view| {
@@ -101,7 +101,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
                 <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
             <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>
-                { for sentence.as_ref().map(phrase_html) }
+                { for sentence.as_ref().map(|words| caption_html(words, leader)) }
             </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />

@@ -190,7 +190,9 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
         0 => {
             let mut replies = view.replies.iter().rev();
             let reply = replies.find(|reply| reply.node == node && reply.workload == workload);
-            let Some(reply) = reply else {
+            let Some(reply) =
+                reply.filter(|own| workload || !own.ok || !has_acted_since_answer(view))
+            else {
                 let stream = view.frame.stream_use(node).filter(|_| !workload)?;
                 return Some((ClientStatus::Streams(stream), None));
             };
@@ -207,6 +209,13 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
     }
 }
 
+/// Whether the user has done something else since the last read or write. A lesson may still want to point at the answer.
+fn has_acted_since_answer(view: &View) -> bool {
+    let is_free =
+        view.has_outcomes() && view.throttled.lesson.is_none() && view.throttled.cluster.is_none();
+    is_free && !view.frame.exchanges().is_empty() && view.frame.current_exchange().is_none()
+}
+
 /// The status of the newest client program at a node.
 fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
     let mut programs = view.frame.programs.values().rev();
@@ -214,8 +223,11 @@ fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
     let outcome = program.printed.as_ref().and_then(|output| output.outcome);
     Some(match outcome {
         _ if program.is_paused => ClientStatus::Paused,
-        // Above a node that has since crashed, an old OK would seem to be about the present.
+        // Above a node that has since crashed, or after another action, an old OK would seem to be about the present.
         Some(Outcome::Done) if view.frame.node(node)?.role().is_none() => return None,
+        Some(Outcome::Done) if has_acted_since_answer(view) => {
+            return None;
+        }
         Some(Outcome::Done) => ClientStatus::Answered,
         Some(Outcome::Refused) => ClientStatus::Failed,
         Some(Outcome::Unknown) => ClientStatus::GaveUp,

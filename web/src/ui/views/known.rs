@@ -15,10 +15,14 @@ use crate::model::DisplayState;
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, Voice, knowledge};
 use crate::ui::entries::{key_lengths, keyed_value};
+use crate::ui::menu::OpenMenu;
 use crate::ui::widgets::px;
 use crate::words;
 
 use super::display::{DisplayKind, least_font};
+use super::geometry::Point;
+use super::known_arrivals::arrivals;
+use super::node_controls::{NodeControls, UPPER_RIGHT, dots};
 use super::shapes::node_shape;
 use super::text_width::{letters, text_em};
 use super::timer::{arc, passed};
@@ -36,6 +40,8 @@ const MAX_ROWS: u64 = 8;
 pub(super) struct KnownPictureProps {
     pub(super) size: Size,
     pub(super) kind: DisplayKind,
+    #[prop_or_default]
+    pub(super) open_menu: Callback<OpenMenu>,
 }
 
 /// What is drawn, and the measures of the picture.
@@ -85,10 +91,24 @@ pub(super) fn KnownPicture(props: &KnownPictureProps) -> Html {
             .partition_point(|peer| peer.node < known.own.node),
     );
     let gap = 0.07 * other;
-    let peers = known.peers.iter().enumerate().map(|(place, peer)| {
-        let x = left + place as f64 * other + if place < before { 0.0 } else { own };
-        sheet.peer(&store, peer, x + other / 2.0, other - gap)
-    });
+    let middle = left + before as f64 * other + own / 2.0;
+    let placed = Vec::from_iter(known.peers.iter().enumerate().map(|(place, peer)| {
+        (
+            peer,
+            left + (place as f64 + 0.5) * other + if place < before { 0.0 } else { own },
+        )
+    }));
+    let peers = placed
+        .iter()
+        .map(|(peer, x)| sheet.peer(&store, peer, *x, other - gap));
+    let top = |node, x| Point::new(x, sheet.height_of(node) - sheet.radius);
+    let senders = Vec::from_iter(placed.iter().map(|(peer, x)| (*peer, top(peer.node, *x))));
+    let controls = NodeControls::new(
+        &store,
+        known.own.node,
+        (middle + sheet.radius, sheet.level),
+        &props.open_menu,
+    );
     let indexes = sheet.indexes.clone().map(|index| {
         line(
             "remark",
@@ -118,8 +138,9 @@ pub(super) fn KnownPicture(props: &KnownPictureProps) -> Html {
         <svg class="known" width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
             role="group" aria-label={knowledge::noticed(known.own.node).text()}>
             <g class="index" aria-hidden="true">{ for indexes }<g transform="rotate(-90)">{ for headings }</g></g>
-            <g transform={format!("translate({:.1} 0)", left + before as f64 * other + own / 2.0)}>{ sheet.own(own - gap, timer) }</g>
+            <g transform={format!("translate({middle:.1} 0)")}>{ sheet.own(own - gap, timer, controls) }</g>
             <g>{ for peers }</g>
+            { arrivals(&senders, top(known.own.node, middle), sheet.radius, sheet.least.max(0.85 * font)) }
         </svg>
     }
 }
@@ -139,7 +160,7 @@ impl<'a> Sheet<'a> {
         };
         // The button that shows everything again stands above the nodes.
         let level = (1.6 * font).max(26.0) + 2.0 * radius;
-        let (log, bottom) = (level + 1.3 * radius + 1.6 * font, size.height - 0.3 * font);
+        let (log, bottom) = (level + 1.3 * radius + 2.6 * font, size.height - 0.3 * font);
         let catalog = (bottom - keys as f64 * ROW_EM * font).max(log + ROW_EM * font);
         let rows = (2..=MAX_ROWS)
             .take_while(|count| log + (*count as f64 * ROW_EM + 0.3) * font <= catalog)
@@ -168,14 +189,19 @@ impl<'a> Sheet<'a> {
         self.log + ((index - self.indexes.start()) as f64 + 0.5) * ROW_EM * self.font
     }
 
-    /// A column with its node, which stands raised if it is believed to lead.
-    fn column(&self, node: NodeId, width: f64, shape: Html) -> Html {
-        let y = self.level
+    /// The height of a node's middle. It stands raised if it is believed to lead.
+    fn height_of(&self, node: NodeId) -> f64 {
+        self.level
             - if self.known.own.leader == Some(node) {
                 0.55 * self.radius
             } else {
                 0.0
-            };
+            }
+    }
+
+    /// A column with its node.
+    fn column(&self, node: NodeId, width: f64, shape: Html) -> Html {
+        let y = self.height_of(node);
         html! {
             <>
                 { rounded("ground", width, y, self.bottom - y) }
@@ -192,6 +218,7 @@ impl<'a> Sheet<'a> {
         let key_chars = key_lengths(&self.alone).last().copied().unwrap_or(0);
         let chips = self.indexes.clone().filter(|index| *index <= last).filter_map(|index| own.entry(index)).map(|entry| {
             let (y, text) = (self.row(entry.index()), keyed_value(entry, key_chars, letters(width, font).min(10)));
+            let text = if width > 7.0 * font { format!("{}  {text}", words::views::short_term(entry.term())) } else { text };
             let part = |class| rounded(class, width - 0.3 * font, y - 0.7 * font, 1.4 * font);
             html! {
                 <g class={classes!("chip", format!("term-{}", entry.term() % 8), (entry.index() > own.commit).then_some("uncommitted"))}>
@@ -205,13 +232,32 @@ impl<'a> Sheet<'a> {
         chips.collect()
     }
 
-    fn own(&self, width: f64, timer: Option<f64>) -> Html {
+    fn own(&self, width: f64, timer: Option<f64>, controls: NodeControls) -> Html {
         let (own, font, state) = (
             &self.known.own,
             self.font,
             DisplayState::of(&self.known.own),
         );
-        let shape = html! { <>{ for timer.map(|part| arc(1.22 * self.radius, part)) }{ node_shape(state, self.radius) }</> };
+        let NodeControls {
+            onclick,
+            onkeydown,
+            oncontextmenu,
+            onmore,
+        } = controls;
+        let label = texts::series(
+            [own.node.to_string()]
+                .into_iter()
+                .chain(words::views::click_hint(state).map(str::to_owned)),
+        );
+        let shape = html! {
+            <g class="own-node ring" tabindex="0" role="button" aria-label={label.text()} {onclick} {onkeydown} {oncontextmenu}>
+                <g stroke-width={px(0.2 * self.radius)}>{ for timer.map(|part| arc(1.14 * self.radius, part)) }</g>
+                { node_shape(state, self.radius) }{ dots(own.node, self.radius, UPPER_RIGHT, onmore) }
+            </g>
+        };
+        let vote = own
+            .vote
+            .map(|candidate| texts::status::voted_for(candidate).text());
         let facts = [
             words::views::role(Voice::Technical, SystemKind::Raft, state).to_owned(),
             words::views::term(Voice::Technical, SystemKind::Raft, own.term),
@@ -239,7 +285,8 @@ impl<'a> Sheet<'a> {
         html! {
             <g class="witness" data-testid="witness">
                 { self.column(own.node, width, shape) }
-                { line("remark", &texts::series(facts).text(), (0.0, self.log - 0.8 * font), font, width - 4.0) }
+                { line("remark", &texts::series(facts).text(), (0.0, self.log - 1.9 * font), font, width - 4.0) }
+                { for vote.map(|text| line("remark", &text, (0.0, self.log - 0.7 * font), font, width - 4.0)) }
                 <g role="group" aria-label={texts::views::log()}>{ self.entries(own.last_index(), width) }</g>
                 <g role="group" aria-label={texts::views::catalog()}>{ rounded("shelf", width, self.catalog, height) }{ for pairs }</g>
             </g>

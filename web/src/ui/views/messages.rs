@@ -53,6 +53,12 @@ pub(super) struct MovingMessage {
 }
 
 impl MovingMessage {
+    /// The opacity of a message that will not arrive, which fades on its way.
+    pub(super) fn fading(&self) -> Option<String> {
+        (self.flag == Some(MessageFlag::Doomed))
+            .then(|| format!("{:.1}", 1.0 - self.fraction().powi(2)))
+    }
+
     /// How far it has come, from 0 to 1.
     pub(super) fn fraction(&self) -> f64 {
         f64::from(self.part) / 4_096.0
@@ -74,11 +80,11 @@ fn shows_heartbeats(view: &View) -> bool {
     flights.all(|flight| view.frame.news(&flight.packet).is_none())
 }
 
-/// The messages to draw. `is_counted` tells the losses that the picture shows as a number instead.
+/// The messages to draw. `is_obvious` tells the losses that need no cross.
 pub(super) fn moving(
     view: &View,
     shows_all: bool,
-    is_counted: impl Fn(&LostMessage) -> bool,
+    is_obvious: impl Fn(&LostMessage) -> bool,
 ) -> Vec<MovingMessage> {
     let heartbeats = shows_all || shows_heartbeats(view);
     let flights = view
@@ -102,9 +108,10 @@ pub(super) fn moving(
             shows_all || is_notable(message.news, message.flag) || heartbeats && is_heartbeat
         });
     let shown = current_losses(view).filter(|loss| {
-        let is_routine = view.setup.system_kind().is_heartbeat(&loss.packet)
+        let is_routine = loss.reason == LossReason::ReceiverDown
+            || view.setup.system_kind().is_heartbeat(&loss.packet)
             || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
-        (shows_all || !is_routine) && !is_counted(loss)
+        (shows_all || !is_routine) && !is_obvious(loss)
     });
     // One cross on a way says all there is to say.
     let mut ways = BTreeSet::new();

@@ -12,6 +12,7 @@ mod display;
 mod figure;
 mod geometry;
 mod known;
+mod known_arrivals;
 mod logs;
 mod messages;
 mod named;
@@ -165,7 +166,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                 } else if let Some(figure) = voted.filter(|_| is_drawn) {
                     { figure.draw(size) }
                 } else if let Some(node) = seen_by.filter(|_| is_drawn) {
-                    <KnownPicture {size} {kind} />
+                    <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
                     <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
                         { texts::knowledge::reveal(node).text() }<span aria-hidden="true">{ " ✕" }</span>
                     </button>

@@ -75,7 +75,7 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
     };
     view.page == PageView::Presenting && !is_at_pause && {
         let sentence = view
-            .outcome_caption()
+            .story_caption()
             .or_else(|| rules::rule_caption(view))
             .or_else(narrated);
         sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))

@@ -1,18 +1,16 @@
-//! The Logs view has a sentence for every step of a node, and several of them can come within a fraction of a second.
+//! One node's view and a student's program have no phases, and several of their sentences can come within a fraction of a second.
 
-use glassraft_lessons::scene::Picture;
 use yew::prelude::*;
 
 use crate::browser;
 use crate::session::{View, reading_ms, use_view};
 use crate::words::Phrase;
 
-/// Keeps each sentence for its reading time while the Logs view or one node's view plays. The session does so for the narrator's sentences.
+/// Keeps each such sentence for its reading time while the run plays.
 #[hook]
 pub(super) fn use_readable(newest: Option<Phrase>) -> Option<Phrase> {
-    let is_paced = use_view(|view| {
-        view.playing && (view.picture == Picture::Logs || view.seen_by().is_some())
-    });
+    let is_paced =
+        use_view(|view| view.playing && view.phase().is_none() && view.outcome().is_none());
     let speed = use_view(|view| view.speed);
     let held = use_mut_ref(|| (None::<Phrase>, 0.0));
     let (mut shown, mut until_ms) = held.take();

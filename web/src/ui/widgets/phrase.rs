@@ -1,5 +1,6 @@
 //! Phrases as HTML.
 
+use glassraft_base::NodeId;
 use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
@@ -8,9 +9,17 @@ use crate::words::{Phrase, Piece};
 
 /// Renders a phrase, with marks for names and code.
 pub(crate) fn phrase_html(phrase: &Phrase) -> Html {
+    caption_html(phrase, None)
+}
+
+/// Renders a phrase in which the name of the leader is gold, like its crown.
+pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>) -> Html {
     let pieces = phrase.0.iter().map(|piece| match piece {
         Piece::Text(text) => html! { <>{ text }</> },
-        Piece::Node(node) => html! { <b class="node-name">{ node.to_string() }</b> },
+        Piece::Node(node) => {
+            let class = classes!("node-name", (leader == Some(*node)).then_some("leads"));
+            html! { <b {class}>{ node.to_string() }</b> }
+        }
         Piece::Code(text) => html! { <code>{ text }</code> },
         Piece::Strong(text) => html! { <b>{ text }</b> },
         Piece::Scene(term, name) => lesson_link(term, name),

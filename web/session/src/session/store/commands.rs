@@ -170,6 +170,7 @@ impl Store {
             SessionCommand::Futures(wanted) => futures(&mut session(), wanted, view)?,
             SessionCommand::Undo => session().undo()?,
             SessionCommand::Redo => session().redo()?,
+            SessionCommand::SwapEndings => session().swap_endings()?,
 
             SessionCommand::SubmitLine(node, line) => session().submit(node, line)?,
             SessionCommand::RunLine(node, line) => {
@@ -225,6 +226,8 @@ fn skip(session: &mut Session, view: &mut View) {
         // A live cluster cannot be hurried.
         (view.playing, view.steps_through) =
             (session.follows() && session.playback.is_live(), true);
+    } else if view.throttled.actions == 0 {
+        session.skip_to_outcome();
     }
 }
 

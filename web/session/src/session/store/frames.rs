@@ -11,7 +11,7 @@ use crate::model::{Notice, Speed};
 use super::{Store, THROTTLE_MS};
 
 /// The maximum real time that the run advances for one frame, in ms, however late the frame is.
-const MAX_PASSED_MS: f64 = 100.0;
+const MAX_PASSED_MS: f64 = 250.0;
 
 /// How long the core may work in a frame, in ms. The rest of the 16 ms is for drawing.
 const BUDGET_MS: f64 = 6.0;

@@ -48,7 +48,6 @@ use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
-use super::captions::reading_ms;
 use super::class::ClassState;
 use super::command::SessionCommand;
 use super::exam::ExamState;
@@ -133,7 +132,7 @@ impl Store {
         let autosave = Autosave::new(storage);
         let key = initial.id.as_ref().and(key_in_history());
         autosave.start_session(initial.id);
-        session.follow_outcome(initial.playing);
+        session.tell(initial.playing.then(|| initial.speed.unwrap_or_default()));
         let mut view = View {
             page: PageView::split(&browser::fragment()).1,
             drawer: initial::first_drawer(&session),
@@ -244,9 +243,7 @@ impl Store {
         progress::record_advances(advances, &session.coursework, view);
         let has_arrived = session.playback.wait_mut().take_pause_request();
         view.playing &= !has_arrived;
-        if !view.playing && !session.needs_time() {
-            session.playback.pause();
-        }
+
         has_advanced || has_arrived
     }
 
@@ -396,7 +393,6 @@ fn first_view(session: &Session) -> View {
 /// Updates what the view shows of the session.
 fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
     session.finish_undo_step();
-    session.follow_outcome(view.playing);
     session.coursework.follow_language();
     if let Some(notice) = session.notice.take() {
         view.notice = Some(Rc::new(notice));
@@ -406,6 +402,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         view.setup = Rc::new(session.setup().clone());
     }
     update_picture(view, session);
+    let has_new_caption = update_caption(view, session);
     view.live = session.playback.is_live();
     view.busy = session.is_busy();
     view.now = session.playback.now();
@@ -417,7 +414,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         view.entries = Rc::new(session.entries().cloned().collect());
     }
     view.input_reader = session.console.entry_reading_input();
-    if renew_throttled || session.seen_by != view.seen_by() {
+    if renew_throttled || has_new_caption || session.seen_by != view.seen_by() {
         let files = session
             .files()
             .iter()
@@ -425,14 +422,28 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         view.files = Rc::new(files.collect());
         let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
         view.throttled = Rc::new(throttled);
-        if view.playing
-            && let Some(caption) = view.narration(view.stop_caption())
-        {
-            session
-                .playback
-                .set_reading_ms(reading_ms(&caption, view.speed));
-        }
     }
+}
+
+/// Returns whether another phase or outcome is told than the view has, which has to appear together with its picture.
+fn update_caption(view: &View, session: &mut Session) -> bool {
+    // A command can let time pass while the run is paused.
+    let has_begun =
+        session.playback.now() != view.now || session.playback.picture().told.phase.is_some();
+    let is_moving = view.playing || session.needs_time() && has_begun;
+    session.voice = view.voice;
+    session.tell(is_moving.then_some(view.speed));
+    if session.stepping.is_gliding() || view.report().is_some() {
+        return false;
+    }
+    if session.playback.picture().told.phase.is_none() && session.playback.present_event().is_none()
+    {
+        session.playback.notice_quiet(view.setup.system_kind());
+    }
+    let (told, known) = (&session.playback.picture().told, &view.throttled.insight);
+    session.seen_by.is_none()
+        && (told.phase.as_ref().map(Rc::as_ptr) != known.phase.as_ref().map(Rc::as_ptr)
+            || told.outcome != known.outcome)
 }
 
 fn update_picture(view: &mut View, session: &mut Session) {

@@ -80,14 +80,19 @@ impl Store {
         });
     }
 
-    /// Plays one animation frame of this length at the default speed.
+    /// Plays one animation frame of this length.
     pub fn play_still(&self, passed_ms: f64) {
         Rc::make_mut(&mut self.0.view.borrow_mut()).playing = true;
-        self.show(|_| Ok(()));
-        self.show(|session| session.advance(passed_ms, Some(Speed::default()), f64::INFINITY));
+        let speed = Some(self.view().speed);
+        self.show(|session| session.advance(passed_ms, speed, f64::INFINITY));
     }
 
-    /// Pauses after that.
+    /// Sets the speed at which it plays.
+    pub fn set_still_speed(&self, speed: Speed) {
+        self.adjust(|view| view.speed = speed);
+    }
+
+    /// Pauses after playing.
     pub fn pause_still(&self) {
         Rc::make_mut(&mut self.0.view.borrow_mut()).playing = false;
         self.show(|_| Ok(()));
@@ -173,9 +178,7 @@ impl Store {
         let mut view = (*self.view()).clone();
         let mut session = self.0.session.borrow_mut();
         go(&mut session).expect("the moment is still recorded");
-        if !view.playing {
-            session.playback.pause();
-        }
+
         update(&mut view, &mut session, true);
         *self.0.view.borrow_mut() = Rc::new(view);
     }

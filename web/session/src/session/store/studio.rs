@@ -7,7 +7,7 @@ use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_share::{Position, link};
 
 use crate::browser;
-use crate::model::{CommandError, PageView};
+use crate::model::{CommandError, PageView, Speed};
 use crate::session::lesson_view::LessonView;
 use crate::session::state::Session;
 use crate::session::video::{self, AHEAD_US, Shot, Video};
@@ -98,8 +98,9 @@ impl Studio {
         self.lesson.as_ref()?.query(Session::lesson_view)
     }
 
-    /// A store that shows a picture, until the next one is asked for.
-    pub fn show(&self, shot: &Shot) -> Result<Store, CommandError> {
+    /// A store that shows a picture, until the next one is asked for. A film is captioned by its phases, whereas a picture on
+    /// paper has the sentence about its exact moment.
+    pub fn show(&self, shot: &Shot, is_film: bool) -> Result<Store, CommandError> {
         let store = self.store(shot);
         let mut view = (*store.view()).clone();
         let session = &mut *store.0.session.borrow_mut();
@@ -110,6 +111,10 @@ impl Studio {
         session.playback.show_with_replies(run, shot.moment());
         // The lesson does not override a view that was chosen for all its pictures.
         view.picture_choice.forget_lesson();
+        // The phases pass over most writes of simulated clients, one of which may be the subject.
+        if is_film && shot.text.is_none() && session.playback.frame().workload.clients == 0 {
+            session.tell(Some(Speed::default()));
+        }
         update(&mut view, session, true);
         *store.0.view.borrow_mut() = Rc::new(view);
         Ok(store.clone())

@@ -5,6 +5,7 @@
 //! The views' own components render each moment off screen as SVG, so the same tests cover both.
 
 mod lesson;
+mod phases;
 mod sentences;
 mod shots;
 mod subjects;

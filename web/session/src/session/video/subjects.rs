@@ -9,6 +9,7 @@ use glassraft_world::{Action, EventId, SystemKind};
 use crate::model::{StepName, VideoSubject};
 use crate::session::pace::Pace;
 
+use super::phases::wait_for_captions;
 use super::sentences::{TimedSentence, last_told, told_between};
 use super::shots::{MAX_MOVING, Shot, Video, motion};
 
@@ -42,7 +43,11 @@ pub(in crate::session) fn of_run(run: &Run, shown: Position) -> Vec<Video> {
             shots.push(held(moment, Some(name)));
         }
         shots.last_mut()?.ms = END_MS;
-        Some(Video::new(subject, shots, MAX_MOVING / 2))
+        let mut made = Video::new(subject, shots, MAX_MOVING / 2);
+        if subject != VideoSubject::Recent {
+            wait_for_captions(run, &mut made.shots);
+        }
+        Some(made)
     };
     let of_write = write(run, shown).and_then(|(written, start, steps)| {
         Some(Video {

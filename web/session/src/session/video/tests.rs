@@ -67,7 +67,7 @@ fn a_write_goes_from_one_log_to_all_catalogs() {
             let (_, video) = video(SystemKind::Etcd, seed, &lines, VideoSubject::Write);
             assert_eq!(names(&video), expected, "seed {seed}, {last}");
             let ms = video.duration_ms();
-            assert!((7_000..13_000).contains(&ms), "seed {seed}: {ms} ms");
+            assert!((11_000..15_000).contains(&ms), "seed {seed}: {ms} ms");
         }
     }
 }

@@ -20,7 +20,7 @@ use super::content::{Content, NodeContent};
 use super::layout::Layout;
 use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
 use super::measures::inset;
-use super::replicas::is_unacknowledged;
+use super::status::compared_entries;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
@@ -35,25 +35,7 @@ pub(super) struct ColumnsProps {
 
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
-    let content = Rc::clone(&props.content);
-    let marked = use_view(move |view| {
-        // Under a workload, the marks would change too fast to be seen.
-        let nodes = view
-            .frame
-            .nodes
-            .iter()
-            .filter(|_| !view.playing || view.frame.workload.clients == 0);
-        let cells = nodes.flat_map(|node| {
-            content
-                .rows
-                .iter()
-                .map(move |row| (node, node.last_index().min(*row.indexes.end())))
-        });
-        let waiting = cells.filter(|(node, index)| is_unacknowledged(view, node, *index));
-        waiting
-            .map(|(node, index)| (node.node, index))
-            .collect::<Vec<_>>()
-    });
+    let compared = use_view(compared_entries);
     let pointed = use_state_eq(|| None::<Source>);
     let (point, leave) = (pointed.setter(), pointed.setter());
     let onpointerover = move |event: PointerEvent| {
@@ -65,7 +47,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     };
     let nodes = || props.content.nodes.iter();
     let shared = Shared {
-        unacknowledged: marked,
+        compared,
         pointed: *pointed,
         longest: nodes()
             .flat_map(|node| node.cells.iter().flatten())
@@ -84,8 +66,8 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
 
 /// What the columns have in common.
 struct Shared {
-    /// The entries that are stored but not yet acknowledged.
-    unacknowledged: Vec<(NodeId, u64)>,
+    /// The entries that a voter has compared before refusing a candidate.
+    compared: Vec<(NodeId, u64)>,
     /// The entry that the user points at, in a log or by a value that it has written.
     pointed: Option<Source>,
     /// The width of the longest command in any log.
@@ -152,10 +134,10 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
     let (width, longest) = (column - 2.0 * inset(column), shared.longest);
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
-        let is_awaited = shared.unacknowledged.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        let is_compared = shared.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
-        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_awaited} {is_pointed} {longest} on_entry={&props.on_entry} /> }
+        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} on_entry={&props.on_entry} /> }
     });
     html! {
         <g class="log-line" transform={format!("translate({:.1} 0)", inset(column))}>

@@ -16,6 +16,8 @@ const BOX_EM: f64 = 1.75;
 const PADDING_EM: f64 = 0.36;
 const BELOW_EM: f64 = 0.25;
 
+/// The height of one row of boxes with a line below it, rounded up.
+pub(super) const ONE_ROW_EM: f64 = BOX_EM + BELOW_EM + LINE + 0.01;
 /// The narrowest box that can still be counted, in em.
 const BLANK_EM: f64 = 0.65;
 
@@ -64,6 +66,17 @@ pub(super) fn draw(measures: &Measures, forms: &[Vec<Part>], room: Area) -> Opti
             .iter()
             .find_map(|form| draw_form(measures, form, boxes, room))
     })
+}
+
+/// Draws the first of the forms that can be read with one row of names.
+pub(super) fn draw_with_names(
+    measures: &Measures,
+    forms: &[Vec<Part>],
+    room: Area,
+) -> Option<Html> {
+    forms
+        .iter()
+        .find_map(|form| draw_form(measures, form, Boxes::Names(false), room))
 }
 
 impl Boxes {

@@ -18,7 +18,6 @@ use crate::ui::views::text_width::text_em;
 use crate::words;
 
 use super::layout::Layout;
-use super::losses::cut_that_lost;
 use super::space::Space;
 
 /// Beyond this number of messages, only the oldest of each kind is drawn on a way.
@@ -66,7 +65,10 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     let (own_layout, shows_all) = (Rc::clone(layout), props.shows_all);
     let messages = use_view(move |view| {
         moving(view, shows_all, |loss| {
-            cut_that_lost(&own_layout, loss).is_some()
+            loss.reason == LossReason::Cut
+                && own_layout
+                    .cut_between(loss.packet.from.index(), loss.packet.to.index())
+                    .is_some()
         })
     });
     let (paused, voice, system) =
@@ -108,11 +110,13 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         let lift = |node: NodeId| lifts.get(node.index()).copied().unwrap_or(0.0);
         let needs_way = lift(from) == 0.0 && lift(to) == 0.0 && message.news.is_some();
         let way = layout.way(from.index(), to.index(), lifts).filter(|_| needs_way);
+        // Words take their new places at once, because they would cover each other on the way.
+        let glides = !system.is_heartbeat(&packet) && !is_spelled && label.is_none();
         Some(html! {
-            <g key={sent.0}>
+            <g key={sent.0} opacity={message.fading()}>
                 if let Some(way) = way { <path class="way" d={way.path()} /> }
                 <g transform={format!("translate({:.1} {:.1})", on_way.x, on_way.y)}>
-                    <g class={(!system.is_heartbeat(&packet)).then_some("detour")}
+                    <g class={glides.then_some("detour")}
                         transform={format!("translate({:.1} {:.1})", middle.x - on_way.x, middle.y - on_way.y)}>
                         <Mark {sent} {packet} {news} {flag} {lost} {paused} {voice} {own_type} {label} {scale} {font}
                             {saying} on_point={props.on_point.clone()} open_menu={&open_menu} />
@@ -193,7 +197,10 @@ fn places(
                 (_, true) => FLAGGED_PX,
                 _ => SHAPE_PX,
             };
-        let is_tick = layout.is_narrow() && message.news == Some(News::Commit);
+        // The news of a commit is the same for all followers, so one message spells it out.
+        let is_commit = |other: &&MovingMessage| other.news == Some(News::Commit);
+        let is_tick = is_commit(&message)
+            && (layout.is_narrow() || messages.iter().find(is_commit) != Some(message));
         // The ring of a flag would run through a word.
         let spelled = spelled_size(&view.frame, message, (font, layout.measures.pill()))
             .filter(|_| !(is_tick || has_ring(message) || is_crowd && message.saying.is_some()));

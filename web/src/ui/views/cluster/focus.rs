@@ -20,10 +20,17 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     if let Some(outcome) = view.outcome() {
         return CaptionFocus::of_outcome(outcome, frame);
     }
-    let narrated = throttled.caption.as_ref().filter(|_| view.stop().is_none());
+    let narrated = match &throttled.insight.phase {
+        Some(told) => told.sentence.as_ref(),
+        None => throttled
+            .caption
+            .as_ref()
+            .filter(|_| view.stop().is_none())
+            .map(|caption| &caption.sentence),
+    };
     let stop = throttled.insight.subject.as_ref();
     let mut focus = stop
-        .map(|it| CaptionFocus::of(it, narrated.map(|caption| &caption.sentence)))
+        .map(|it| CaptionFocus::of(it, narrated))
         .unwrap_or_default();
     if let Some(Topic::Read(key)) = throttled.insight.story.as_ref().map(|story| &story.topic) {
         focus.key.get_or_insert_with(|| Rc::from(&key[..]));

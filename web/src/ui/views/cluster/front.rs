@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{Highlight, Meter};
+use glassraft_explanation::story::Stage;
 use glassraft_raft::has_majority;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::SystemKind;
@@ -14,11 +15,14 @@ use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::entries::{keyed_value, value};
 use crate::ui::views::appearance::is_outdated;
+use crate::ui::views::geometry::Area;
 use crate::words;
 
 use super::counter::{self, Part, RESERVED};
 use super::layout::Layout;
 use super::replicas::meter_of;
+use super::status::Status;
+use super::status_label;
 
 /// The longest value that is named.
 const MAX_CHARS: usize = 9;
@@ -48,24 +52,33 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
         view.frame
             .nodes
             .iter()
-            .map(|node| front(view, node))
+            .map(|node| (node.node, front(view, node), Status::of(view, node)))
             .collect::<Vec<_>>()
     });
-    let room = |node: usize| props.layout.front(node, *props.lifts.get(node)?);
-    let drawn = fronts.into_iter().enumerate().filter_map(|(node, front)| {
-        let Front { class: [kind, colour], index, forms } = front?;
-        let counter = counter::draw(&props.layout.measures, &forms, room(node)?)?;
-        Some(html! {
-            <g key={node} data-testid={format!("front-{}", node + 1)} data-counted={index.map(|counted| counted.to_string())}>
-                <g class={classes!(kind, colour)}>{ counter }</g>
-            </g>
-        })
+    let measures = &props.layout.measures;
+    let drawn = fronts.into_iter().filter_map(|(node, front, status)| {
+        let room = props.layout.front(node.index(), *props.lifts.get(node.index())?)?;
+        let meter_height = if front.is_some() { (room.height - measures.status).max(counter::ONE_ROW_EM * measures.least) } else { 0.0 };
+        let below_meter = Area { y: room.y + meter_height, height: room.height - meter_height, ..room };
+        let mut label = status.and_then(|own| status_label::draw(own, node, measures, below_meter));
+        let meter = front.and_then(|Front { class: [kind, colour], index, forms }| {
+            let beside = label.as_ref().and_then(|_| counter::draw_with_names(measures, &forms, Area { height: meter_height, ..room }));
+            // The label gives way to the meter if they cannot both be read.
+            label.take_if(|_| beside.is_none());
+            let counter = beside.or_else(|| counter::draw(measures, &forms, room))?;
+            Some(html! {
+                <g data-testid={format!("front-{}", node.number())} data-counted={index.map(|counted| counted.to_string())}>
+                    <g class={classes!(kind, colour)}>{ counter }</g>
+                </g>
+            })
+        });
+        Some(html! { <g key={node.number()}>{ meter }{ label }</g> })
     });
     html! { <g class="fronts">{ for drawn }</g> }
 }
 
 pub(super) fn has_meter(view: &View, node: &NodeFrame) -> bool {
-    front(view, node).is_some()
+    front(view, node).is_some() || Status::of(view, node).is_some()
 }
 
 fn front(view: &View, node: &NodeFrame) -> Option<Front> {
@@ -102,6 +115,12 @@ fn front(view: &View, node: &NodeFrame) -> Option<Front> {
 fn is_newly_elected(view: &View, leader: &NodeFrame) -> bool {
     if let Some(meter) = view.stop().and_then(|stop| stop.meter.as_ref()) {
         return *meter == Meter::Votes(leader.node) && leader.votes.len() > 1;
+    }
+    if view.outcome().is_some() {
+        return false;
+    }
+    if let Some(phase) = view.phase() {
+        return phase.stage == Stage::Winner && leader.votes.len() > 1;
     }
     let told = view
         .throttled

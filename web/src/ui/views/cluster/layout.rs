@@ -207,7 +207,7 @@ impl Layout {
         }
     }
 
-    /// The place for the title of a side. Stacked sides leave their right ends to the lost messages.
+    /// The place for the title of a side.
     pub(super) fn side_title(&self, side: usize) -> Option<Area> {
         let area = self.sides.get(side)?;
         let row = self.rows.get(side).or(self.rows.first())?;
@@ -216,11 +216,7 @@ impl Layout {
         Some(Area {
             x: area.x + inset,
             y: area.y,
-            width: if self.is_stacked() {
-                width.min(self.size.width * 0.68)
-            } else {
-                width
-            },
+            width,
             height: row.top - area.y,
         })
     }
@@ -542,7 +538,7 @@ impl Plan<'_> {
         let spare = (self.rise(height, measures) - highest).max(0.0) / 2.0;
         let (top, end) = (y + title, y + height - below - spare);
         let log = end - base - measures.log_height;
-        let low = log - measures.foot() - 2.0;
+        let low = log - measures.status - measures.foot() - 2.0;
         Row {
             top,
             high: (top + measures.crown() + spare).min(low),

@@ -5,7 +5,7 @@ use glassraft_explanation::narration::Tally;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::texts::{help, views};
+use crate::texts::{help, status, views};
 use crate::ui::views::client::bubble;
 use crate::ui::views::geometry::Point;
 use crate::ui::views::shapes::{cross, cut_mark, node_shape, tick};
@@ -13,7 +13,7 @@ use crate::ui::views::timer::arc;
 use crate::ui::widgets::MeterShape;
 use crate::words::{self, ClientStatus};
 
-use super::log::{applied_mark, hourglass};
+use super::log::applied_mark;
 use super::queues::stack;
 
 /// The marks between the nodes, each with its meaning.
@@ -57,7 +57,7 @@ pub(crate) fn marks_of_columns() -> Vec<(&'static str, Html)> {
         (help::votes(), count("votes")),
         (views::legend_meter(), count("copies")),
         (views::legend_committed(), count("copies yes")),
-        (views::legend_unacknowledged(), hourglass(0.0, 0.0, 20.0)),
+        (status::compared(), rect("compared")),
         (
             help::term(),
             chip("chip term-4", words::views::short_term(4)),

@@ -129,13 +129,26 @@ fn line(props: &LinksProps, (a, b): (NodeId, NodeId), look: LinkAppearance) -> H
             </g>
         }
     });
+    // An arrow points along the direction that still works.
+    let arrow = mark_at.filter(|_| look.cut != [true; 2]).map(|part| {
+        let (tip, tail) = (way.at(0.5), way.at(part));
+        let (angle, scale) = (
+            (tip.y - tail.y).atan2(tip.x - tail.x).to_degrees(),
+            layout.measures.scale(),
+        );
+        let transform = format!(
+            "translate({:.1} {:.1}) rotate({angle:.0}) scale({scale:.1})",
+            tip.x, tip.y
+        );
+        html! { <path class="one-way" d="M6 0-5-5V5z" {transform} /> }
+    });
     let d = way.path();
     html! {
         <g {key} class="link-place" data-testid={name} data-cut={cut} {onclick} {oncontextmenu}>
             <title>{ words::menu::link_hint(a, b, look.cut) }</title>
             <path class="link-reach" d={d.clone()} />
             <path {class} {d} />
-            <g>{ mark }</g>
+            <g>{ mark }{ arrow }</g>
         </g>
     }
 }

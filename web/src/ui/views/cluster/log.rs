@@ -32,8 +32,8 @@ pub(super) struct LogCellProps {
     pub(super) row: LogRow,
     pub(super) cell: Option<Cell>,
     pub(super) width: f64,
-    /// Whether the entry is stored but not yet acknowledged.
-    pub(super) is_awaited: bool,
+    /// Whether a voter has compared the entry before refusing a candidate.
+    pub(super) is_compared: bool,
     /// Whether the user points at it, or at a value that it has written.
     pub(super) is_pointed: bool,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
@@ -81,9 +81,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if let Some(font) = row.font {
                 { texts(cell, term, (width, middle), font, props.longest) }
             }
-            if let Some(size) = props.is_awaited.then(|| row.font.unwrap_or(row.height)) {
-                { hourglass(size * 0.1, y + size * 0.1, size * 0.85) }
-            }
+            if props.is_compared { { part("compared", 0.0) } }
         </g>
     }
 }
@@ -127,16 +125,6 @@ pub(super) fn applied_mark(x: f64, y: f64, radius: f64) -> Html {
         <g class="applied" transform={format!("translate({x:.1} 0)")}>
             <circle cy={px(y)} r={px(radius)} />
             <path d="M-.6-.35H.6L0 .65Z" transform={format!("translate(0 {y:.1}) scale({radius:.1})")} />
-        </g>
-    }
-}
-
-/// The hourglass on an entry whose acknowledgement the leader is waiting for.
-pub(super) fn hourglass(x: f64, y: f64, font: f64) -> Html {
-    html! {
-        <g class="unacknowledged" transform={format!("translate({x:.1} {y:.1}) scale({:.2})", font / 16.0)}>
-            <circle r="8" />
-            <path d="M-3.2-4.4h6.4l-6.4 8.8h6.4z" />
         </g>
     }
 }

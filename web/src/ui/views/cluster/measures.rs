@@ -11,6 +11,9 @@ pub(super) const LINE: f64 = 1.28;
 /// The height of a row with room for a value and its tag, in the smallest letters.
 pub(super) const ROW_EM: f64 = 2.4;
 
+/// The height of the label between a node and its log, in the smallest letters.
+const STATUS_EM: f64 = 1.8;
+
 /// Where the nodes have their roles and terms.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Details {
@@ -68,6 +71,8 @@ pub(super) struct Measures {
     pub(super) radius: f64,
     /// The least room for what a leader counts.
     pub(super) meter: f64,
+    /// The part of that room which a follower has for its label; 0 in a view that is too low.
+    pub(super) status: f64,
     /// The number of rows in a log, the distance between them, and the height of the whole log.
     pub(super) log_rows: usize,
     pub(super) pitch: f64,
@@ -166,6 +171,11 @@ impl Measures {
             ),
             radius,
             meter: proportions.meter * unit,
+            status: if proportions.meter > STATUS_EM {
+                STATUS_EM.min(proportions.meter * 0.56) * unit
+            } else {
+                0.0
+            },
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
@@ -224,8 +234,9 @@ impl Measures {
         self.hexagon() * 1.42
     }
 
+    /// The outer radius of the ring around a follower.
     pub(super) fn timer_radius(&self) -> f64 {
-        self.radius + (self.radius * 0.14).min(7.0)
+        self.radius * 1.24
     }
 
     /// The factor for the shapes of messages.

@@ -13,7 +13,7 @@ use crate::ui::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::widgets::px;
 use crate::words;
 
-use super::layout::Layout;
+use super::layout::{Column, Layout};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PartitionProps {
@@ -32,21 +32,44 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
         .iter()
         .zip(voters)
         .enumerate()
-        .map(|(index, (area, voters))| side(layout, index, *area, voters));
-    let cuts = (1..layout.sides.len()).map(|next| {
-        let at = px(layout.cut_place(next - 1));
-        let path = if layout.is_stacked() {
-            format!("M14 {at}H{}", px(layout.size.width - 14.0))
-        } else {
-            format!(
-                "M{at} {}V{}",
-                px(layout.sides[next].y + 12.0),
-                px(layout.sides[next].bottom() - 10.0)
-            )
-        };
-        html! { <path key={next} class="cut-line" d={path} /> }
-    });
-    html! { <g class="partition"><g>{ for sides }</g><g>{ for cuts }</g></g> }
+        .map(|(index, (area, voters))| side(layout, index, with_bridge(layout, *area), voters));
+    let cuts = (1..layout.sides.len())
+        .filter(|_| bridge(layout).is_none())
+        .map(|next| {
+            let at = px(layout.cut_place(next - 1));
+            let path = if layout.is_stacked() {
+                format!("M14 {at}H{}", px(layout.size.width - 14.0))
+            } else {
+                format!(
+                    "M{at} {}V{}",
+                    px(layout.sides[next].y + 12.0),
+                    px(layout.sides[next].bottom() - 10.0)
+                )
+            };
+            html! { <path key={next} class="cut-line" d={path} /> }
+        });
+    html! { <g class={classes!("partition", bridge(layout).map(|_| "bridged"))}><g>{ for sides }</g><g>{ for cuts }</g></g> }
+}
+
+/// The column of the node that reaches both sides, if it stands between them.
+fn bridge(layout: &Layout) -> Option<&Column> {
+    layout
+        .columns
+        .get(layout.needs.sides.bridge?.index())
+        .filter(|_| !layout.is_stacked())
+}
+
+/// Both sides count the bridge, so their areas overlap on it.
+fn with_bridge(layout: &Layout, area: Area) -> Area {
+    bridge(layout).map_or(area, |column| {
+        let margin = column.width * 0.05;
+        let x = area.x.min(column.x - margin);
+        Area {
+            x,
+            width: area.right().max(column.x + column.width + margin) - x,
+            ..area
+        }
+    })
 }
 
 fn voters(frame: &Frame, layout: &Layout) -> Vec<SideVoters> {

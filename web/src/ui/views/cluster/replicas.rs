@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
+use glassraft_explanation::story::Stage;
 use glassraft_lessons::paper::configuration_entries;
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
@@ -27,7 +28,7 @@ pub(crate) struct Replicas {
 }
 
 /// The meter of the entry that the caption is about, or else of the newest one. It stays until all running nodes have
-/// applied the entry, and while the run is paused at a stop about it.
+/// applied the entry or its story has ended, and while the run is paused at a stop about it.
 pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let (frame, system) = (&view.frame, view.setup.system_kind());
     let leader = frame
@@ -37,6 +38,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     // Between two stops, only these captions count copies.
     let caption = view.throttled.caption.as_ref().map(|shown| &shown.sentence);
     let counts = stop.is_some()
+        || view.phase().is_some()
         || matches!(
             caption,
             Some(Sentence::Persisted { .. } | Sentence::Committed { .. })
@@ -77,7 +79,11 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let is_done =
         stop.is_none() && running.all(|other| has_entry(&other) && other.applied_index() >= index);
     let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
+    let has_ended = index <= leader.commit
+        && (view.outcome().is_some()
+            || view.phase().is_some_and(|phase| phase.stage == Stage::Rest));
     if is_done
+        || has_ended
         || voters.all(|voter| *voter == node)
         || frame.is_background(&Subject::of_entry(entry))
     {
@@ -124,22 +130,4 @@ fn has_entry(system: SystemKind, leader: &NodeFrame, node: &NodeFrame, entry: &L
             index < node.first_index && Subject::of_entry(entry).written_key().is_none_or(has_value)
         }
     }
-}
-
-/// Whether a follower has stored an entry of its leader, which has yet to receive the acknowledgement.
-pub(super) fn is_unacknowledged(view: &View, node: &NodeFrame, index: u64) -> bool {
-    let leader = node
-        .leader
-        .filter(|leader| *leader != node.node)
-        .and_then(|leader| view.frame.node(leader));
-    view.setup.system_kind().has_raft_log()
-        && index > node.commit
-        && leader.is_some_and(|leader| {
-            (leader.role(), leader.term) == (Some(Role::Leader), node.term)
-                && leader
-                    .entry(index)
-                    .is_some_and(|entry| node.has_on_disk(index, entry.term()))
-                && view.frame.progress(leader.node, node.node).is_some()
-                && !view.acknowledged(leader.node, index).contains(&node.node)
-        })
 }

@@ -12,7 +12,7 @@ use crate::ui::views::client;
 use super::flights::Flights;
 use super::layout::Layout;
 use super::space::Space;
-use super::{client_box, losses, queues};
+use super::{client_box, queues};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TrafficProps {
@@ -29,15 +29,8 @@ pub(super) struct TrafficProps {
 #[component]
 pub(super) fn Traffic(props: &TrafficProps) -> Html {
     let TrafficProps { layout, lifts, .. } = props;
-    let own_layout = Rc::clone(layout);
-    let (clients, waiting, lost, voice) = use_view(move |view| {
-        (
-            client::all(view),
-            queues::queues(view),
-            losses::at_cuts(view, &own_layout),
-            view.voice,
-        )
-    });
+    let (clients, waiting, voice) =
+        use_view(|view| (client::all(view), queues::queues(view), view.voice));
     let mut space = Space::of(layout, lifts);
     let boxes: Html = clients
         .iter()
@@ -47,14 +40,9 @@ pub(super) fn Traffic(props: &TrafficProps) -> Html {
         .into_iter()
         .filter_map(|queue| queues::draw(queue, layout, lifts, &mut space))
         .collect();
-    let crosses: Html = lost
-        .into_iter()
-        .filter_map(|loss| losses::draw(loss, layout, &mut space))
-        .collect();
     html! {
         <>
             <g class="clients">{ boxes }</g>
-            <g>{ crosses }</g>
             <g class="messages">
                 <g>{ stacks }</g>
                 <Flights layout={Rc::clone(layout)} lifts={Rc::clone(lifts)} {space} shows_all={props.shows_all}

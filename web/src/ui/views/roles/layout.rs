@@ -52,7 +52,7 @@ pub(super) struct Diagram {
 }
 
 /// The arrows that are always drawn.
-fn usual(stations: &[Station]) -> Vec<((Station, Station), &'static str)> {
+fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), &'static str)> {
     let rising = stations.windows(2).map(|pair| {
         let why = match pair[0] {
             Station::Down if pair[1] == Station::Learner => {
@@ -71,18 +71,39 @@ fn usual(stations: &[Station]) -> Vec<((Station, Station), &'static str)> {
     } else {
         Station::Candidate
     };
+    let falling = [
+        (
+            (Station::Candidate, Station::Follower),
+            roles::leader_or_term(),
+        ),
+        (
+            (Station::Leader, Station::Follower),
+            if checks_quorum {
+                roles::term_or_no_quorum()
+            } else {
+                reason(Reason::HigherTerm)
+            },
+        ),
+        (
+            (Station::PreCandidate, Station::Follower),
+            reason(Reason::Leader),
+        ),
+        (
+            (Station::Candidate, Station::PreCandidate),
+            reason(Reason::NoWinner),
+        ),
+    ];
+    let past_learner = stations
+        .contains(&Station::Learner)
+        .then(|| ((Station::Down, Station::Follower), reason(Reason::Start)));
     rising
-        .chain([
-            ((first, first), reason(Reason::NoWinner)),
-            (
-                (Station::Candidate, Station::Follower),
-                roles::leader_or_term(),
-            ),
-            (
-                (Station::Leader, Station::Follower),
-                reason(Reason::HigherTerm),
-            ),
-        ])
+        .chain([((first, first), reason(Reason::NoWinner))])
+        .chain(
+            falling
+                .into_iter()
+                .filter(|((from, to), _)| stations.contains(from) && stations.contains(to)),
+        )
+        .chain(past_learner)
         .collect()
 }
 
@@ -90,6 +111,7 @@ impl Diagram {
     /// The boxes do not depend on the `lit` transition, so they stand still. A low picture labels only that arrow.
     pub(super) fn new(
         stations: &[Station],
+        checks_quorum: bool,
         lit: Option<Transition>,
         size: Size,
         least: f64,
@@ -125,18 +147,21 @@ impl Diagram {
             height: 0.0,
             arrows: Vec::new(),
         };
-        let mut all = usual(stations);
+        let mut all = usual(stations, checks_quorum);
+        let lanes = 3.0 + diagram.pre_vote_lanes();
         let rising = all[..stations.len() - 1]
             .iter()
             .map(|(ends, text)| wrap(text, diagram.span(*ends).1 / font).len());
         let lines = rising.fold(2, usize::max) as f64;
         let full = [
             RISE_EM + (lines + 1.0) * LEADING + 0.6,
-            3.0 * (LANE_EM + LEADING) + 0.6,
+            lanes * (LANE_EM + LEADING) + 0.6,
         ];
-        let is_sparse = size.height / font < full[0] + BOX_EM.0 + full[1];
+        // In a narrow picture, the two labels in the lane of the pre-candidate would run into each other.
+        let is_sparse = size.height / font < full[0] + BOX_EM.0 + full[1]
+            || lanes > 3.0 && size.width < 55.0 * font;
         let [above, below] = if is_sparse {
-            [RISE_EM + LEADING + 0.5, 3.0 * LANE_EM]
+            [RISE_EM + LEADING + 0.5, lanes * LANE_EM]
         } else {
             full
         }
@@ -147,13 +172,14 @@ impl Diagram {
         all.extend(taken.filter(|(ends, _)| all.iter().all(|(known, _)| known != ends)));
         for (number, (ends, text)) in all.into_iter().enumerate() {
             let own = taken.filter(|(of, _)| *of == ends).map(|(_, why)| why);
-            let mut arrow = match number.checked_sub(stations.len()) {
-                Some(lane) => diagram.below(ends, own.unwrap_or(text), lane, is_sparse),
-                None => diagram.above(
+            let mut arrow = if number < stations.len() {
+                diagram.above(
                     ends,
                     own.unwrap_or(text),
                     if is_sparse { 0.0 } else { lines },
-                ),
+                )
+            } else {
+                diagram.below(ends, own.unwrap_or(text), is_sparse)
             };
             arrow.is_lit = own.is_some();
             if is_sparse {
@@ -213,43 +239,39 @@ impl Diagram {
         }
     }
 
+    /// The arrows back to and from the pre-candidate share a lane, inside all others.
+    fn pre_vote_lanes(&self) -> f64 {
+        self.places
+            .iter()
+            .any(|place| place.station == Station::PreCandidate)
+            .into()
+    }
+
     /// An arrow in a lane below the boxes, with its label beneath it. Each lane encloses those before it.
-    fn below(
-        &self,
-        ends: (Station, Station),
-        text: &'static str,
-        lane: usize,
-        is_sparse: bool,
-    ) -> Arrow {
+    fn below(&self, ends: (Station, Station), text: &'static str, is_sparse: bool) -> Arrow {
         let (from, to, font, edge) = (
             self.place(ends.0),
             self.place(ends.1),
             self.font,
             self.top + self.height,
         );
-        let (xs, depth) = match lane {
-            0 => ([from.at(0.5), to.at(0.75)], 0.0),
-            1 => ([from.at(0.8), to.at(0.3)], 1.0),
-            _ => (
-                [
-                    from.at(if from.station == Station::Leader {
-                        0.92
-                    } else {
-                        0.15
-                    }),
-                    to.at(if to.station == Station::Follower {
-                        0.15
-                    } else {
-                        0.5
-                    }),
-                ],
-                2.0,
-            ),
+        let inner = self.pre_vote_lanes();
+        let ([start, end], depth) = match ends {
+            (Station::PreCandidate, Station::Follower) => ([0.3, 0.8], 0.0),
+            (Station::Candidate, Station::PreCandidate) => ([0.3, 0.7], 0.0),
+            (Station::Down, Station::Follower) => ([0.8, 0.06], 0.0),
+            (Station::Candidate, Station::Follower) if inner > 0.0 => ([0.8, 0.42], inner),
+            (Station::Candidate, Station::Follower) => ([0.5, 0.75], 0.0),
+            (Station::Leader, Station::Follower) => ([0.8, 0.3], inner + 1.0),
+            (Station::Leader, _) => ([0.92, 0.5], inner + 2.0),
+            (_, Station::Follower) => ([0.15, 0.15], inner + 2.0),
+            _ => ([0.15, 0.5], inner + 2.0),
         };
+        let xs = [from.at(start), to.at(end)];
         let y = edge + font * (1.2 + depth * if is_sparse { 0.6 } else { LANE_EM + LEADING });
         let label = vec![text.to_owned()];
-        // The label of the first lane is longer than its arrow, and must not cross the second.
-        let leftmost = if lane == 0 {
+        // The candidate's label is longer than its arrow, and must not cross the leader's.
+        let leftmost = if ends == (Station::Candidate, Station::Follower) {
             to.at(0.3) + (widest(&label) / 2.0) * font
         } else {
             0.0

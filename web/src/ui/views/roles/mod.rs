@@ -66,7 +66,18 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
             .map(|node| (node.node, Station::of(node)))
             .collect()
     });
-    let diagram = Diagram::new(&all, transitions.first().copied(), size, least);
+    let checks_quorum = use_view(|view| match view.setup.system_kind() {
+        SystemKind::Raft => false,
+        SystemKind::Etcd => view.setup.options.check_quorum,
+        _ => true,
+    });
+    let diagram = Diagram::new(
+        &all,
+        checks_quorum,
+        transitions.first().copied(),
+        size,
+        least,
+    );
     // While a step glides, a token waits for its arrow.
     let last = |node: NodeId| transitions.iter().find(|it| it.node == node);
     let standing = Vec::from_iter(

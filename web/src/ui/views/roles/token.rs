@@ -1,6 +1,8 @@
 //! A node in the Roles view. It travels along the arrow that it takes, and a click crashes or restarts it.
 
 use glassraft_base::NodeId;
+use glassraft_lessons::sides::{SideVoters, Sides};
+use glassraft_run::Frame;
 use glassraft_world::EventId;
 use yew::prelude::*;
 
@@ -11,10 +13,11 @@ use crate::ui::menu::OpenMenu;
 use crate::ui::views::appearance::{NodeAppearance, role};
 use crate::ui::views::geometry::Point;
 use crate::ui::views::node_controls::{NodeControls, UPPER_RIGHT, dots};
-use crate::ui::views::shapes::node_shape;
+use crate::ui::views::shapes::{cross, node_shape};
 use crate::ui::views::text_width::text_em;
 use crate::ui::views::timer::{arc, passed};
 use crate::ui::views::wrapped::line;
+use crate::ui::widgets::px;
 use crate::words;
 
 use super::layout::token_radius;
@@ -51,7 +54,12 @@ pub(super) fn Token(props: &TokenProps) -> Html {
             view.throttled.frame.node(id)?,
         ))
     });
-    let timer = use_view(move |view| passed(view, id));
+    let (timer, side) = use_view(move |view| {
+        (
+            passed(view, id),
+            has_majority_on_its_side(&view.throttled.frame, id),
+        )
+    });
     let (small, radius) = (
         (0.82 * font).max(least),
         token_radius(cell, font).max(0.8 * least),
@@ -105,6 +113,7 @@ pub(super) fn Token(props: &TokenProps) -> Html {
             data-term={look.term.to_string()} {onclick} {onkeydown} {oncontextmenu}>
             // Changing the key restarts the animation.
             <g key={event.map_or(0, |it| it.0)} class="token" ref={body}>
+                { for side.map(|has_majority| side_mark(has_majority, radius, small)) }
                 { for timer.map(|part| arc(1.25 * radius, part)) }
                 { node_shape(look.state, radius) }
                 { line("name", &format!("{id} "), (0.0, 0.0), (0.75 * radius).max(least), f64::INFINITY) }
@@ -115,6 +124,28 @@ pub(super) fn Token(props: &TokenProps) -> Html {
                     { dots(id, radius, UPPER_RIGHT, onmore) }
                 }
             </g>
+        </g>
+    }
+}
+
+/// `None` unless the node is on a side of a partition.
+fn has_majority_on_its_side(frame: &Frame, node: NodeId) -> Option<bool> {
+    let Sides { groups, bridge } = Sides::of(frame);
+    let side = groups.iter().find(|group| group.contains(&node))?;
+    Some(SideVoters::of(frame, side, bridge).is_majority)
+}
+
+/// A token stands on the ground that its side has in the Cluster view, and a minority says so.
+fn side_mark(has_majority: bool, radius: f64, font: f64) -> Html {
+    let (corner, width) = (px(-1.32 * radius), px(2.64 * radius));
+    html! {
+        <g class={classes!("side", has_majority.then_some("yes"))}>
+            <rect class="side-area" x={corner.clone()} y={corner} width={width.clone()} height={width} rx="8" />
+            if !has_majority {
+                <g transform={format!("translate({0:.1} {0:.1})", -1.1 * radius)}>
+                    <title>{ texts::roles::cut_off() }</title>{ cross(font / 16.0) }
+                </g>
+            }
         </g>
     }
 }

@@ -8,6 +8,7 @@ use glassraft_run::BranchId;
 use yew::prelude::*;
 
 use crate::browser::Size;
+use crate::model::PageView;
 use crate::session::{LessonView, View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::entries::key_lengths;
@@ -62,8 +63,9 @@ struct Seen {
 impl Seen {
     fn of(view: &View, is_usable: bool) -> Self {
         let run = &view.throttled;
-        // Every question is a part of a lesson.
-        let looks_ahead = is_usable && !view.live && run.lesson.is_none();
+        // A lesson or a lecturer may be about to ask what happens next.
+        let looks_ahead =
+            is_usable && !view.live && run.lesson.is_none() && view.page != PageView::Presenting;
         Self {
             now: Moment {
                 events: view.frame.events,

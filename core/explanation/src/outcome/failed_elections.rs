@@ -1,0 +1,84 @@
+//! Why elections have brought no lasting leader. Only what has been observed counts as a cause.
+
+use std::collections::BTreeSet;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_raft::has_majority;
+use glassraft_run::Frame;
+
+use super::finding::Cause;
+use super::rest::has_rivals_apart;
+use crate::fact::Fact;
+use crate::quorum::{has_quorum, reaches, working_leader};
+use crate::stop::split_vote;
+
+/// What has gone wrong in the elections since the user's last action.
+#[derive(Debug, Default)]
+pub(super) struct FailedElections {
+    /// How often a timer has expired although its node had a leader, or its votes were still under way.
+    early_timeouts: u64,
+    split_terms: usize,
+    last_split_term: u64,
+    outdated_candidates: BTreeSet<NodeId>,
+}
+
+impl FailedElections {
+    /// Looks at the last event of a frame.
+    pub(super) fn observe(&mut self, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
+        match *fact {
+            Fact::TimedOut => self.early_timeouts += u64::from(is_early(node, frame)),
+            Fact::Stood { .. } if has_quorum(frame, node) && is_outdated(node, frame) => {
+                self.outdated_candidates.insert(node);
+            }
+            Fact::Voted { term, .. } | Fact::VotedForItself { term }
+                if term > self.last_split_term && split_vote(frame, term).is_some() =>
+            {
+                (self.split_terms, self.last_split_term) = (self.split_terms + 1, term);
+            }
+            _ => {}
+        }
+    }
+
+    /// The causes after this many terms. There may be none.
+    pub(super) fn causes(&self, terms: u64, frame: &Frame) -> Vec<Cause> {
+        if has_rivals_apart(frame) {
+            return vec![Cause::Links];
+        }
+        let given = Vec::from_iter(frame.nodes.iter().map(|own| frame.given_timeouts(own.node)));
+        let are_equal = given
+            .iter()
+            .all(|range| *range == given[0] && range.is_some_and(|it| it.min_us == it.max_us));
+        if are_equal || 2 * self.early_timeouts >= terms {
+            return vec![Cause::Timing];
+        }
+        let splits = (self.split_terms > 0).then_some(Cause::SplitVotes(self.split_terms));
+        let outdated = Vec::from_iter(self.outdated_candidates.iter().copied());
+        splits
+            .into_iter()
+            .chain((!outdated.is_empty()).then_some(Cause::OutdatedLogs(outdated)))
+            .collect()
+    }
+}
+
+fn is_early(node: NodeId, frame: &Frame) -> bool {
+    let own = &frame.nodes[node.index()];
+    let awaits_votes = own.role() == Some(Role::Candidate)
+        && frame.in_flight.iter().any(|flight| {
+            let packet = &flight.packet;
+            flight.arrives_at.is_some()
+                && u64::from(packet.term) == own.term
+                && (packet.from == node || packet.to == node)
+        });
+    awaits_votes || working_leader(frame).is_some_and(|leader| reaches(frame, leader.node, node))
+}
+
+fn is_outdated(candidate: NodeId, frame: &Frame) -> bool {
+    let end_of_log = |node: NodeId| {
+        frame
+            .node(node)
+            .map(|own| (own.term_at(own.last_index()), own.last_index()))
+    };
+    !has_majority(&frame.nodes[candidate.index()].configuration, |voter| {
+        reaches(frame, candidate, voter) && end_of_log(voter) <= end_of_log(candidate)
+    })
+}

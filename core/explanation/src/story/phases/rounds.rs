@@ -1,0 +1,227 @@
+//! A round of messages, in which one node asks all the others. Their answers share a phase.
+
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_run::{Frame, InFlightMessage, Trace};
+use glassraft_world::{Event, EventId, MessageKind, Packet};
+
+use super::phase::{Ballots, Content, Phase, arriving};
+use crate::narration::{Refusal, Subject, Tally, refusal};
+use crate::story::recorded::News;
+use crate::story::stage::Stage;
+use crate::story::story_event::StoryEvent;
+
+/// The part of its way that the first message of a phase travels under the previous caption, in per cent.
+const HEAD_START: u64 = 30;
+/// The votes are told once the deciding one has travelled this far, in per cent, even if a slow node has yet to answer.
+const PATIENCE: u64 = 75;
+
+/// The replication of one entry, until its acknowledgements have been told.
+#[derive(Debug)]
+pub(super) struct Replication {
+    pub(super) leader: NodeId,
+    pub(super) index: u64,
+    pub(super) subject: Subject,
+    /// The last event in which a node has appended or stored the entry.
+    pub(super) event: EventId,
+    pub(super) has_told_copies: bool,
+}
+
+impl Replication {
+    pub(super) fn is_over(&self, frame: &Frame) -> bool {
+        let leader = &frame.nodes[self.leader.index()];
+        leader.role() != Some(Role::Leader) || leader.commit >= self.index
+    }
+
+    pub(super) fn next_phase(&self, frame: &Frame) -> Option<Phase> {
+        let phase = if self.has_told_copies {
+            self.acknowledgements(frame)
+        } else {
+            self.copies(frame)
+        };
+        Some(Phase {
+            event: Some(self.event),
+            ..phase?
+        })
+    }
+
+    fn copies(&self, frame: &Frame) -> Option<Phase> {
+        let copies = Flights::of(frame, |packet| {
+            let before = u64::from(packet.index);
+            (packet.kind, packet.from) == (MessageKind::Append, self.leader)
+                && (before + 1..=before + u64::from(packet.entries)).contains(&self.index)
+        });
+        let content = Content::Copies {
+            leader: self.leader,
+            subject: self.subject.clone(),
+        };
+        Some(Phase {
+            expected_end: copies.travelled(usize::MAX, 100),
+            ..Phase::scheduled(
+                Stage::Copies,
+                content,
+                copies.travelled(1, HEAD_START)?,
+                frame,
+            )
+        })
+    }
+
+    fn acknowledgements(&self, frame: &Frame) -> Option<Phase> {
+        let configuration = &frame.node(self.leader)?.configuration;
+        let replies = Flights::of(frame, |packet| {
+            (packet.kind, packet.to, packet.reject)
+                == (MessageKind::AppendResponse, self.leader, false)
+                && u64::from(packet.index) >= self.index
+        });
+        let of = configuration.voters.len();
+        let quorum = configuration.outgoing.is_empty().then_some(Tally {
+            count: of / 2 + 1,
+            of,
+        });
+        let content = Content::Acknowledgements {
+            leader: self.leader,
+            quorum,
+        };
+        Some(Phase {
+            expected_end: replies.travelled(1, 100),
+            ..Phase::scheduled(
+                Stage::Majority,
+                content,
+                replies.travelled(1, HEAD_START)?,
+                frame,
+            )
+        })
+    }
+}
+
+/// The election for one term, with the answers that have not been told yet.
+#[derive(Debug, Default)]
+pub(super) struct Election {
+    pub(super) term: u64,
+    pub(super) candidates: Vec<NodeId>,
+    ballots: Ballots,
+    /// The answer that explains most: the last refusal, or else the last vote.
+    event: Option<EventId>,
+    has_told_votes: bool,
+}
+
+impl Election {
+    pub(super) fn new(term: u64) -> Self {
+        Self {
+            term,
+            ..Self::default()
+        }
+    }
+
+    /// Whether a candidate has won or has dropped out, after which the votes are no longer worth a phase.
+    pub(super) fn is_over(&self, frame: &Frame) -> bool {
+        let mut candidates = self
+            .candidates
+            .iter()
+            .map(|node| &frame.nodes[node.index()]);
+        candidates.any(|own| (own.role(), own.term) != (Some(Role::Candidate), self.term))
+    }
+
+    pub(super) fn observe(&mut self, trace: &Trace, news: &News<'_>, frame: &Frame) {
+        let (ballots, voter) = (&mut self.ballots, &frame.nodes[news.node.index()]);
+        let has_newer_log = || {
+            let request = trace
+                .get(news.event)
+                .and_then(Event::message)
+                .map(|message| message.packet);
+            request.is_some_and(|asked| {
+                (asked.kind, u64::from(asked.term)) == (MessageKind::VoteRequest, self.term)
+                    && matches!(
+                        refusal(voter, &asked),
+                        Some(Refusal::LaterTerm { .. } | Refusal::MoreEntries(_))
+                    )
+            })
+        };
+        match *news.story_event {
+            _ if voter.term != self.term => {}
+            StoryEvent::Voted(candidate) if self.candidates.contains(&candidate) => {
+                ballots
+                    .granted
+                    .entry(candidate)
+                    .or_default()
+                    .insert(news.node);
+                // A vote that comes after the others have been told needs no phase of its own.
+                if ballots.refused.is_empty() && !self.has_told_votes {
+                    self.event = Some(news.event);
+                }
+            }
+            StoryEvent::Denied(candidate)
+                if self.candidates.contains(&candidate) && has_newer_log() =>
+            {
+                ballots
+                    .refused
+                    .entry(candidate)
+                    .or_default()
+                    .insert(news.node);
+                self.event = Some(news.event);
+            }
+            _ => {}
+        }
+    }
+
+    /// The answers so far, which count as told from now on.
+    pub(super) fn take_ballots(&mut self) -> Ballots {
+        (self.event, self.has_told_votes) = (None, true);
+        std::mem::take(&mut self.ballots)
+    }
+
+    pub(super) fn next_phase(&self, frame: &Frame) -> Option<Phase> {
+        let (event, needed) = (
+            self.event?,
+            frame
+                .node(*self.candidates.first()?)?
+                .configuration
+                .voters
+                .len()
+                / 2,
+        );
+        let is_of_term =
+            |packet: &Packet, kind| (packet.kind, u64::from(packet.term)) == (kind, self.term);
+        let open_requests = Flights::of(frame, |packet| {
+            is_of_term(packet, MessageKind::VoteRequest)
+                && frame.nodes[packet.to.index()].term < self.term
+        });
+        let replies = Flights::of(frame, |packet| {
+            is_of_term(packet, MessageKind::VoteResponse)
+                && (!packet.reject || !self.ballots.refused.is_empty())
+        });
+        let latest = replies.travelled(needed, PATIENCE)?;
+        let at = if open_requests.0.is_empty() {
+            frame.at
+        } else {
+            latest
+        };
+        Some(Phase {
+            event: Some(event),
+            expected_end: replies.travelled(needed, 100),
+            ..Phase::scheduled(
+                Stage::Votes,
+                Content::Votes(self.ballots.clone()),
+                at,
+                frame,
+            )
+        })
+    }
+}
+
+/// Messages in the order of their arrival.
+struct Flights<'a>(Vec<(Micros, &'a InFlightMessage)>);
+
+impl<'a> Flights<'a> {
+    fn of(frame: &'a Frame, is_wanted: impl Fn(&Packet) -> bool) -> Self {
+        let mut flights =
+            Vec::from_iter(arriving(frame).filter(|(_, flight)| is_wanted(&flight.packet)));
+        flights.sort_by_key(|(at, _)| *at);
+        Self(flights)
+    }
+
+    /// When the last of the first `count` messages has travelled this part of its way.
+    fn travelled(&self, count: usize, per_cent: u64) -> Option<Micros> {
+        let (arrival, flight) = self.0.iter().take(count).next_back()?;
+        Some(flight.sent_at + (arrival - flight.sent_at) * per_cent / 100)
+    }
+}

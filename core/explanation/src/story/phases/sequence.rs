@@ -1,0 +1,418 @@
+//! The phases of one run, in their order.
+
+use std::collections::VecDeque;
+use std::mem::take;
+
+use glassraft_base::{Micros, RequestId};
+use glassraft_run::{Frame, Trace};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, Setup, SystemKind};
+
+use super::phase::{Ballots, Content, Phase, Rank, arriving};
+use super::rounds::{Election, Replication};
+use super::silence;
+use super::step::{Offer, Shared};
+use crate::fact::{Fact, sets_timeouts};
+use crate::quorum::{has_quorum, with_quorum};
+use crate::stop::split_vote;
+use crate::story::recorded::News;
+use crate::story::stage::Stage;
+use crate::story::story_event::{StoryEvent, Topic};
+
+/// How many phases are kept. The oldest are dropped.
+const MAX_PHASES: usize = 4_096;
+/// The least time from any phase to a sample of the simulated clients' writes, in µs.
+const TRAFFIC_INTERVAL_US: Micros = 4_000_000;
+
+/// The phases among the events that have been read. Later events never change one that has begun.
+#[derive(Debug)]
+pub struct Phases {
+    system: SystemKind,
+    /// How long a message takes on average, unless the user has changed its link.
+    flight_us: Micros,
+    begun: VecDeque<Phase>,
+    /// The phase that begins next, unless an event comes first.
+    scheduled: Option<Phase>,
+    /// What the events of the present step have offered.
+    offers: Vec<Offer>,
+    /// What has been told since the user's last action, or since the last election.
+    shared: Vec<Shared>,
+    /// The first event of the request that is told in detail. Of earlier ones, only the results are told.
+    followed: Option<EventId>,
+    /// The user's latest client.
+    client: Option<RequestId>,
+    replication: Option<Replication>,
+    election: Option<Election>,
+    /// Whether the present wait for a leader has had its phase.
+    has_told_timers: bool,
+    has_set_timeouts: bool,
+    /// Whether the cluster may have changed since it was last found at rest.
+    has_changed: bool,
+}
+
+impl Phases {
+    pub(in crate::story) fn new(setup: &Setup) -> Self {
+        Self {
+            system: setup.system_kind(),
+            flight_us: setup
+                .network
+                .latency
+                .min_us
+                .midpoint(setup.network.latency.max_us),
+            begun: VecDeque::new(),
+            scheduled: None,
+            offers: Vec::new(),
+            shared: Vec::new(),
+            followed: None,
+
+            client: None,
+            replication: None,
+            election: None,
+            has_told_timers: false,
+            has_set_timeouts: false,
+            has_changed: false,
+        }
+    }
+
+    /// The phases that have begun at a time after this many events, the latest first.
+    pub fn until(&self, events: u64, now: Micros) -> impl Iterator<Item = &Phase> {
+        let count = self
+            .begun
+            .partition_point(|phase| phase.has_begun(events, now));
+        let scheduled = self
+            .scheduled
+            .iter()
+            .filter(move |phase| phase.has_begun(events, now));
+        scheduled.chain(self.begun.range(..count).rev())
+    }
+
+    /// The phases that are known to begin after that moment, the earliest first.
+    pub fn after(&self, events: u64, now: Micros) -> impl Iterator<Item = &Phase> {
+        let count = self
+            .begun
+            .partition_point(|phase| phase.has_begun(events, now));
+        let scheduled = self
+            .scheduled
+            .iter()
+            .filter(move |phase| !phase.has_begun(events, now));
+        self.begun.range(count..).chain(scheduled)
+    }
+
+    /// Looks at the next event after a frame.
+    pub(in crate::story) fn prepare(
+        &mut self,
+        trace: &Trace,
+        event: &Event,
+        fact: &Fact<'_>,
+        is_by_user: bool,
+        before: &Frame,
+    ) {
+        if let Some(phase) = self.scheduled.take().filter(|phase| phase.at <= event.at) {
+            self.begin(phase);
+        }
+        match (fact, &event.kind) {
+            (_, EventKind::Requested { id, .. } | EventKind::Program { id, .. }) if is_by_user => {
+                self.client = Some(*id);
+            }
+            (Fact::Answered { client, .. }, _) if self.client == Some(*client) => {
+                self.offers.push(Offer::new(
+                    Stage::Answer,
+                    Rank::Result,
+                    EventId(before.events),
+                ));
+            }
+            (Fact::Acted(action), _) => self.has_set_timeouts |= sets_timeouts(action),
+            (_, EventKind::Node { event: inner, .. }) => {
+                self.has_changed |=
+                    !matches!(inner, NodeEvent::TimerReset { .. } | NodeEvent::TimedOut(_));
+            }
+            _ => {}
+        }
+        self.offers
+            .extend(Offer::of_fact(trace, event, fact, before));
+    }
+
+    /// Makes sure that the step with this event has a phase, because the last outcome no longer holds.
+    pub(in crate::story) fn follow_outcome(&mut self, event: EventId) {
+        self.offers
+            .insert(0, Offer::new(Stage::Incident, Rank::Result, event));
+    }
+
+    /// Looks at the step that ends with a frame. `action` is its first event, if the user has set it off.
+    pub(in crate::story) fn end_step(
+        &mut self,
+        trace: &Trace,
+        step: &[News<'_>],
+        action: Option<EventId>,
+        frame: &Frame,
+    ) {
+        for news in step {
+            self.consider(trace, news, step, action.is_some(), frame);
+        }
+        let mut offers = take(&mut self.offers);
+        offers.retain(|offer| offer.shared.is_none_or(|deed| !self.shared.contains(&deed)));
+        self.shared
+            .extend(offers.iter().filter_map(|offer| offer.shared));
+        let best = offers
+            .into_iter()
+            .max_by_key(|offer| (offer.rank, offer.content != Content::Stop));
+        let chosen = match action {
+            Some(first) => self.action(trace, first, best, step),
+            // What follows from an action or a membership change at the same instant would take its place before it is seen.
+            None => best.filter(|offer| {
+                offer.stage == Stage::Request
+                    || self.begun.back().is_none_or(|last| {
+                        last.at < frame.at
+                            || last.rank <= offer.rank && last.stage != Stage::Members
+                    })
+            }),
+        };
+        // Nothing is known about the stories of a student's program.
+        if let Some(Offer {
+            stage,
+            rank,
+            content,
+            event,
+            ..
+        }) = chosen.filter(|_| self.system != SystemKind::Maelstrom)
+        {
+            let expected_end = self.expected_end(stage, frame);
+            self.begin(Phase {
+                stage,
+                content,
+                rank,
+                events: frame.events,
+                at: frame.at,
+                expected_end,
+                event: Some(event),
+            });
+        }
+        self.schedule(frame);
+    }
+
+    /// The phase of the user's action, which takes its stage from the `best` offer of its step.
+    fn action(
+        &self,
+        trace: &Trace,
+        first: EventId,
+        best: Option<Offer>,
+        step: &[News<'_>],
+    ) -> Option<Offer> {
+        let event = trace.get(first)?;
+        // A new member is put on its side of a partition as it starts.
+        let is_placement = matches!(&event.kind, EventKind::Acted { action, .. } if matches!(**action, Action::Link { .. }))
+            && self.begun.back().is_some_and(|last| {
+                last.at == event.at
+                    && last.rank < Rank::Action
+                    && matches!(last.stage, Stage::Members | Stage::Restart)
+            });
+        let stage = match best {
+            _ if is_placement => return None,
+            Some(
+                offer @ Offer {
+                    content: Content::Request { .. },
+                    ..
+                },
+            ) => {
+                return Some(Offer {
+                    rank: Rank::Action,
+                    ..offer
+                });
+            }
+            _ if step
+                .iter()
+                .any(|news| *news.story_event == StoryEvent::Asked) =>
+            {
+                Stage::Request
+            }
+            other => other.map_or(Stage::Incident, |offer| offer.stage),
+        };
+        Some(Offer::new(stage, Rank::Action, first))
+    }
+
+    fn consider(
+        &mut self,
+        trace: &Trace,
+        news: &News<'_>,
+        step: &[News<'_>],
+        is_by_user: bool,
+        frame: &Frame,
+    ) {
+        let is_raft = self.system.has_raft_log() && frame.changed_rules().is_empty();
+        let offer = Offer::of_news(news, step, is_raft, frame);
+        match news.topic {
+            Topic::Election if is_raft => {
+                let told = self.follow_election(trace, news, offer, frame);
+                self.offers.extend(told);
+            }
+            Topic::Election | Topic::Recovery(_) => self.offers.extend(offer),
+            Topic::Write(..) | Topic::Read(_) | Topic::Members(_) => {
+                let is_busy = frame.workload.clients > 0;
+                if news.event == news.story && (is_by_user || !is_busy) {
+                    (self.followed, self.replication) = (Some(news.story), None);
+                }
+                if self.followed == Some(news.story) {
+                    self.follow_replication(news);
+                    self.offers.extend(offer);
+                } else if !is_busy {
+                    self.offers
+                        .extend(offer.filter(|it| it.rank > Rank::Detail));
+                } else if news.story_event.is_decision()
+                    && self
+                        .begun
+                        .back()
+                        .is_none_or(|last| frame.at >= last.at + TRAFFIC_INTERVAL_US)
+                {
+                    self.offers.push(Offer {
+                        content: Content::Sentence,
+                        ..Offer::new(Stage::Majority, Rank::Traffic, news.event)
+                    });
+                }
+                self.replication.take_if(|_| !is_raft);
+            }
+        }
+    }
+
+    fn follow_replication(&mut self, news: &News<'_>) {
+        match (news.topic, news.story_event, &mut self.replication) {
+            (
+                Topic::Write(subject, _) | Topic::Members(subject),
+                StoryEvent::Appended(index),
+                round,
+            ) => {
+                *round = Some(Replication {
+                    leader: news.node,
+                    index: *index,
+                    subject: subject.clone(),
+                    event: news.event,
+                    has_told_copies: false,
+                });
+            }
+            (_, StoryEvent::Stored, Some(round)) if news.node != round.leader => {
+                round.event = news.event;
+            }
+            _ => {}
+        }
+    }
+
+    /// Returns what is left of the offer that the news has made.
+    fn follow_election(
+        &mut self,
+        trace: &Trace,
+        news: &News<'_>,
+        offer: Option<Offer>,
+        frame: &Frame,
+    ) -> Option<Offer> {
+        if let Some(election) = &mut self.election {
+            election.observe(trace, news, frame);
+        }
+        match *news.story_event {
+            // A candidate that cannot win must not interrupt the story of the majority.
+            StoryEvent::Stood(_) | StoryEvent::Polled if !has_quorum(frame, news.node) => offer
+                .filter(|_| {
+                    with_quorum(frame).is_empty()
+                        || self
+                            .begun
+                            .back()
+                            .is_some_and(|last| last.stage == Stage::Rest)
+                }),
+            StoryEvent::Stood(Some(term)) => {
+                self.election.take_if(|other| other.term != term);
+                let candidates = &mut self
+                    .election
+                    .get_or_insert_with(|| Election::new(term))
+                    .candidates;
+                candidates.push(news.node);
+                Some(offer?.saying(if candidates.len() == 1 {
+                    Content::Stop
+                } else {
+                    Content::Rival {
+                        node: news.node,
+                        term,
+                    }
+                }))
+            }
+            StoryEvent::Split(term) => {
+                let ballots = self
+                    .election
+                    .take_if(|own| own.term == term)?
+                    .take_ballots();
+                Some(
+                    offer?.saying(Content::Votes(Ballots {
+                        split: Some(split_vote(frame, term)?),
+                        latecomer: (frame.node(news.node)?.vote == Some(news.node))
+                            .then_some((news.node, term)),
+                        ..ballots
+                    })),
+                )
+            }
+            _ => offer,
+        }
+    }
+
+    /// When the messages of the step that ends with a frame will have had their effect.
+    fn expected_end(&self, stage: Stage, frame: &Frame) -> Option<Micros> {
+        let sent = arriving(frame)
+            .filter(|(_, flight)| flight.sent_at == frame.at)
+            .map(|(at, _)| at);
+        let with_news = arriving(frame)
+            .filter(|(_, flight)| frame.news(&flight.packet).is_some())
+            .map(|(at, _)| at);
+        match stage {
+            // A candidate stores its term before it sends anything.
+            Stage::Candidate => Some(frame.at + self.flight_us),
+            Stage::Catalogs => with_news.max(),
+            _ => sent.min().or_else(|| with_news.min()),
+        }
+    }
+
+    fn begin(&mut self, phase: Phase) {
+        match (&phase.content, &mut self.replication) {
+            (Content::Copies { .. }, Some(round)) => round.has_told_copies = true,
+            (Content::Acknowledgements { .. }, round) => *round = None,
+            (Content::Votes(_), _) if let Some(election) = &mut self.election => {
+                election.take_ballots();
+            }
+            (Content::Timers { .. }, _) => self.has_told_timers = true,
+            _ => {}
+        }
+        if phase.rank == Rank::Action || phase.stage == Stage::Winner {
+            self.shared.clear();
+            self.has_told_timers &= phase.stage == Stage::Request;
+        }
+        if self.begun.len() == MAX_PHASES {
+            self.begun.pop_front();
+        }
+        self.has_changed = true;
+        self.begun.push_back(phase);
+    }
+
+    fn schedule(&mut self, frame: &Frame) {
+        self.replication.take_if(|round| round.is_over(frame));
+        self.election.take_if(|round| round.is_over(frame));
+        let Some(last) = self.begun.back() else {
+            return;
+        };
+        let mut next = Vec::from_iter(
+            self.election
+                .as_ref()
+                .and_then(|round| round.next_phase(frame)),
+        );
+        next.extend(
+            self.replication
+                .as_ref()
+                .and_then(|round| round.next_phase(frame)),
+        );
+        if !self.has_told_timers
+            && self.system.has_raft_log()
+            && frame.changed_rules().is_empty()
+            && frame.raft_settings().timers()
+        {
+            next.extend(silence::timers(frame, last.at, !self.has_set_timeouts));
+        }
+        if next.is_empty() && self.has_changed && silence::is_calm(frame) {
+            next.extend(silence::rest(frame, self.system, last));
+            self.has_changed = !next.is_empty();
+        }
+        self.scheduled = next.into_iter().min_by_key(|phase| phase.at);
+    }
+}

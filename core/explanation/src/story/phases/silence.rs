@@ -1,0 +1,85 @@
+//! The phases that begin because nothing happens: the followers miss their heartbeats, or the cluster has come to rest.
+
+use glassraft_base::{Micros, Role};
+use glassraft_run::{Frame, NodeState};
+use glassraft_world::SystemKind;
+
+use super::phase::{Content, Phase, Rank, arriving};
+use crate::narration::Situation;
+use crate::quorum::{has_quorum, is_up, with_quorum};
+use crate::story::stage::Stage;
+
+/// The part of the wait for an election that passes under the caption of its cause, in per cent.
+const CAUSE_SHARE: u64 = 20;
+/// How long after the last phase a cluster is at rest, in µs.
+const REST_AFTER_US: Micros = 300_000;
+
+/// The wait for an election, if none of the nodes that could win one hears from a leader. `since` is the time of the last phase.
+pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Phase> {
+    let leaders = || {
+        frame
+            .nodes
+            .iter()
+            .filter(|node| node.state == NodeState::Up(Role::Leader))
+    };
+    if leaders().any(|leader| has_quorum(frame, leader.node)) {
+        return None;
+    }
+    let waiting = Vec::from_iter(
+        with_quorum(frame)
+            .into_iter()
+            .map(|node| &frame.nodes[node.index()]),
+    );
+    let is_silent = waiting.iter().all(|node| {
+        node.role() == Some(Role::Follower)
+            && leaders().all(|leader| frame.links.get(leader.node, node.node).cut)
+            && !arriving(frame).any(|(_, flight)| {
+                flight.packet.to == node.node && flight.packet.kind.is_from_leader()
+            })
+    });
+    let expiries = waiting
+        .iter()
+        .filter_map(|node| Some(node.election_timer?.expires_at));
+    let first = expiries.min().filter(|at| is_silent && *at > frame.at)?;
+    let content = Content::Timers {
+        had_leader: frame.leader().is_some() || waiting.iter().any(|node| node.leader.is_some()),
+        is_random,
+    };
+    Some(Phase {
+        expected_end: Some(first),
+        ..Phase::scheduled(
+            Stage::Timers,
+            content,
+            since + (first - since) * CAUSE_SHARE / 100,
+            frame,
+        )
+    })
+}
+
+/// The state of the whole cluster, unless something is under way or the `last` phase already says the same.
+pub(super) fn rest(frame: &Frame, system: SystemKind, last: &Phase) -> Option<Phase> {
+    let situation = Situation::of_system(frame, system);
+    let lacks_leader = matches!(
+        situation,
+        Situation::NoLeader | Situation::Unheard { .. } | Situation::PausedLeader { .. }
+    );
+    let awaits_election = lacks_leader
+        && system.has_raft_log()
+        && frame.raft_settings().timers()
+        && !with_quorum(frame).is_empty();
+    let content = Content::Rest(situation);
+    (!awaits_election && content != last.content).then(|| Phase {
+        rank: Rank::Result,
+        ..Phase::scheduled(Stage::Rest, content, last.at + REST_AFTER_US, frame)
+    })
+}
+
+/// Whether no simulated client works, no disk writes an entry, and no message carries news.
+pub(super) fn is_calm(frame: &Frame) -> bool {
+    frame.workload.clients == 0
+        && frame
+            .nodes
+            .iter()
+            .all(|node| !is_up(frame, node.node) || node.synced >= node.last_index())
+        && arriving(frame).all(|(_, flight)| frame.news(&flight.packet).is_none())
+}

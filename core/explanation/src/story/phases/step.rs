@@ -1,0 +1,217 @@
+//! Which phase a step of the world begins. Each of its events can offer one, and the highest rank wins.
+
+use glassraft_base::Role;
+use glassraft_run::{Frame, Trace};
+use glassraft_world::{Event, EventId, EventKind};
+
+use super::phase::{Content, Rank};
+use crate::fact::Fact;
+use crate::narration::{Sentence, Subject, describe};
+use crate::stop::{ReadStep, Tampered};
+use crate::story::recorded::News;
+use crate::story::stage::Stage;
+use crate::story::story_event::{StoryEvent, Topic};
+
+/// A phase that could begin with the present step.
+#[derive(Debug)]
+pub(super) struct Offer {
+    pub(super) stage: Stage,
+    pub(super) rank: Rank,
+    pub(super) content: Content,
+    pub(super) event: EventId,
+    /// What it tells, if the other nodes that do the same after one action need no phase of their own.
+    pub(super) shared: Option<Shared>,
+}
+
+/// Something that several nodes usually do one after another.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Shared {
+    Ignoring,
+    Rejecting,
+    Storing,
+    Receiving,
+    Deleting,
+    Installing,
+    CatchingUp,
+    Compacting,
+}
+
+impl Offer {
+    /// A phase with the caption of its stop.
+    pub(super) fn new(stage: Stage, rank: Rank, event: EventId) -> Self {
+        Self {
+            stage,
+            rank,
+            content: Content::Stop,
+            event,
+            shared: None,
+        }
+    }
+
+    pub(super) fn saying(self, content: Content) -> Self {
+        Self { content, ..self }
+    }
+
+    fn shared(self, deed: Shared) -> Self {
+        Self {
+            shared: Some(deed),
+            ..self
+        }
+    }
+
+    /// What a story's news offers. `step` has all news of the same step. Unless the nodes follow Raft's rules, `is_raft` is false
+    /// and no caption gives these rules as reasons.
+    #[expect(
+        clippy::match_same_arms,
+        reason = "it is a table in the order of the stories"
+    )]
+    pub(super) fn of_news(
+        news: &News<'_>,
+        step: &[News<'_>],
+        is_raft: bool,
+        frame: &Frame,
+    ) -> Option<Self> {
+        use StoryEvent as E;
+        let offer = |rank| Self::new(Stage::of(news.topic, news.story_event), rank, news.event);
+        let comes_with = |other: &E| {
+            step.iter()
+                .any(|it| it.story == news.story && it.story_event == other)
+        };
+        let is_command = |index: u64| {
+            frame.nodes[news.node.index()]
+                .entry(index)
+                .is_some_and(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)))
+        };
+        let written = match news.topic {
+            Topic::Write(subject, _)
+                if is_raft && !matches!(subject, Subject::Txn(_) | Subject::Object(_)) =>
+            {
+                Some(subject.clone())
+            }
+            _ => None,
+        };
+        Some(match (news.topic, news.story_event, written) {
+            (Topic::Election, E::Stood(_) | E::Polled | E::Split(_), _) => offer(Rank::Detail),
+            (Topic::Election, E::Voted(_), _) if news.is_first && !is_raft => {
+                offer(Rank::Detail).saying(Content::Sentence)
+            }
+            (Topic::Election, E::Ignored(_), _) => offer(Rank::Detail).shared(Shared::Ignoring),
+            (Topic::Election, E::Elected(_) | E::Won, _) => {
+                offer(Rank::Election).saying(Content::Sentence)
+            }
+
+            (Topic::Recovery(_), E::Rejected(_), _) => {
+                offer(Rank::Detail).shared(Shared::Rejecting)
+            }
+            (Topic::Recovery(_), E::Received(indexes), _) if indexes.clone().any(is_command) => {
+                offer(Rank::Detail).shared(Shared::Receiving)
+            }
+            (Topic::Recovery(_), E::AppliedUpTo(index), _)
+                if is_command(*index) && !comes_with(&E::CaughtUp) =>
+            {
+                offer(Rank::Detail).shared(Shared::CatchingUp)
+            }
+
+            (_, E::Appended(_), Some(subject)) if comes_with(&E::Asked) => offer(Rank::Result)
+                .saying(Content::Request {
+                    leader: news.node,
+                    subject,
+                }),
+            (_, E::Appended(_) | E::Retried(_) | E::Redirected(_), _) if news.is_first => {
+                offer(Rank::Detail)
+            }
+            (
+                _,
+                E::Read(ReadStep::Checks(_) | ReadStep::AwaitsCommit | ReadStep::Grants(..)),
+                _,
+            ) => offer(Rank::Detail),
+            (_, E::Decided | E::DecidedByDisk, Some(subject)) if comes_with(&E::Responded) => {
+                Self::new(Stage::Answer, Rank::Result, news.event).saying(Content::Success(subject))
+            }
+            (
+                Topic::Write(..),
+                E::Decided | E::DecidedByDisk | E::Committed | E::CommittedWith(_),
+                _,
+            ) if !comes_with(&E::Responded) => {
+                // Only the stop says that a leader has committed without waiting for its own disk.
+                let is_early = is_raft
+                    && frame
+                        .leader()
+                        .is_some_and(|leader| leader.synced < leader.commit);
+                offer(Rank::Result).saying(if is_early {
+                    Content::Stop
+                } else {
+                    Content::Sentence
+                })
+            }
+            (Topic::Members(_), E::Decided | E::DecidedByDisk | E::Committed, _) => {
+                Self::new(Stage::Members, Rank::Result, news.event)
+            }
+            (_, E::Learned, Some(subject)) if news.is_first => {
+                offer(Rank::Detail).saying(Content::Catalogs(subject))
+            }
+            (Topic::Write(..), E::Learned | E::Refused, None) if news.is_first => {
+                offer(Rank::Detail)
+            }
+            (_, E::Stored, Some(_)) if frame.leader().is_none() => {
+                offer(Rank::Detail).shared(Shared::Storing)
+            }
+            (_, E::Responded, Some(_)) if !step.iter().any(|it| it.story_event.is_decision()) => {
+                offer(Rank::Result).saying(Content::Sentence)
+            }
+            (_, E::Responded | E::Failed(_) | E::Found(_), _) => offer(Rank::Result),
+            _ => return None,
+        })
+    }
+
+    /// What the next event after a frame offers, whatever story it belongs to.
+    pub(super) fn of_fact(
+        trace: &Trace,
+        event: &Event,
+        fact: &Fact<'_>,
+        before: &Frame,
+    ) -> Option<Self> {
+        let offer = |stage, rank| Self::new(stage, rank, EventId(before.events));
+        let is_busy = before.workload.clients > 0 || before.has_kubernetes();
+        let was_follower = || {
+            before
+                .node(event.node())
+                .is_some_and(|node| node.role() == Some(Role::Follower))
+        };
+        Some(match fact {
+            Fact::Started if event.at == 0 => {
+                offer(Stage::Restart, Rank::Result).saying(Content::Sentence)
+            }
+            Fact::Started => offer(Stage::Restart, Rank::Election),
+            Fact::Crashed { .. } | Fact::Halted(_) => offer(Stage::Crash, Rank::Election),
+            Fact::Followed { led: true, .. } => offer(Stage::Incident, Rank::Election),
+            Fact::Appended { replaces: true, .. } => {
+                offer(Stage::Repair, Rank::Result).shared(Shared::Deleting)
+            }
+            Fact::Installed(_) if was_follower() && trace.system_kind().has_raft_log() => {
+                offer(Stage::Repair, Rank::Result).shared(Shared::Installing)
+            }
+            _ if Tampered::of(trace, event, before).is_some() => {
+                offer(Stage::Incident, Rank::Result)
+            }
+            _ if is_busy => return None,
+            Fact::Answered { .. } => offer(Stage::Answer, Rank::Result),
+            Fact::Compacted { .. } => {
+                offer(Stage::Incident, Rank::Detail).shared(Shared::Compacting)
+            }
+            Fact::Appended {
+                entries: [entry],
+                leads: true,
+                ..
+            } if matches!(Subject::of_entry(entry), Subject::Revoke(_)) => {
+                offer(Stage::Request, Rank::Result)
+            }
+            _ if matches!(event.kind, EventKind::Stream { .. })
+                && !matches!(describe(event), Sentence::Routine(_)) =>
+            {
+                offer(Stage::Answer, Rank::Result)
+            }
+            _ => return None,
+        })
+    }
+}

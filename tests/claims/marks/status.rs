@@ -1,0 +1,64 @@
+//! The label between a node and its log.
+
+use glassraft_base::{NodeId, Role};
+use glassraft_run::NodeFrame;
+use glassraft_world::MessageKind;
+
+use super::element::{ensure, has_class, node_in, texts};
+use super::rendered::{Rendered, delivered};
+
+pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
+    let mut expiries = Vec::new();
+    for label in rendered.read(".node-status") {
+        let node = node_in(label, "data-testid")
+            .and_then(|id| rendered.frame.node(id))
+            .ok_or("a label of no node")?;
+        let said = texts(label, "title").concat();
+        ensure(holds(&said, node, rendered), || {
+            format!("“{said}” is not true of {}", node.node)
+        })?;
+        if has_class(label, "time-left") {
+            expiries.push((
+                node.election_timer.map(|timer| timer.expires_at),
+                has_class(label, "first"),
+            ));
+        }
+    }
+    let is_first = |at| expiries.iter().all(|(other, _)| at <= *other);
+    ensure(
+        expiries
+            .iter()
+            .all(|(at, is_marked)| !is_marked || is_first(*at)),
+        || "the marked timer is not the first".to_owned(),
+    )
+}
+
+fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+    let candidate = |name| {
+        let found = rendered.frame.node(NodeId::parse(name)?);
+        found.filter(|own| (own.role(), own.term) == (Some(Role::Candidate), node.term))
+    };
+    let end = |own: &NodeFrame| (own.term_at(own.last_index()), own.last_index());
+    match Vec::from_iter(said.split_whitespace())[..] {
+        [seconds, "s", "left"] => node.election_timer.is_some_and(|timer| {
+            let tenths = (timer.expires_at - rendered.view.now).div_ceil(100_000);
+            seconds == format!("{}.{}", tenths / 10, tenths % 10)
+        }),
+        ["voted", "for", "itself"] => {
+            node.vote == Some(node.node) && node.role() == Some(Role::Candidate)
+        }
+        ["voted", "for", name] => candidate(name).is_some_and(|own| node.vote == Some(own.node)),
+        ["refused", name] => candidate(name).is_some_and(|own| {
+            end(node) > end(own)
+                && delivered(rendered, node.node, 0).any(|packet| {
+                    (packet.kind, packet.from, u64::from(packet.term))
+                        == (MessageKind::VoteRequest, own.node, own.term)
+                })
+        }),
+        ["full", "disk"] => node.machine.disk_full,
+        ["slow", "disk"] => node.machine.sync_latency.is_some(),
+        ["fast", "clock"] => node.machine.clock_ppm > 0,
+        ["slow", "clock"] => node.machine.clock_ppm < 0,
+        _ => false,
+    }
+}

@@ -1,0 +1,110 @@
+//! The captions and titles of phases.
+
+use glassraft_explanation::narration::{Subject, Tally};
+use glassraft_explanation::story::{Ballots, Content, Stage};
+
+use crate::texts::{Phrase, Voice, list, phases, phrase, stages, stops};
+use crate::{keyed, shared};
+
+/// The caption of a phase that has words of its own. `names_keys` is whether a value needs its key beside it.
+pub fn caption(voice: Voice, content: &Content, names_keys: bool) -> Option<Phrase> {
+    let named = |subject: &Subject| {
+        keyed::writes(
+            shared::entry(voice, subject),
+            names_keys.then(|| subject.clone()).as_slice(),
+        )
+    };
+    Some(match content {
+        Content::Stop | Content::Sentence | Content::Rest(_) => return None,
+        Content::Request { leader, subject } => {
+            phrase!(phases::Request, voice, leader, entry = named(subject))
+        }
+        Content::Copies { leader, subject } => {
+            phrase!(phases::Copies, voice, leader, entry = named(subject))
+        }
+        Content::Acknowledgements { leader, quorum } => {
+            let stored = Phrase::from(phases::acknowledge(voice));
+            match *quorum {
+                Some(Tally { count, of }) => {
+                    stored.then(phrase!(phases::Needs, voice, leader, count, of))
+                }
+                None => stored,
+            }
+        }
+        Content::Success(subject) => phases::success(voice, named(subject)),
+        Content::Catalogs(subject) => phases::catalogs(voice, named(subject)),
+        Content::Timers {
+            had_leader,
+            is_random,
+        } => {
+            let cause = if *had_leader {
+                phases::no_heartbeats(voice)
+            } else {
+                phases::no_leader(voice)
+            };
+            Phrase::from(cause).then(if *is_random {
+                phases::random_wait(voice)
+            } else {
+                phases::wait(voice)
+            })
+        }
+        Content::Rival { node, term } => phrase!(phases::Rival, voice, node, term),
+        Content::Votes(ballots) => votes(voice, ballots),
+    })
+}
+
+fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
+    let granted = ballots.granted.iter().map(|(candidate, voters)| {
+        phrase!(
+            phases::Vote,
+            voice,
+            count = voters.len(),
+            nodes = list(voters.iter().copied()),
+            candidate
+        )
+    });
+    let refused = ballots.refused.iter().map(|(candidate, voters)| {
+        phrase!(
+            phases::RefuseForLog,
+            voice,
+            count = voters.len(),
+            nodes = list(voters.iter().copied()),
+            candidate
+        )
+    });
+    let latecomer = ballots
+        .latecomer
+        .map(|(node, term)| phrase!(phases::Rival, voice, node, term));
+    let split = ballots
+        .split
+        .iter()
+        .map(|candidates| stops::split_vote(voice, list(candidates.iter().copied())));
+    granted
+        .chain(refused)
+        .chain(latecomer)
+        .chain(split)
+        .reduce(Phrase::then)
+        .unwrap_or_default()
+}
+
+/// The name of a phase in the panel.
+pub fn title(stage: Stage) -> &'static str {
+    match stage {
+        Stage::Request => stages::request(),
+        Stage::Copies => stages::copies(),
+        Stage::Majority => stages::majority(),
+        Stage::Confirmation => stages::confirmation(),
+        Stage::Answer => stages::answer(),
+        Stage::Catalogs => stages::catalogs(),
+        Stage::Members => stages::members(),
+        Stage::Crash => stages::crash(),
+        Stage::Timers => stages::timers(),
+        Stage::Candidate => stages::candidate(),
+        Stage::Votes => stages::votes(),
+        Stage::Winner => stages::winner(),
+        Stage::Restart => stages::restart(),
+        Stage::Repair => stages::repair(),
+        Stage::Incident => stages::incident(),
+        Stage::Rest => stages::rest(),
+    }
+}

@@ -1,0 +1,38 @@
+# request = { $leader } receives { $entry } from a reader and writes a card.
+request = { $leader } erhält { $entry } von einem Leser und schreibt eine Karte.
+
+# copies = { $leader } sends copies of { $entry } to its assistants.
+copies = { $leader } schickt { $entry } in Abschrift an seine Assistenten.
+
+# acknowledge = The assistants send a receipt for each copy.
+acknowledge = Die Assistenten quittieren jede Abschrift.
+
+# success = With a majority, { $entry } is final, and the reader is told OK.
+success = Mit einer Mehrheit ist { $entry } gültig, und der Leser hört ein OK.
+
+# catalogs = Each assistant that hears the news files { $entry } in its catalog.
+catalogs = Jeder Assistent, der davon erfährt, ordnet { $entry } in seinen Katalog ein.
+
+# no-heartbeats = The head librarian has fallen silent.
+no-heartbeats = Vom Leiter ist nichts mehr zu hören.
+
+# no-leader = The post of head librarian is vacant.
+no-leader = Die Stelle des Leiters ist frei.
+
+# random-wait = Each assistant waits for a random time before it applies for the post.
+random-wait = Jeder Assistent wartet eine zufällige Zeit, bevor er sich bewirbt.
+
+# wait = Each assistant waits for a while before it applies for the post.
+wait = Jeder Assistent wartet eine Weile, bevor er sich bewirbt.
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } hat aktuellere Karten und sagt { $candidate } ab.
+   *[other] { $nodes } haben aktuellere Karten und sagen { $candidate } ab.
+}
+
+# rival = { $node } also applies for tenure { $term }.
+rival = Auch { $node } bewirbt sich für Amtszeit { $term }.

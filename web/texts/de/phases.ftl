@@ -1,0 +1,50 @@
+# request = { $leader } receives { $entry } from a client and appends it.
+request = { $leader } erhält { $entry } von einem Client und hängt den Eintrag an.
+
+# copies = { $leader } sends copies of { $entry } to its followers.
+copies = { $leader } sendet { $entry } in Kopie an seine Follower.
+
+# acknowledge = The followers acknowledge each copy that they store.
+acknowledge = Die Follower bestätigen jede Kopie, die sie speichern.
+
+# needs = { $leader } needs a majority, { SPELL($count) } of { SPELL($of) }.
+needs = { $leader } braucht eine Mehrheit: { $count } von { $of }.
+
+# success = With a majority, { $entry } is committed, and the client receives OK.
+success = Mit einer Mehrheit ist { $entry } committet, und der Client erhält OK.
+
+# catalogs = Each follower that hears the news applies { $entry } to its catalog.
+catalogs = Sobald die Follower vom Commit erfahren, wenden sie { $entry } auf ihre Kataloge an.
+
+# no-heartbeats = The heartbeats have stopped.
+no-heartbeats = Die Heartbeats bleiben aus.
+
+# no-leader = There is no leader to send heartbeats.
+no-leader = Kein Leader sendet Heartbeats.
+
+# random-wait = Each follower waits for a random time before it starts an election.
+random-wait = Jeder Follower wartet eine zufällige Zeit, bevor er eine Wahl beginnt.
+
+# wait = Each follower waits for its timer before it starts an election.
+wait = Jeder Follower wartet seinen Timer ab, bevor er eine Wahl beginnt.
+
+# vote = { $count ->
+#     [one] { $nodes } votes for { $candidate }.
+#    *[other] { $nodes } vote for { $candidate }.
+# }
+vote = { $count ->
+    [one] { $nodes } stimmt für { $candidate }.
+   *[other] { $nodes } stimmen für { $candidate }.
+}
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } lehnt { $candidate } ab, weil sein eigenes Log aktueller ist.
+   *[other] { $nodes } lehnen { $candidate } ab, weil ihre eigenen Logs aktueller sind.
+}
+
+# rival = { $node } also starts an election for term { $term }.
+rival = Auch { $node } beginnt eine Wahl für Term { $term }.

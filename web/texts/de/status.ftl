@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = noch { $seconds } s
+
+# left-short = { $seconds } s
+left-short = { $seconds } s
+
+# voted-for = voted for { $node }
+voted-for = stimmte für { $node }
+
+# voted-for-itself = voted for itself
+voted-for-itself = stimmte für sich
+
+# refused = refused { $node }
+refused = lehnte { $node } ab
+
+# full-disk = full disk
+full-disk = Platte voll
+
+# full = full
+full = voll
+
+# slow-disk = slow disk
+slow-disk = Platte langsam
+
+# slow = slow
+slow = träge
+
+# fast-clock = fast clock
+fast-clock = Uhr zu schnell
+
+# slow-clock = slow clock
+slow-clock = Uhr zu langsam
+
+# clock = clock
+clock = Uhr
+
+# compared = the entries that a voter has compared
+compared = die Einträge, die ein Voter verglichen hat

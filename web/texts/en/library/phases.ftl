@@ -1,0 +1,16 @@
+# The phases of a write and an election in the library.
+
+request = { $leader } receives { $entry } from a reader and writes a card.
+copies = { $leader } sends copies of { $entry } to its assistants.
+acknowledge = The assistants send a receipt for each copy.
+success = With a majority, { $entry } is final, and the reader is told OK.
+catalogs = Each assistant that hears the news files { $entry } in its catalog.
+no-heartbeats = The head librarian has fallen silent.
+no-leader = The post of head librarian is vacant.
+random-wait = Each assistant waits for a random time before it applies for the post.
+wait = Each assistant waits for a while before it applies for the post.
+refuse-for-log = { $count ->
+    [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+   *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+}
+rival = { $node } also applies for tenure { $term }.

@@ -1,0 +1,21 @@
+# The captions of the phases in a write and an election. $entry is a value or a phrase from entries.ftl, and $nodes are $count nodes.
+
+request = { $leader } receives { $entry } from a client and appends it.
+copies = { $leader } sends copies of { $entry } to its followers.
+acknowledge = The followers acknowledge each copy that they store.
+needs = { $leader } needs a majority, { SPELL($count) } of { SPELL($of) }.
+success = With a majority, { $entry } is committed, and the client receives OK.
+catalogs = Each follower that hears the news applies { $entry } to its catalog.
+no-heartbeats = The heartbeats have stopped.
+no-leader = There is no leader to send heartbeats.
+random-wait = Each follower waits for a random time before it starts an election.
+wait = Each follower waits for its timer before it starts an election.
+vote = { $count ->
+    [one] { $nodes } votes for { $candidate }.
+   *[other] { $nodes } vote for { $candidate }.
+}
+refuse-for-log = { $count ->
+    [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
+   *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
+}
+rival = { $node } also starts an election for term { $term }.

@@ -1,0 +1,50 @@
+# request = { $leader } receives { $entry } from a client and appends it.
+request = { $leader } recibe { $entry } de un cliente y añade la entrada.
+
+# copies = { $leader } sends copies of { $entry } to its followers.
+copies = { $leader } envía { $entry } en copia a sus seguidores.
+
+# acknowledge = The followers acknowledge each copy that they store.
+acknowledge = Los seguidores acusan recibo de cada copia que guardan.
+
+# needs = { $leader } needs a majority, { SPELL($count) } of { SPELL($of) }.
+needs = { $leader } necesita una mayoría: { $count } de { $of }.
+
+# success = With a majority, { $entry } is committed, and the client receives OK.
+success = Con una mayoría se confirma { $entry }, y el cliente recibe OK.
+
+# catalogs = Each follower that hears the news applies { $entry } to its catalog.
+catalogs = Al enterarse del commit, los seguidores aplican { $entry } a sus catálogos.
+
+# no-heartbeats = The heartbeats have stopped.
+no-heartbeats = Los latidos han cesado.
+
+# no-leader = There is no leader to send heartbeats.
+no-leader = No hay líder que envíe latidos.
+
+# random-wait = Each follower waits for a random time before it starts an election.
+random-wait = Cada seguidor espera un tiempo aleatorio antes de iniciar una elección.
+
+# wait = Each follower waits for its timer before it starts an election.
+wait = Cada seguidor espera a su temporizador antes de iniciar una elección.
+
+# vote = { $count ->
+#     [one] { $nodes } votes for { $candidate }.
+#    *[other] { $nodes } vote for { $candidate }.
+# }
+vote = { $count ->
+    [one] { $nodes } vota por { $candidate }.
+   *[other] { $nodes } votan por { $candidate }.
+}
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } rechaza a { $candidate }, porque su propio log está más al día.
+   *[other] { $nodes } rechazan a { $candidate }, porque sus propios logs están más al día.
+}
+
+# rival = { $node } also starts an election for term { $term }.
+rival = { $node } también inicia una elección para el mandato { $term }.

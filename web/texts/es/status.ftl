@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = faltan { $seconds } s
+
+# left-short = { $seconds } s
+left-short = { $seconds } s
+
+# voted-for = voted for { $node }
+voted-for = votó por { $node }
+
+# voted-for-itself = voted for itself
+voted-for-itself = votó por sí mismo
+
+# refused = refused { $node }
+refused = rechazó a { $node }
+
+# full-disk = full disk
+full-disk = disco lleno
+
+# full = full
+full = lleno
+
+# slow-disk = slow disk
+slow-disk = disco lento
+
+# slow = slow
+slow = lento
+
+# fast-clock = fast clock
+fast-clock = reloj rápido
+
+# slow-clock = slow clock
+slow-clock = reloj lento
+
+# clock = clock
+clock = reloj
+
+# compared = the entries that a voter has compared
+compared = las entradas que ha comparado un votante

@@ -1,0 +1,38 @@
+# request = { $leader } receives { $entry } from a reader and writes a card.
+request = { $leader } reçoit { $entry } d’un lecteur et écrit une fiche.
+
+# copies = { $leader } sends copies of { $entry } to its assistants.
+copies = { $leader } envoie { $entry } en copie à ses adjoints.
+
+# acknowledge = The assistants send a receipt for each copy.
+acknowledge = Les adjoints envoient un reçu pour chaque copie.
+
+# success = With a majority, { $entry } is final, and the reader is told OK.
+success = Avec une majorité, { $entry } est définitive, et on répond OK au lecteur.
+
+# catalogs = Each assistant that hears the news files { $entry } in its catalog.
+catalogs = Chaque adjoint qui l’apprend classe { $entry } dans son catalogue.
+
+# no-heartbeats = The head librarian has fallen silent.
+no-heartbeats = Le chef ne donne plus de nouvelles.
+
+# no-leader = The post of head librarian is vacant.
+no-leader = Le poste de chef est vacant.
+
+# random-wait = Each assistant waits for a random time before it applies for the post.
+random-wait = Chaque adjoint attend une durée tirée au sort avant de briguer le poste.
+
+# wait = Each assistant waits for a while before it applies for the post.
+wait = Chaque adjoint attend un moment avant de briguer le poste.
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } a des fiches plus à jour et dit non à { $candidate }.
+   *[other] { $nodes } ont des fiches plus à jour et disent non à { $candidate }.
+}
+
+# rival = { $node } also applies for tenure { $term }.
+rival = { $node } brigue aussi le mandat { $term }.

@@ -1,0 +1,50 @@
+# request = { $leader } receives { $entry } from a client and appends it.
+request = { $leader } reçoit { $entry } d’un client et ajoute l’entrée.
+
+# copies = { $leader } sends copies of { $entry } to its followers.
+copies = { $leader } envoie { $entry } en copie à ses suiveurs.
+
+# acknowledge = The followers acknowledge each copy that they store.
+acknowledge = Les suiveurs acquittent chaque copie qu’ils stockent.
+
+# needs = { $leader } needs a majority, { SPELL($count) } of { SPELL($of) }.
+needs = Il faut à { $leader } une majorité : { $count } sur { $of }.
+
+# success = With a majority, { $entry } is committed, and the client receives OK.
+success = Avec une majorité, { $entry } est validée, et le client reçoit OK.
+
+# catalogs = Each follower that hears the news applies { $entry } to its catalog.
+catalogs = Dès qu’ils apprennent la validation, les suiveurs appliquent { $entry } à leurs catalogues.
+
+# no-heartbeats = The heartbeats have stopped.
+no-heartbeats = Les heartbeats ont cessé.
+
+# no-leader = There is no leader to send heartbeats.
+no-leader = Aucun leader n’envoie de heartbeats.
+
+# random-wait = Each follower waits for a random time before it starts an election.
+random-wait = Chaque suiveur attend une durée aléatoire avant de lancer une élection.
+
+# wait = Each follower waits for its timer before it starts an election.
+wait = Chaque suiveur attend la fin de son délai avant de lancer une élection.
+
+# vote = { $count ->
+#     [one] { $nodes } votes for { $candidate }.
+#    *[other] { $nodes } vote for { $candidate }.
+# }
+vote = { $count ->
+    [one] { $nodes } vote pour { $candidate }.
+   *[other] { $nodes } votent pour { $candidate }.
+}
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } refuse { $candidate }, car son propre journal est plus à jour.
+   *[other] { $nodes } refusent { $candidate }, car leurs propres journaux sont plus à jour.
+}
+
+# rival = { $node } also starts an election for term { $term }.
+rival = { $node } lance aussi une élection pour le mandat { $term }.

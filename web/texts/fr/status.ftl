@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = encore { $seconds } s
+
+# left-short = { $seconds } s
+left-short = { $seconds } s
+
+# voted-for = voted for { $node }
+voted-for = a voté pour { $node }
+
+# voted-for-itself = voted for itself
+voted-for-itself = a voté pour soi
+
+# refused = refused { $node }
+refused = a refusé { $node }
+
+# full-disk = full disk
+full-disk = disque plein
+
+# full = full
+full = plein
+
+# slow-disk = slow disk
+slow-disk = disque lent
+
+# slow = slow
+slow = lent
+
+# fast-clock = fast clock
+fast-clock = horloge rapide
+
+# slow-clock = slow clock
+slow-clock = horloge lente
+
+# clock = clock
+clock = horloge
+
+# compared = the entries that a voter has compared
+compared = les entrées qu’un votant a comparées

@@ -1,0 +1,35 @@
+# request = { $leader } receives { $entry } from a reader and writes a card.
+request = { $leader }が利用者から{ $entry }を受け取り、カードを書きます。
+
+# copies = { $leader } sends copies of { $entry } to its assistants.
+copies = { $leader }が{ $entry }の写しを司書たちに送ります。
+
+# acknowledge = The assistants send a receipt for each copy.
+acknowledge = 写しをしまった司書が受領書を送ります。
+
+# success = With a majority, { $entry } is final, and the reader is told OK.
+success = 過半数に達して{ $entry }が確定し、利用者にOKが返ります。
+
+# catalogs = Each assistant that hears the news files { $entry } in its catalog.
+catalogs = 知らせを聞いた司書から、{ $entry }を目録に綴じます。
+
+# no-heartbeats = The head librarian has fallen silent.
+no-heartbeats = 館長からの連絡が途絶えました。
+
+# no-leader = The post of head librarian is vacant.
+no-leader = 館長が空席です。
+
+# random-wait = Each assistant waits for a random time before it applies for the post.
+random-wait = 司書はそれぞれランダムな時間だけ待ってから立候補します。
+
+# wait = Each assistant waits for a while before it applies for the post.
+wait = 司書はそれぞれしばらく待ってから立候補します。
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+# }
+refuse-for-log = { $nodes }の{ $count }人は、自分のカードのほうが新しいので{ $candidate }を断ります。
+
+# rival = { $node } also applies for tenure { $term }.
+rival = { $node }も第{ $term }期に立候補します。

@@ -1,0 +1,44 @@
+# request = { $leader } receives { $entry } from a client and appends it.
+request = { $leader }がクライアントから{ $entry }を受け取り、ログに追加します。
+
+# copies = { $leader } sends copies of { $entry } to its followers.
+copies = { $leader }が{ $entry }のコピーをフォロワーに送ります。
+
+# acknowledge = The followers acknowledge each copy that they store.
+acknowledge = コピーを保存したフォロワーが確認応答を送ります。
+
+# needs = { $leader } needs a majority, { SPELL($count) } of { SPELL($of) }.
+needs = { $leader }には過半数の{ $of }台中{ $count }台が必要です。
+
+# success = With a majority, { $entry } is committed, and the client receives OK.
+success = 過半数に達して{ $entry }がコミットされ、クライアントがOKを受け取ります。
+
+# catalogs = Each follower that hears the news applies { $entry } to its catalog.
+catalogs = コミットを知ったフォロワーから、{ $entry }をカタログに適用します。
+
+# no-heartbeats = The heartbeats have stopped.
+no-heartbeats = ハートビートが途絶えました。
+
+# no-leader = There is no leader to send heartbeats.
+no-leader = ハートビートを送るリーダーがいません。
+
+# random-wait = Each follower waits for a random time before it starts an election.
+random-wait = 各フォロワーは、ランダムな時間だけ待ってから選挙を始めます。
+
+# wait = Each follower waits for its timer before it starts an election.
+wait = 各フォロワーは、タイマーが切れてから選挙を始めます。
+
+# vote = { $count ->
+#     [one] { $nodes } votes for { $candidate }.
+#    *[other] { $nodes } vote for { $candidate }.
+# }
+vote = { $nodes }の{ $count }台が{ $candidate }に投票します。
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
+# }
+refuse-for-log = { $nodes }の{ $count }台は、自分のログのほうが新しいので{ $candidate }を拒否します。
+
+# rival = { $node } also starts an election for term { $term }.
+rival = { $node }もターム{ $term }の選挙を始めます。

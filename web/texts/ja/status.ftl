@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = 残り{ $seconds }秒
+
+# left-short = { $seconds } s
+left-short = { $seconds }秒
+
+# voted-for = voted for { $node }
+voted-for = { $node }に投票
+
+# voted-for-itself = voted for itself
+voted-for-itself = 自分に投票
+
+# refused = refused { $node }
+refused = { $node }を拒否
+
+# full-disk = full disk
+full-disk = ディスク満杯
+
+# full = full
+full = 満杯
+
+# slow-disk = slow disk
+slow-disk = ディスク低速
+
+# slow = slow
+slow = 低速
+
+# fast-clock = fast clock
+fast-clock = 時計が速い
+
+# slow-clock = slow clock
+slow-clock = 時計が遅い
+
+# clock = clock
+clock = 時計
+
+# compared = the entries that a voter has compared
+compared = 投票ノードが比較したエントリ

@@ -1,0 +1,38 @@
+# request = { $leader } receives { $entry } from a reader and writes a card.
+request = { $leader } recebe { $entry } de um leitor e escreve uma ficha.
+
+# copies = { $leader } sends copies of { $entry } to its assistants.
+copies = { $leader } envia { $entry } em cópia aos auxiliares.
+
+# acknowledge = The assistants send a receipt for each copy.
+acknowledge = Os auxiliares enviam um recibo para cada cópia.
+
+# success = With a majority, { $entry } is final, and the reader is told OK.
+success = Com a maioria, { $entry } vale em definitivo, e o leitor recebe um OK.
+
+# catalogs = Each assistant that hears the news files { $entry } in its catalog.
+catalogs = Cada auxiliar que fica sabendo arquiva { $entry } no catálogo.
+
+# no-heartbeats = The head librarian has fallen silent.
+no-heartbeats = Não há mais notícias do bibliotecário-chefe.
+
+# no-leader = The post of head librarian is vacant.
+no-leader = O cargo de bibliotecário-chefe está vago.
+
+# random-wait = Each assistant waits for a random time before it applies for the post.
+random-wait = Cada auxiliar espera um tempo aleatório antes de se candidatar.
+
+# wait = Each assistant waits for a while before it applies for the post.
+wait = Cada auxiliar espera um pouco antes de se candidatar.
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+# }
+refuse-for-log = { $count ->
+    [one] { $nodes } tem fichas mais atualizadas e nega apoio a { $candidate }.
+   *[other] { $nodes } têm fichas mais atualizadas e negam apoio a { $candidate }.
+}
+
+# rival = { $node } also applies for tenure { $term }.
+rival = { $node } também se candidata para a gestão { $term }.

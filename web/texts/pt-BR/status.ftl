@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = faltam { $seconds } s
+
+# left-short = { $seconds } s
+left-short = { $seconds } s
+
+# voted-for = voted for { $node }
+voted-for = votou em { $node }
+
+# voted-for-itself = voted for itself
+voted-for-itself = votou em si
+
+# refused = refused { $node }
+refused = recusou { $node }
+
+# full-disk = full disk
+full-disk = disco cheio
+
+# full = full
+full = cheio
+
+# slow-disk = slow disk
+slow-disk = disco lento
+
+# slow = slow
+slow = lento
+
+# fast-clock = fast clock
+fast-clock = relógio rápido
+
+# slow-clock = slow clock
+slow-clock = relógio lento
+
+# clock = clock
+clock = relógio
+
+# compared = the entries that a voter has compared
+compared = as entradas que um votante comparou

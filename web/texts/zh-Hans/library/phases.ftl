@@ -1,0 +1,35 @@
+# request = { $leader } receives { $entry } from a reader and writes a card.
+request = { $leader } 从读者那里收到{ $entry }，写下一张卡片。
+
+# copies = { $leader } sends copies of { $entry } to its assistants.
+copies = { $leader } 把{ $entry }的抄件发给助理们。
+
+# acknowledge = The assistants send a receipt for each copy.
+acknowledge = 助理们收好抄件后发出回执。
+
+# success = With a majority, { $entry } is final, and the reader is told OK.
+success = 达到多数后，{ $entry }生效，读者得到 OK。
+
+# catalogs = Each assistant that hears the news files { $entry } in its catalog.
+catalogs = 得到消息的助理把{ $entry }编入目录。
+
+# no-heartbeats = The head librarian has fallen silent.
+no-heartbeats = 馆长没有消息了。
+
+# no-leader = The post of head librarian is vacant.
+no-leader = 馆长一职空缺。
+
+# random-wait = Each assistant waits for a random time before it applies for the post.
+random-wait = 每位助理各等待一段随机的时间，再竞聘。
+
+# wait = Each assistant waits for a while before it applies for the post.
+wait = 每位助理各等待一会儿，再竞聘。
+
+# refuse-for-log = { $count ->
+#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
+#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
+# }
+refuse-for-log = { $nodes } 这 { $count } 位的卡片更新，因此回绝 { $candidate }。
+
+# rival = { $node } also applies for tenure { $term }.
+rival = { $node } 也竞聘第 { $term } 届馆长。

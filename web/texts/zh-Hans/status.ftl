@@ -1,0 +1,38 @@
+# left = { $seconds } s left
+left = 还剩 { $seconds } 秒
+
+# left-short = { $seconds } s
+left-short = { $seconds } 秒
+
+# voted-for = voted for { $node }
+voted-for = 投给 { $node }
+
+# voted-for-itself = voted for itself
+voted-for-itself = 投给自己
+
+# refused = refused { $node }
+refused = 拒绝了 { $node }
+
+# full-disk = full disk
+full-disk = 磁盘已满
+
+# full = full
+full = 已满
+
+# slow-disk = slow disk
+slow-disk = 磁盘慢
+
+# slow = slow
+slow = 慢
+
+# fast-clock = fast clock
+fast-clock = 时钟偏快
+
+# slow-clock = slow clock
+slow-clock = 时钟偏慢
+
+# clock = clock
+clock = 时钟
+
+# compared = the entries that a voter has compared
+compared = 投票节点比较过的条目

@@ -282,7 +282,12 @@ fn is_ahead(text: &str, then: &Frame, now: &Frame) -> bool {
 #[test]
 fn no_frame_is_ahead_of_its_caption_and_no_caption_repeats_the_one_before() {
     let mut findings = Findings::default();
-    for seed in sampled_seeds(10, 0..1_000) {
+    // In runs 241 and 738, a voter moves on before its vote is told. In the others, two phases have the same words,
+    // or a duplicated rejection is ignored.
+    for seed in [241, 738, 143, 342, 502, 503, 541, 543, 925]
+        .into_iter()
+        .chain(sampled_seeds(10, 0..1_000))
+    {
         let (store, mut random) = (random_start(seed), Pcg64::seed_from_u64(seed));
         let mut at = format!("seed {seed}");
         let mut last: Option<(Phase, String, Frame)> = None;

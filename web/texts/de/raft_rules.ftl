@@ -731,8 +731,8 @@ backs-up-to-snapshot = { $from } hat prevLogIndex { $index } abgelehnt und brauc
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from } braucht Einträge, die { $node } kompaktiert hat, also greift { $node } auf seinen Snapshot zurück.
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node } ignoriert, dass { $from } prevLogIndex { $index } abgelehnt hat, weil diese Anfrage inzwischen überholt ist.
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node } ignoriert die Ablehnung von { $from } bei Index { $index }, weil diese Anfrage inzwischen überholt ist.
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node } weiß schon, dass das Log von { $from } bis Index { $index } mit seinem eigenen übereinstimmt.

@@ -731,8 +731,8 @@ backs-up-to-snapshot = { $from } ha rechazado prevLogIndex { $index } y necesita
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from } necesita entradas que { $node } ha compactado, así que { $node } recurre a su snapshot.
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node } ignora que { $from } rechace prevLogIndex { $index } porque ya ha dejado atrás esa petición.
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node } ignora el rechazo de { $from } en el índice { $index } porque ya ha dejado atrás esa petición.
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node } ya sabe que el log de { $from } coincide con el suyo hasta el índice { $index }.

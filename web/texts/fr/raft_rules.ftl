@@ -731,8 +731,8 @@ backs-up-to-snapshot = { $from } a rejeté prevLogIndex { $index } et a besoin d
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from } a besoin d’entrées que { $node } a compactées, donc { $node } recourt à son snapshot.
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node } ignore le rejet de prevLogIndex { $index } par { $from }, car cette requête est désormais dépassée.
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node } ignore le rejet de { $from } à l’index { $index }, car cette requête est désormais dépassée.
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node } sait déjà que le journal de { $from } concorde avec le sien jusqu’à l’index { $index }.

@@ -731,8 +731,8 @@ backs-up-to-snapshot = prevLogIndex { $index }を拒否した{ $from }には破�
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from }に必要なエントリを{ $node }は圧縮済みのため、{ $node }はスナップショットを使います。
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node }はすでにその要求より先に進んでいるので、{ $from }によるprevLogIndex { $index }の拒否を無視します。
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node }はすでにその要求より先に進んでいるので、{ $from }によるインデックス{ $index }での拒否を無視します。
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node }は、{ $from }のログがインデックス{ $index }まで自分と一致することをすでに知っています。

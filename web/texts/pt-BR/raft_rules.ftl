@@ -731,8 +731,8 @@ backs-up-to-snapshot = { $from } rejeitou prevLogIndex { $index } e precisa de e
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from } precisa de entradas que { $node } compactou, então { $node } recorre ao seu snapshot.
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node } ignora a rejeição de prevLogIndex { $index } por { $from } porque já deixou essa requisição para trás.
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node } ignora a rejeição de { $from } no índice { $index } porque já deixou essa requisição para trás.
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node } já sabe que o log de { $from } coincide com o seu até o índice { $index }.

@@ -731,8 +731,8 @@ backs-up-to-snapshot = { $from } 拒绝了 prevLogIndex { $index }，而它需�
 # backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.
 backs-up-to-snapshot-plain = { $from } 需要的条目已被 { $node } 压缩，因此 { $node } 改用快照。
 
-# old-rejection = { $node } ignores { $from }'s rejection of prevLogIndex { $index } because it has moved on from that request.
-old-rejection = { $node } 忽略 { $from } 对 prevLogIndex { $index } 的拒绝，因为那次请求已经过时。
+# old-rejection = { $node } ignores { $from }'s rejection at index { $index } because it has moved on from that request.
+old-rejection = { $node } 忽略 { $from } 在索引 { $index } 处的拒绝，因为那次请求已经过时。
 
 # old-acknowledgement = { $node } already knows that { $from }'s log matches its own up to index { $index }.
 old-acknowledgement = { $node } 已经知道 { $from } 的日志直到索引 { $index } 都与自己的匹配。

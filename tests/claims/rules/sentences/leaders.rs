@@ -34,7 +34,7 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         },
     ),
     (
-        "X ignores Y's rejection of prevLogIndex {number} because it has moved on from that request.",
+        "X ignores Y's rejection at index {number} because it has moved on from that request.",
         &[Rule::Outdated],
         |f, a| f.led() && f.says_no() && a.number(0) == f.index(),
     ),

@@ -6,6 +6,7 @@ use std::rc::Rc;
 use glassraft_base::Micros;
 use glassraft_explanation::narration::Narrator;
 use glassraft_explanation::outcome::Outcome;
+use glassraft_explanation::story::Phase;
 use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
 use glassraft_share::Position;
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
@@ -19,6 +20,8 @@ use super::told_phase::ToldPhase;
 #[derive(Default)]
 pub(super) struct Told {
     pub(super) phase: Option<Rc<ToldPhase>>,
+    /// A later phase that has the same words, and therefore only prolongs it.
+    pub(super) prolonged_by: Option<Phase>,
     /// It is the caption unless there is a phase as well.
     pub(super) outcome: Option<Rc<Outcome>>,
     /// Whether an outcome is still to come.

@@ -72,7 +72,10 @@ impl Session {
             return;
         }
         let [latest, _] = self.phases_around(speed, 0);
-        let previous = told.phase.as_ref().map(|known| &known.phase);
+        let previous = told
+            .phase
+            .as_ref()
+            .map(|known| told.prolonged_by.as_ref().unwrap_or(&known.phase));
         // Where the run cannot wait, one client's requests would replace each other faster than they can be read.
         let is_crowding = told.unread_ms > 0.0
             && self.follows()
@@ -85,10 +88,14 @@ impl Session {
         }
         let next = latest.and_then(|phase| ToldPhase::new(self.run(), phase));
         let caption = |of: &ToldPhase| of.caption(self.voice, self.setup());
-        if let Some(new) = next
-            .as_ref()
-            .filter(|new| told.phase.as_deref().map(caption) != Some(caption(new)))
-        {
+        told.prolonged_by = None;
+        if let Some(new) = &next {
+            if new.phase.rank != Rank::Action
+                && told.phase.as_deref().map(caption) == Some(caption(new))
+            {
+                told.prolonged_by = Some(new.phase.clone());
+                return;
+            }
             told.unread_ms = match (new.phase.rank, new.phase.stage) {
                 (Rank::Traffic, _) => 0.0,
                 // A lesson explains at its pauses, so the way to the next one must not take long.

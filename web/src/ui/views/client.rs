@@ -213,7 +213,9 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
 fn has_acted_since_answer(view: &View) -> bool {
     let is_free =
         view.has_outcomes() && view.throttled.lesson.is_none() && view.throttled.cluster.is_none();
-    is_free && !view.frame.exchanges().is_empty() && view.frame.current_exchange().is_none()
+    // Of other requests, it is known only that an OK would mislead while no leader can commit.
+    let is_known = !view.frame.exchanges().is_empty() || view.frame.followed_leader().is_none();
+    is_free && is_known && view.frame.current_exchange().is_none()
 }
 
 /// The status of the newest client program at a node.

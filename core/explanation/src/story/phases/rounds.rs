@@ -112,13 +112,20 @@ impl Election {
         }
     }
 
-    /// Whether a candidate has won or has dropped out, after which the votes are no longer worth a phase.
+    /// Whether a candidate has won or has dropped out, or a voter has moved on, after which the votes are no longer worth a phase.
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let mut candidates = self
             .candidates
             .iter()
             .map(|node| &frame.nodes[node.index()]);
-        candidates.any(|own| (own.role(), own.term) != (Some(Role::Candidate), self.term))
+        let mut voters = self
+            .ballots
+            .granted
+            .values()
+            .flatten()
+            .map(|node| &frame.nodes[node.index()]);
+        voters.any(|own| own.term != self.term || own.vote.is_none())
+            || candidates.any(|own| (own.role(), own.term) != (Some(Role::Candidate), self.term))
     }
 
     pub(super) fn observe(&mut self, trace: &Trace, news: &News<'_>, frame: &Frame) {

@@ -140,9 +140,12 @@ fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
 pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
     let own = view.frame.node(node).and_then(|own| time_left(view, own));
     // A request for votes will reset the timers before that.
-    let is_asked = view.frame.in_flight.iter().any(|flight| {
-        flight.packet.kind == MessageKind::VoteRequest && flight.arrives_at.is_some()
-    });
+    let is_asked = view
+        .phase()
+        .is_some_and(|phase| phase.stage == Stage::Candidate)
+        || view.frame.in_flight.iter().any(|flight| {
+            flight.packet.kind == MessageKind::VoteRequest && flight.arrives_at.is_some()
+        });
     !is_asked
         && own.is_some()
         && own

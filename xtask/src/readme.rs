@@ -172,8 +172,8 @@ fn prepare_cluster(browser: &Browser) -> Result<()> {
     // After a jump in time, the caption describes the whole cluster rather than the last write.
     press(session, &["-", "-", "Home", "End", " "])?;
     session.set_size(View {
-        width: 960,
-        height: 540,
+        width: 1_280,
+        height: 720,
         ..VIEWS[2]
     })?;
     let motion =

@@ -28,8 +28,8 @@ pub(super) struct Told {
     pub(super) awaits_outcome: bool,
     /// How much longer the caption needs to be read, in ms of real time.
     pub(super) unread_ms: f64,
-    /// Whether the run is playing, and so only passes through its stops.
-    pub(super) is_moving: bool,
+    /// Whether the run has played to this moment, which then counts as no stop even if an event has just happened.
+    pub(super) was_played: bool,
     /// The moment for which all this holds.
     pub(super) moment: Option<Position>,
 }

@@ -89,7 +89,7 @@ impl Playback {
             self.now() == self.frame().at
                 && !self.is_filmed
                 && told.phase.is_none()
-                && !told.is_moving
+                && !told.was_played
         })
     }
 

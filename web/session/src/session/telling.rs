@@ -54,7 +54,8 @@ impl Session {
             }
         }
         told.awaits_outcome = awaits_outcome || holding.is_some() && told.outcome.is_none();
-        (told.moment, told.is_moving) = (Some(shown), speed.is_some());
+        told.moment = Some(shown);
+        told.was_played |= speed.is_some();
         *self.playback.told_mut() = told;
     }
 

@@ -209,7 +209,9 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             )
             .text();
             let events = match finding {
-                Finding::Read { event, .. } | Finding::Response(_, event) => event.0 + 1,
+                Finding::Read { event, .. }
+                | Finding::Refused(_, event)
+                | Finding::Response(_, event) => event.0 + 1,
                 _ => outcome.events,
             };
             check_text(store, &part, events, at, findings);

@@ -66,6 +66,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (3, "kill n1; restart n1", "heartbeats have stopped | survived"),
     (7, "kill n1 n2 n3", "n1, n2 and n3 are now down | vote for | survived"),
     (3, "put a; to commits; kill n1", "has crashed | now leads | survived"),
+    (5, "kill n1; skip; restart n1; campaign n1", "too late | up to date"),
     (7, "kill n5 n6 n7; put a", "a is committed"),
 ];
 

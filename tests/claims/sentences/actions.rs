@@ -153,14 +153,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| moment.node(args.node(0)).machine.clock_ppm == 0,
     },
     Claim {
-        says: &["{node}'s clock now runs {text} too fast."],
+        says: &["{node}'s clock now runs {text} too fast, so its timeouts expire early."],
         holds: |moment, args| {
             let ppm = moment.node(args.node(0)).machine.clock_ppm;
             ppm > 0 && is_share(args.text(1), ppm.unsigned_abs())
         },
     },
     Claim {
-        says: &["{node}'s clock now runs {text} too slow."],
+        says: &["{node}'s clock now runs {text} too slow, so its timeouts expire late."],
         holds: |moment, args| {
             let ppm = moment.node(args.node(0)).machine.clock_ppm;
             ppm < 0 && is_share(args.text(1), ppm.unsigned_abs())

@@ -152,6 +152,30 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| failure(moment, args.node(0)).is_some_and(|(_, unknown)| unknown),
     },
     Claim {
+        says: &["The client at {node} cannot write {entry}: {text}."],
+        holds: |moment, args| {
+            let asked_for_it = |client| {
+                moment.earlier().any(|(_, event)| {
+                matches!(&event.kind, EventKind::Requested { id, request, .. } if *id == client && crate::claims::named::is_request(args.text(1), request))
+            })
+            };
+            super::step::stop(moment).any(|event| match &event.kind {
+                EventKind::Responded {
+                    id,
+                    node,
+                    result,
+                    unknown: false,
+                    ..
+                } => {
+                    *node == args.node(0)
+                        && asked_for_it(*id)
+                        && matches!(&**result, Err(error) if error.message() == args.text(2))
+                }
+                _ => false,
+            })
+        },
+    },
+    Claim {
         says: &["The request to {node} failed: {text}."],
         holds: |moment, args| {
             let failure = failure(moment, args.node(0));

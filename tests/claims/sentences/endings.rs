@@ -144,7 +144,9 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Without a quorum, {nodes} can win no election."],
+        says: &[
+            "Without a quorum, {nodes} can win no election, although every election raises the term.",
+        ],
         holds: |moment, args| {
             !args
                 .nodes(0)

@@ -126,12 +126,22 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["It is too late, because {node} has already won term {number}."],
+        holds: |moment, args| {
+            let (own, winner) = (is(moment), moment.node(args.node(0)));
+            (own.role(), winner.role(), winner.term)
+                == (Some(Role::Candidate), Some(Role::Leader), args.number(1))
+                && own.term <= winner.term
+        },
+    },
+    Claim {
         says: &["It cannot win while it reaches only {number} of {number} voters."],
         holds: |moment, args| reaches_minority(moment, args.number(0), args.number(1)),
     },
     Claim {
         says: &[
-            "{node} has recently heard from its leader, {node}, so it ignores {node}'s RequestVote and stays in term {number}.",
+            "{node} has heard from its leader, {node}, within the election timeout, \
+             so it ignores {node}'s RequestVote and stays in term {number}.",
         ],
         holds: |moment, args| {
             is(moment).leader == Some(args.node(1)) && ignores(moment, args.node(2), args.number(3))

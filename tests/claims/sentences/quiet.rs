@@ -78,7 +78,9 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The leader, {node}, is still running, but cannot commit without a quorum."],
+        says: &[
+            "The leader, {node}, is still running, but it is out of touch with a majority and cannot commit.",
+        ],
         holds: |moment, args| {
             leader(moment) == Some(args.node(0))
                 && is_up(shown(moment, args.node(0)))

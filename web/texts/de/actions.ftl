@@ -61,11 +61,11 @@ wipe = Die Platte von { $node } wurde gelöscht.
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = Die Uhr von { $node } läuft jetzt im richtigen Tempo.
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = Die Uhr von { $node } läuft jetzt um { $share } zu schnell.
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = Die Uhr von { $node } läuft jetzt um { $share } zu schnell, sodass Timeouts zu früh ablaufen.
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = Die Uhr von { $node } läuft jetzt um { $share } zu langsam.
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = Die Uhr von { $node } läuft jetzt um { $share } zu langsam, sodass Timeouts zu spät ablaufen.
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = Die Uhr von { $node } springt um { $time } vor.

@@ -148,8 +148,8 @@ dropped = Der Cluster ist ohne das Verworfene ausgekommen.
 # majority = Only the side with { $nodes } can commit.
 majority = Nur die Seite mit { $nodes } kann committen.
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = Ohne Quorum scheitert jede Wahl bei { $nodes }.
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = Ohne Quorum scheitert jede Wahl bei { $nodes }, doch jede Wahl erhöht den Term.
 
 # elections = That took { SPELL($count) } elections.
 elections = Dazu waren { $count } Wahlen nötig.

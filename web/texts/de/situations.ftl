@@ -53,8 +53,8 @@ no-commit = Ohne Quorum ist kein Commit möglich.
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = Solange Leader { $leader } pausiert ist, kann er nichts committen.
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = Leader { $leader } läuft noch, kann aber ohne Quorum nichts committen.
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = Leader { $leader } läuft noch, hat aber keinen Kontakt zu einer Mehrheit und kann nichts committen.
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } hält sich noch für den Leader, doch nur { $new } kann neue Writes committen.

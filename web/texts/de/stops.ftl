@@ -145,8 +145,8 @@ stands-again = { $node } hat seine Wahl nicht rechtzeitig gewonnen und beginnt d
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = Solange er nur { $count } von { $of } Votern erreicht, kann er nicht gewinnen.
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node } hat kürzlich von seinem Leader { $leader } gehört, ignoriert also das RequestVote von { $candidate } und bleibt in Term { $term }.
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } hat innerhalb des Wahl-Timeouts von seinem Leader { $leader } gehört, ignoriert also das RequestVote von { $candidate } und bleibt in Term { $term }.
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } hält sich noch für den Leader, ignoriert also das RequestVote von { $candidate } und bleibt in Term { $term }.
@@ -255,3 +255,9 @@ cannot-hear = { $node } hört nichts mehr von { $nodes }.
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node } erreicht nur noch { $nodes }.
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = Das ist zu spät, denn { $leader } hat Term { $term } schon gewonnen.
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = Der Client an { $node } kann { $entry } nicht schreiben: { $error }.

@@ -27,8 +27,8 @@ wipe = { $node }'s disk has been erased.
 
 # Clocks.
 clock-correct = { $node }'s clock now runs at the correct speed.
-clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-slow = { $node }'s clock now runs { $share } too slow.
+clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
 clock-jump = { $node }'s clock jumps forward by { $time }.
 
 # One direction of a link.

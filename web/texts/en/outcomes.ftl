@@ -76,7 +76,7 @@ dropped = The cluster has carried on without what was dropped.
 
 # These add to the sentences above.
 majority = Only the side with { $nodes } can commit.
-minority = Without a quorum, { $nodes } can win no election.
+minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
 elections = That took { SPELL($count) } elections.
 unaware = { $node } still believes that it leads.
 snapshot = It sent a snapshot in place of the entries that it had discarded.

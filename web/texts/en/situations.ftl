@@ -27,7 +27,7 @@ no-commit = Without a quorum, nothing can be committed.
 
 # Leaders that cannot commit.
 paused-leader = While the leader, { $leader }, is paused, it cannot commit.
-unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
+unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
 old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 
 # Catalogs that are missing the latest write, and the value that they still hold. “Its” is the node of the previous sentence.

@@ -69,7 +69,7 @@ stale-deleted = That is stale: { $node } has already deleted the key.
 # Elections.
 stands-again = { $node } has not won its election in time, so it starts another one, for term { $term }.
 cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
-ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 rival = { $node } is standing in the same term.
 no-op = { $node } appends a no-op entry.
@@ -118,3 +118,5 @@ cut-from = { $node } loses its links to { $nodes }.
 cannot-send = { $node }'s messages no longer reach { $nodes }.
 cannot-hear = { $node } no longer hears from { $nodes }.
 reaches-only = { $node } now reaches only { $nodes }.
+too-late = It is too late, because { $leader } has already won term { $term }.
+refused = The client at { $node } cannot write { $entry }: { $error }.

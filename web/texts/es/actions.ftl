@@ -61,11 +61,11 @@ wipe = Se ha borrado el disco de { $node }.
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = Ahora el reloj de { $node } va a la velocidad correcta.
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = Ahora el reloj de { $node } va un { $share } más rápido de lo debido.
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = Ahora el reloj de { $node } va un { $share } más rápido, así que sus plazos vencen antes.
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = Ahora el reloj de { $node } va un { $share } más lento de lo debido.
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = Ahora el reloj de { $node } va un { $share } más lento, así que sus plazos vencen después.
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = El reloj de { $node } se adelanta { $time } de golpe.

@@ -148,8 +148,8 @@ dropped = El clúster ha seguido adelante sin lo descartado.
 # majority = Only the side with { $nodes } can commit.
 majority = Solo el lado de { $nodes } puede confirmar.
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = Sin quórum, toda elección de { $nodes } fracasa.
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = Sin quórum, toda elección de { $nodes } fracasa, aunque cada una aumenta el mandato.
 
 # elections = That took { SPELL($count) } elections.
 elections = Hicieron falta { $count } elecciones.

@@ -53,8 +53,8 @@ no-commit = Sin quórum no se puede confirmar nada.
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = Mientras el líder, { $leader }, esté en pausa, no puede confirmar nada.
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = El líder, { $leader }, sigue activo, pero sin quórum no puede confirmar nada.
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = El líder, { $leader }, sigue activo, pero no tiene contacto con una mayoría y no puede confirmar nada.
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } aún se cree líder, pero solo { $new } puede confirmar escrituras nuevas.

@@ -145,8 +145,8 @@ stands-again = { $node } no ha ganado su elección a tiempo, así que inicia otr
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = No puede ganar mientras solo llegue a { $count } de { $of } votantes.
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node } ha sabido hace poco de su líder, { $leader }, así que ignora el RequestVote de { $candidate } y sigue en el mandato { $term }.
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } ha sabido de su líder, { $leader }, dentro del plazo de elección, así que ignora el RequestVote de { $candidate } y sigue en el mandato { $term }.
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } aún se considera el líder, así que ignora el RequestVote de { $candidate } y sigue en el mandato { $term }.
@@ -255,3 +255,9 @@ cannot-hear = { $node } ya no recibe nada de { $nodes }.
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node } ya solo alcanza a { $nodes }.
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = Es demasiado tarde, porque { $leader } ya ha ganado el mandato { $term }.
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = El cliente de { $node } no puede escribir { $entry }: { $error }.

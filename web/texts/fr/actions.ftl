@@ -61,11 +61,11 @@ wipe = Le disque de { $node } a été effacé.
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = L’horloge de { $node } tourne désormais à la bonne vitesse.
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = L’horloge de { $node } est désormais trop rapide de { $share }.
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = L’horloge de { $node } est désormais trop rapide de { $share }, donc ses délais expirent trop tôt.
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = L’horloge de { $node } est désormais trop lente de { $share }.
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = L’horloge de { $node } est désormais trop lente de { $share }, donc ses délais expirent trop tard.
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = L’horloge de { $node } avance d’un coup de { $time }.

@@ -148,8 +148,8 @@ dropped = Le cluster a continué sans ce qui a été perdu.
 # majority = Only the side with { $nodes } can commit.
 majority = Seul le côté de { $nodes } peut valider.
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = Sans quorum, toute élection de { $nodes } échoue.
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = Sans quorum, toute élection de { $nodes } échoue, mais chacune augmente le mandat.
 
 # elections = That took { SPELL($count) } elections.
 elections = Il a fallu { $count } élections.

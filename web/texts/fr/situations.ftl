@@ -53,8 +53,8 @@ no-commit = Sans quorum, rien ne peut être validé.
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = Tant que le leader, { $leader }, est en pause, il ne peut rien valider.
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = Le leader, { $leader }, tourne encore, mais ne peut rien valider sans quorum.
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = Le leader, { $leader }, tourne encore, mais il est sans contact avec une majorité et ne peut rien valider.
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } se croit encore leader, mais seul { $new } peut valider de nouvelles écritures.

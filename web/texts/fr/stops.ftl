@@ -145,8 +145,8 @@ stands-again = { $node } n’a pas gagné son élection à temps, donc il en lan
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = Il ne peut pas gagner tant qu’il ne joint que { $count } des { $of } votants.
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node } a des nouvelles récentes de son leader, { $leader }, donc il ignore le RequestVote de { $candidate } et reste au mandat { $term }.
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } a entendu son leader, { $leader }, dans le délai d’élection, donc il ignore le RequestVote de { $candidate } et reste au mandat { $term }.
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } se considère encore comme leader, donc il ignore le RequestVote de { $candidate } et reste au mandat { $term }.
@@ -255,3 +255,9 @@ cannot-hear = { $node } ne reçoit plus rien de { $nodes }.
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node } ne joint plus que { $nodes }.
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = Il est trop tard, car { $leader } a déjà remporté le mandat { $term }.
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = Le client de { $node } ne peut pas écrire { $entry } : { $error }.

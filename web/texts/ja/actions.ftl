@@ -61,11 +61,11 @@ wipe = { $node }のディスクが消去されました。
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = { $node }の時計が正しい速さで進むようになりました。
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = { $node }の時計が{ $share }速く進むようになりました。
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = { $node }の時計が{ $share }速く進むので、タイムアウトが早まります。
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = { $node }の時計が{ $share }遅く進むようになりました。
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = { $node }の時計が{ $share }遅く進むので、タイムアウトが遅れます。
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = { $node }の時計が一気に{ $time }進みます。

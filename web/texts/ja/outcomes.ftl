@@ -148,8 +148,8 @@ dropped = クラスタは、破棄されたメッセージなしで動き続け�
 # majority = Only the side with { $nodes } can commit.
 majority = コミットできるのは{ $nodes }の側だけです。
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = 過半数のない{ $nodes }は選挙に勝てません。
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = 過半数のない{ $nodes }は選挙に勝てませんが、選挙のたびに任期は増えます。
 
 # elections = That took { SPELL($count) } elections.
 elections = 選挙は{ $count }回かかりました。

@@ -51,8 +51,8 @@ no-commit = クォーラムがなければ、何もコミットできません�
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = リーダーの{ $leader }は、一時停止中はコミットできません。
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = リーダーの{ $leader }は動作中ですが、クォーラムがなくコミットできません。
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = リーダーの{ $leader }は動作中ですが、過半数と連絡が取れずコミットできません。
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old }はまだリーダーのつもりですが、新しい書き込みをコミットできるのは{ $new }だけです。

@@ -145,8 +145,8 @@ stands-again = { $node }は時間内に当選できなかったので、任期{ 
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = 投票ノード{ $of }台中{ $count }台としか通信できない間は、当選できません。
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node }はリーダー{ $leader }から連絡を受けたばかりなので、{ $candidate }のRequestVoteを無視して任期{ $term }にとどまります。
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node }は選挙タイムアウト以内にリーダー{ $leader }から連絡を受けたので、{ $candidate }のRequestVoteを無視して任期{ $term }にとどまります。
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node }は今も自分をリーダーとみなしているので、{ $candidate }のRequestVoteを無視して任期{ $term }にとどまります。
@@ -255,3 +255,9 @@ cannot-hear = { $node }に{ $nodes }からのメッセージが届かなくな�
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node }が通信できるのは{ $nodes }だけです。
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = { $leader }がすでに任期{ $term }で当選しているため、手遅れです。
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = { $node }のクライアントは{ $entry }を書き込めません：{ $error }。

@@ -61,11 +61,11 @@ wipe = O disco de { $node } foi apagado.
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = O relógio de { $node } agora anda na velocidade certa.
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = O relógio de { $node } agora anda { $share } mais rápido do que deveria.
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = O relógio de { $node } agora anda { $share } mais rápido, então seus prazos expiram antes.
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = O relógio de { $node } agora anda { $share } mais devagar do que deveria.
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = O relógio de { $node } agora anda { $share } mais devagar, então seus prazos expiram depois.
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = O relógio de { $node } salta { $time } para a frente.

@@ -148,8 +148,8 @@ dropped = O cluster seguiu adiante sem o que foi descartado.
 # majority = Only the side with { $nodes } can commit.
 majority = Só o lado de { $nodes } pode efetivar.
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = Sem quórum, toda eleição de { $nodes } fracassa.
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = Sem quórum, toda eleição de { $nodes } fracassa, embora cada uma aumente o mandato.
 
 # elections = That took { SPELL($count) } elections.
 elections = Foram necessárias { $count } eleições.

@@ -53,8 +53,8 @@ no-commit = Sem quórum, nada pode ser efetivado.
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = Enquanto estiver pausado, o líder, { $leader }, não pode efetivar nada.
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = O líder, { $leader }, continua ativo, mas sem quórum não pode efetivar nada.
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = O líder, { $leader }, continua ativo, mas está sem contato com uma maioria e não pode efetivar nada.
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } ainda acha que é o líder, mas só { $new } pode efetivar novas escritas.

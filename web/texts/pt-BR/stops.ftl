@@ -145,8 +145,8 @@ stands-again = { $node } não venceu a eleição a tempo, então inicia outra, p
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = Ele não pode vencer enquanto alcançar só { $count } de { $of } votantes.
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node } teve contato há pouco com seu líder, { $leader }, então ignora o RequestVote de { $candidate } e fica no mandato { $term }.
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } ouviu seu líder, { $leader }, dentro do prazo de eleição, então ignora o RequestVote de { $candidate } e fica no mandato { $term }.
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } ainda se considera o líder, então ignora o RequestVote de { $candidate } e fica no mandato { $term }.
@@ -255,3 +255,9 @@ cannot-hear = { $node } não recebe mais nada de { $nodes }.
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node } agora só alcança { $nodes }.
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = É tarde demais, pois { $leader } já venceu o mandato { $term }.
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = O cliente em { $node } não consegue gravar { $entry }: { $error }.

@@ -61,11 +61,11 @@ wipe = { $node } 的磁盘已被清空。
 # clock-correct = { $node }'s clock now runs at the correct speed.
 clock-correct = { $node } 的时钟现在走速正常。
 
-# clock-fast = { $node }'s clock now runs { $share } too fast.
-clock-fast = { $node } 的时钟现在偏快 { $share }。
+# clock-fast = { $node }'s clock now runs { $share } too fast, so its timeouts expire early.
+clock-fast = { $node } 的时钟现在偏快 { $share }，因此会提前超时。
 
-# clock-slow = { $node }'s clock now runs { $share } too slow.
-clock-slow = { $node } 的时钟现在偏慢 { $share }。
+# clock-slow = { $node }'s clock now runs { $share } too slow, so its timeouts expire late.
+clock-slow = { $node } 的时钟现在偏慢 { $share }，因此会推迟超时。
 
 # clock-jump = { $node }'s clock jumps forward by { $time }.
 clock-jump = { $node } 的时钟快进了 { $time }。

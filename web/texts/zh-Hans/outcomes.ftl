@@ -148,8 +148,8 @@ dropped = 没有被丢弃的那些消息，集群照样继续运行。
 # majority = Only the side with { $nodes } can commit.
 majority = 只有 { $nodes } 一侧能提交。
 
-# minority = Without a quorum, { $nodes } can win no election.
-minority = { $nodes } 没有多数，无法赢得选举。
+# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = { $nodes } 没有多数，无法赢得选举，但每次选举都会增加任期。
 
 # elections = That took { SPELL($count) } elections.
 elections = 为此进行了 { $count } 次选举。

@@ -51,8 +51,8 @@ no-commit = 达不到法定人数，就什么也提交不了。
 # paused-leader = While the leader, { $leader }, is paused, it cannot commit.
 paused-leader = 领导者 { $leader } 在暂停期间无法提交。
 
-# unheard-leader = The leader, { $leader }, is still running, but cannot commit without a quorum.
-unheard-leader = 领导者 { $leader } 仍在运行，但凑不齐法定人数，无法提交。
+# unheard-leader = The leader, { $leader }, is still running, but it is out of touch with a majority and cannot commit.
+unheard-leader = 领导者 { $leader } 仍在运行，但与多数节点失去联系，无法提交。
 
 # old-leader = { $old } still believes it is the leader, but only { $new } can commit new writes.
 old-leader = { $old } 仍以为自己是领导者，但只有 { $new } 能提交新的写入。

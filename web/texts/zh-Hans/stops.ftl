@@ -145,8 +145,8 @@ stands-again = { $node } 未能及时当选，于是再发起任期 { $term } �
 # cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
 cannot-win = { $of } 个投票成员中只能联系到 { $count } 个时，它无法当选。
 
-# ignores = { $node } has recently heard from its leader, { $leader }, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
-ignores = { $node } 刚收到过领导者 { $leader } 的消息，所以忽略 { $candidate } 的 RequestVote，留在任期 { $term }。
+# ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
+ignores = { $node } 在选举超时之内收到过领导者 { $leader } 的消息，所以忽略 { $candidate } 的 RequestVote，留在任期 { $term }。
 
 # leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } 仍认为自己是领导者，所以忽略 { $candidate } 的 RequestVote，留在任期 { $term }。
@@ -255,3 +255,9 @@ cannot-hear = { $node } 收不到 { $nodes } 的消息了。
 
 # reaches-only = { $node } now reaches only { $nodes }.
 reaches-only = { $node } 现在只能联系到 { $nodes }。
+
+# too-late = It is too late, because { $leader } has already won term { $term }.
+too-late = 但为时已晚，{ $leader } 已经赢得任期 { $term }。
+
+# refused = The client at { $node } cannot write { $entry }: { $error }.
+refused = { $node } 上的客户端无法写入 { $entry }：{ $error }。

@@ -4,7 +4,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_world::{EventId, Packet};
 
 use crate::narration::{Sentence, Subject, Tally};
-use crate::stop::{ReadResult, Tampered};
+use crate::stop::{ReadResult, RefusedWrite, Tampered};
 
 /// How an episode has ended.
 #[derive(Clone, Debug, PartialEq)]
@@ -79,6 +79,8 @@ pub enum Finding {
     Unanswered(NodeId, bool),
     /// etcd has refused a membership change, because it would endanger the quorum.
     Unhealthy,
+    /// A write has been refused in this event.
+    Refused(RefusedWrite, EventId),
     /// The response to any other request.
     Response(Sentence, EventId),
     /// The end of a message that the user has duplicated or delayed.

@@ -12,7 +12,7 @@ use super::finding::{Fate, Finding};
 use crate::fact::{Fact, Reply, is_configuration, rules_out};
 use crate::narration::{Sentence, Subject, describe};
 use crate::quorum::{has_quorum, is_up, working_leader};
-use crate::stop::ReadResult;
+use crate::stop::{ReadResult, RefusedWrite};
 
 /// How many writes are followed at once. The oldest is dropped, preferably among those that are committed.
 const MAX_WRITES: usize = 64;
@@ -363,6 +363,7 @@ impl Requests {
                         ..
                     },
                 ) => Finding::Unhealthy,
+                _ if let Some(write) = RefusedWrite::of(trace, id) => Finding::Refused(write, id),
                 (_, sentence) => Finding::Response(sentence, id),
             });
     }

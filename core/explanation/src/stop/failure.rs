@@ -7,6 +7,7 @@ use super::change::Change;
 use super::highlight::Highlight;
 use super::instant::{appended, earlier};
 use super::reads::ReadStep;
+use super::refused_write::RefusedWrite;
 use crate::fact::{is_timeout, rules_out};
 use crate::narration::{Sentence, Subject, Tally};
 use crate::quorum::reaches;
@@ -28,6 +29,11 @@ impl Change<'_> {
                     return vec![Highlight::Abandoned(write)];
                 }
                 self.minority().map(Highlight::Outnumbered)
+            }
+            Highlight::Narrated(Sentence::RequestFailed { .. }, id)
+                if let Some(write) = RefusedWrite::of(self.trace, *id) =>
+            {
+                return vec![Highlight::Refused(write)];
             }
             _ => None,
         };

@@ -8,6 +8,7 @@ use glassraft_world::{Action, EventId, Packet};
 
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
+use super::refused_write::RefusedWrite;
 use super::tampered::Tampered;
 use crate::narration::{Sentence, Subject, Tally};
 
@@ -37,6 +38,8 @@ pub enum Highlight {
     Outnumbered(Tally),
     /// A request has timed out, and another entry has been committed in the place of its write.
     Abandoned(Subject),
+    /// A client learns that its write has no effect.
+    Refused(RefusedWrite),
     /// The message on which the user has acted.
     Affected(Packet),
     /// Such a message arrives.
@@ -86,6 +89,8 @@ pub enum Highlight {
     Rival(NodeId),
     /// The candidate reaches only these voters, which are no majority.
     CannotWin(Tally),
+    /// The candidate comes too late, because this leader has won this term.
+    TooLate(NodeId, u64),
     /// The node ignores a candidate, because it is in contact with a leader.
     Ignored { candidate: NodeId, leader: NodeId },
     /// The node has its vote on its disk, and sends it to this candidate.

@@ -164,6 +164,13 @@ impl Change<'_> {
         {
             return Some(Highlight::CannotWin(reached));
         }
+        let winner = self
+            .after
+            .leader()
+            .filter(|leader| leader.term >= is.term && leader.configuration == *configuration);
+        if let Some(leader) = winner.filter(|_| is.role() == Some(Role::Candidate)) {
+            return Some(Highlight::TooLate(leader.node, leader.term));
+        }
         split_vote(self.after, is.term)
             .filter(|_| split_vote(self.before, is.term).is_none())
             .map(Highlight::SplitVote)

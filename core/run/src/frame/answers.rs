@@ -32,9 +32,32 @@ impl Frame {
             .filter(|_| self.exchanges.is_last_action)
     }
 
+    /// Whether a client at a node has had an answer since the user's last action.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_fresh_answer(&self, node: NodeId) -> bool {
+        self.exchanges.answered.contains(&node)
+    }
+
+    fn note_action(&mut self, is_exchange: bool) {
+        let exchanges = Rc::make_mut(&mut self.exchanges);
+        exchanges.is_last_action = is_exchange;
+        exchanges.answered.clear();
+    }
+
     pub(super) fn note_exchange(&mut self, event: &Event) {
+        if let EventKind::Responded { node, .. }
+        | EventKind::Program {
+            node,
+            event: ProgramEvent::Printed(_),
+            ..
+        } = event.kind
+            && !self.has_fresh_answer(node)
+        {
+            Rc::make_mut(&mut self.exchanges).answered.insert(node);
+        }
         match &event.kind {
-            EventKind::Acted { .. } => Rc::make_mut(&mut self.exchanges).is_last_action = false,
+            EventKind::Acted { .. } => self.note_action(false),
             EventKind::Requested {
                 id,
                 node,
@@ -118,7 +141,7 @@ impl Frame {
     }
 
     fn ask(&mut self, client: RequestId, node: NodeId, request: Option<(Bytes, Asked)>) {
-        Rc::make_mut(&mut self.exchanges).is_last_action = request.is_some();
+        self.note_action(request.is_some());
         let Some((key, asked)) = request else {
             return;
         };

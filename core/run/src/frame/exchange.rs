@@ -1,6 +1,6 @@
 //! A request about a single key, with its answer.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use glassraft_base::{NodeId, RequestId};
@@ -59,4 +59,6 @@ pub(super) struct Exchanges {
     pub(super) programs: BTreeMap<RequestId, SystemKind>,
     /// Whether the user has done nothing since the latest request.
     pub(super) is_last_action: bool,
+    /// The nodes at which a client has had an answer of any kind since the user's last action.
+    pub(super) answered: BTreeSet<NodeId>,
 }

@@ -61,7 +61,11 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::FullDisk(_)
         | F::Members(..)
         | F::Unhealthy => 1,
-        F::Writes { .. } | F::Read { .. } | F::Unanswered(..) | F::Response(..) => 2,
+        F::Writes { .. }
+        | F::Read { .. }
+        | F::Unanswered(..)
+        | F::Refused(..)
+        | F::Response(..) => 2,
         F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) => 3,
         F::Majority(_)
         | F::Unreached(..)
@@ -193,6 +197,9 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
         }
         Finding::Unanswered(node, true) => outcomes::unanswered_down(*node),
         Finding::Unanswered(node, false) => outcomes::unanswered(*node),
+        Finding::Refused(write, _) => {
+            stops::refused(Voice::Technical, write, named(&write.subject))
+        }
         Finding::Unhealthy => outcomes::unhealthy().into(),
         Finding::Response(told, _) => sentence(Voice::Technical, system, told),
         Finding::Tampered(message) => tampered(message),

@@ -5,12 +5,12 @@ use std::ops::RangeInclusive;
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{
-    Count, Highlight, MemberFate, ReadResult, ReadStep, Stop, Verdict,
+    Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
 };
 use glassraft_world::Setup;
 
 use crate::narrated::sentence;
-use crate::texts::{Phrase, Voice, clients, list, phrase, stops, whole_paper};
+use crate::texts::{Phrase, Piece, Voice, clients, list, phrase, stops, whole_paper};
 use crate::{actions, keyed, raft, shared, tampering};
 
 /// All that has happened at a stop.
@@ -129,6 +129,8 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         } => stops::applies_it_and_responds(voice, node),
         Highlight::AppliedToo { count: 1, .. } => stops::applies_it(voice, node),
         Highlight::AppliedToo { .. } => stops::applies_them(voice, node),
+        Highlight::TooLate(leader, won) => phrase!(stops::TooLate, voice, leader, term = won),
+        Highlight::Refused(write) => refused(voice, write, named(&write.subject)),
         Highlight::StoodAgain => phrase!(stops::StandsAgain, voice, node, term),
         &Highlight::CannotWin(Tally { count, of }) => phrase!(stops::CannotWin, voice, count, of),
         Highlight::Ignored { candidate, leader } if *leader == node => {
@@ -167,6 +169,16 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::CatalogLags => stops::lags(voice).into(),
         Highlight::Majority(changed) => majority(voice, stop, changed),
     }
+}
+
+pub(super) fn refused(voice: Voice, write: &RefusedWrite, entry: Phrase) -> Phrase {
+    phrase!(
+        stops::Refused,
+        voice,
+        node = write.node,
+        entry,
+        error = Piece::Code(write.error.clone())
+    )
 }
 
 fn votes_of(voice: Voice, stop: &Stop, votes: Option<Tally>) -> Phrase {

@@ -168,7 +168,7 @@ fn repeats(outcome: &Outcome, last: Stage) -> bool {
                 is_untold: false,
             },
         ] => subjects.len() == 1 && matches!(last, Stage::Answer | Stage::Catalogs),
-        [Finding::Read { .. } | Finding::Response(..)] => {
+        [Finding::Read { .. } | Finding::Refused(..) | Finding::Response(..)] => {
             matches!(last, Stage::Request | Stage::Answer)
         }
         _ => false,

@@ -191,7 +191,7 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
             let mut replies = view.replies.iter().rev();
             let reply = replies.find(|reply| reply.node == node && reply.workload == workload);
             let Some(reply) =
-                reply.filter(|own| workload || !own.ok || !has_acted_since_answer(view))
+                reply.filter(|own| workload || !own.ok || !has_acted_since_answer(view, node))
             else {
                 let stream = view.frame.stream_use(node).filter(|_| !workload)?;
                 return Some((ClientStatus::Streams(stream), None));
@@ -209,13 +209,11 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
     }
 }
 
-/// Whether the user has done something else since the last read or write. A lesson may still want to point at the answer.
-fn has_acted_since_answer(view: &View) -> bool {
+/// Whether the user has done something else since a node's last answer. A lesson may still want to point at that answer.
+fn has_acted_since_answer(view: &View, node: NodeId) -> bool {
     let is_free =
         view.has_outcomes() && view.throttled.lesson.is_none() && view.throttled.cluster.is_none();
-    // Of other requests, it is known only that an OK would mislead while no leader can commit.
-    let is_known = !view.frame.exchanges().is_empty() || view.frame.followed_leader().is_none();
-    is_free && is_known && view.frame.current_exchange().is_none()
+    is_free && !view.frame.has_fresh_answer(node)
 }
 
 /// The status of the newest client program at a node.
@@ -227,7 +225,7 @@ fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
         _ if program.is_paused => ClientStatus::Paused,
         // Above a node that has since crashed, or after another action, an old OK would seem to be about the present.
         Some(Outcome::Done) if view.frame.node(node)?.role().is_none() => return None,
-        Some(Outcome::Done) if has_acted_since_answer(view) => {
+        Some(Outcome::Done) if has_acted_since_answer(view, node) => {
             return None;
         }
         Some(Outcome::Done) => ClientStatus::Answered,

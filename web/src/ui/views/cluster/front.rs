@@ -101,6 +101,8 @@ fn front(view: &View, node: &NodeFrame) -> Option<Front> {
         {
             copies(view, node)
         }
+        // A deposed leader can still commit what a majority had acknowledged before.
+        Role::Leader if is_told_to_commit(view, node) => copies(view, node),
         Role::Leader if has_two_leaders() && is_outdated(frame, node) => {
             Some(followers(view, node))
         }
@@ -109,6 +111,18 @@ fn front(view: &View, node: &NodeFrame) -> Option<Front> {
         }
         role => Some(votes(node, role)),
     }
+}
+
+/// Whether the caption of the present phase is about a commit at this node.
+fn is_told_to_commit(view: &View, node: &NodeFrame) -> bool {
+    let told = view
+        .throttled
+        .insight
+        .phase
+        .as_ref()
+        .filter(|it| matches!(it.phase.stage, Stage::Majority | Stage::Answer));
+    told.and_then(|it| it.stop.as_ref())
+        .is_some_and(|stop| stop.node() == node.node && stop.is.commit > stop.was.commit)
 }
 
 /// Whether a leader still shows its votes: until it appends a client's entry, or the first follower hears from it.

@@ -124,3 +124,20 @@ fn a_slide_remote_reveals_and_covers_the_answers_about_a_table() -> Result<()> {
         },
     )
 }
+
+#[test]
+fn one_click_asks_the_same_question_of_another_system() -> Result<()> {
+    with_page("outcome-elsewhere", "#system=zookeeper&seed=7", |page| {
+        page.click("offer-crash-mid-write")?;
+        page.click("skip-to-outcome")?;
+        page.wait_for_text("outcome", "is committed")?;
+        page.click("ask-redis")?;
+        page.wait_for_text("sentence", "primary")?;
+        page.click("skip-to-outcome")?;
+        page.wait_for_text("outcome", "is lost, although Redis had told")?;
+        page.wait_for_text("client", "OK")?;
+        page.click("ask-etcd")?;
+        page.click("skip-to-outcome")?;
+        page.wait_for_text("outcome", "is committed").map(drop)
+    })
+}

@@ -111,3 +111,19 @@ fn keys_present_and_close_the_systems() -> Result<()> {
         Ok(())
     })
 }
+
+#[test]
+fn the_first_results_are_in_sight_and_play_their_runs() -> Result<()> {
+    with_page("side-by-side-results", "#scene=which-system", |page| {
+        wait_for_lanes(page)?;
+        let result = "document.querySelector('[data-testid=lane-redis] .verdict button')";
+        page.wait_for(
+            "the first result",
+            &format!(
+                "getComputedStyle({result}).visibility == 'visible' && ({result}.click(), true)"
+            ),
+        )?;
+        page.wait_for_text("notice", "can lose an acknowledged change")?;
+        page.wait_for_text("sentence", "dune").map(drop)
+    })
+}

@@ -48,6 +48,9 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
     for lesson in built_in_scenes() {
         let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
         let scene = store.view().throttled.lesson.clone().expect("it is open");
+        // A node says its role and its term, but a server of Redis has no term.
+        let details =
+            1 + usize::from(store.view().setup.system_kind() != glassraft_world::SystemKind::Redis);
         for pause in 0..scene.pauses.len() {
             let hides_roles = scene
                 .focus
@@ -73,7 +76,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
                         wrong.push(format!("{at}: “{}” is not explained yet", text(node)));
                     } else if !hides_roles
                         && screen.is_projected()
-                        && inside(node, ".detail").len() < 2
+                        && inside(node, ".detail").len() < details
                     {
                         wrong.push(format!("{at}: a node says only “{}”", text(node)));
                     }

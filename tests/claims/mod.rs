@@ -19,6 +19,7 @@
 //! - `improvised`: random actions at random stops, each of which has one subject;
 //! - `answers`: the captions that answer each question of a class;
 //! - `endings`: the outcomes of questions and of random actions;
+//! - `alternatives`: the phases and outcomes of Redis, ZooKeeper and Consul;
 //! - `requests`: what a class asks for, played at the pace of a lecture;
 //! - `phases`: that the captions keep step with the picture while a run plays;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
@@ -37,6 +38,7 @@
 //!
 //! `cargo xtask claims --seeds A..B` plays more runs.
 
+mod alternatives;
 mod answers;
 mod changes;
 mod claim;

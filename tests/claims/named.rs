@@ -65,6 +65,12 @@ pub(super) fn is_configuration(text: &str, real: &Configuration) -> bool {
 
 /// Whether a text names this command of ZooKeeper or Consul: by the value that it writes, or by what it does.
 fn is_command(text: &str, command: &str, term: u64) -> bool {
+    if let Some((node, _)) = command
+        .strip_prefix("register ")
+        .and_then(|rest| rest.split_once(" consul serfHealth="))
+    {
+        return text.eq_ignore_ascii_case(&format!("the record of {node}'s health"));
+    }
     let first = format!("no-op entry of term {term}");
     let text = text.trim_end_matches('…');
     let lower = text.to_lowercase();

@@ -266,7 +266,7 @@ fn is_ahead(text: &str, then: &Frame, now: &Frame) -> bool {
     };
     let commits = any(&|was, is| has_value(is, was.commit, is.commit));
     becomes(Role::Leader)
-        || text.contains("Each follower waits")
+        || (text.contains("Each follower waits") || text.contains("timers on that side"))
             && any(&|was, is| {
                 is.term > was.term && is.vote == Some(is.node) && has_quorum(now, is.node)
             })

@@ -215,7 +215,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
                 _ => outcome.events,
             };
             check_text(store, &part, events, at, findings);
-            if let Some(detail) = words::outcome::detail(finding) {
+            if let Some(detail) = words::outcome::detail(view.setup.system_kind(), finding) {
                 check_text(store, &detail.text(), events, at, findings);
             }
         }

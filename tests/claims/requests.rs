@@ -46,7 +46,8 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "x=1; y=2; z=3; kill leader; play; x=4; y=5; restart all; play; kill leader; play; z=6; x=7; restart all; skip; \
         partition leader | rest; play; y=8; heal; play; z=9; x=10; kill leader",
         "All five committed | brought n1 up to date | All seven committed | Only the side | No entry had | All twelve committed"),
-    (5, "cut n1 -> n2; cut n1 -> n3; cut n1 -> n4; cut n1 -> n5", "no longer reach n2, n3, n4 and n5 | heartbeats have stopped | now leads"),
+    (5, "cut n1 -> n2; cut n1 -> n3; cut n1 -> n4; cut n1 -> n5",
+        "no longer reach n2, n3, n4 and n5 | no longer reach the majority | now leads"),
     (5, "cut n1 n3; cut n1 n4; cut n1 n5", "n1 now reaches only n2 | leads"),
     (5, "kill n1; to sends it to; vote hold; play; kill leader; play; vote release", "still being held | its term is outdated"),
     (5, "disk n3 slow; skip; put a; to until its disk; kill n3", "It loses one entry | a is committed"),
@@ -67,6 +68,8 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (7, "kill n1 n2 n3", "n1, n2 and n3 are now down | vote for | survived"),
     (3, "put a; to commits; kill n1", "has crashed | now leads | survived"),
     (5, "kill n1; skip; restart n1; campaign n1", "too late | up to date"),
+    (5, "kill n1; skip; restart n1", "n1 now follows | up to date"),
+    (5, "pause n1; put a; to becomes the leader; to learns that; resume n1", "n1 appends a | n1 steps down | a is lost"),
     (7, "kill n5 n6 n7; put a", "a is committed"),
 ];
 

@@ -15,12 +15,13 @@ const EXPERIMENTS: [(&str, &str); 3] = [
 ];
 
 /// The questions in `questions.ftl` that only end a fault, or reword another one for Redis.
-const DEPENDENT_QUESTIONS: [&str; 6] = [
+const DEPENDENT_QUESTIONS: [&str; 7] = [
     "restart",
     "resume",
     "heal",
     "usual-timing",
     "primary-after-ok",
+    "primary-mid-write",
     "slow-primary",
 ];
 

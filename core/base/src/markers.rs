@@ -24,3 +24,9 @@ pub const CLOSE_SESSION: &str = "closeSession";
 
 /// The first word of the entry that ZooKeeper logs for a refused write.
 pub const REFUSED_WRITE: &str = "refused:";
+
+/// The first word of the entry with which Consul registers a node or a service.
+pub const REGISTER: &str = "register";
+
+/// What follows the node in that entry if it records the health of a server.
+pub const SERVER_HEALTH: &str = "consul serfHealth=";

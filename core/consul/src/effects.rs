@@ -2,7 +2,7 @@
 
 use glassraft_base::{LocalTime, Micros, NodeId};
 use glassraft_world::raft_log::EntryPool;
-use glassraft_world::{DurationRange, NodeEvent, Note, RandomStream};
+use glassraft_world::{DurationRange, Milestone, NodeEvent, Note, RandomStream};
 
 use super::call::CallId;
 use super::http::Response;
@@ -17,6 +17,8 @@ pub(super) enum Effect {
     Respond(CallId, Response),
     /// An event of the node.
     Event(NodeEvent),
+    /// A point in the node's story.
+    Milestone(Milestone),
     /// A fact that is recorded beside the events.
     Note(Note),
     /// The start of a disk write.
@@ -96,6 +98,10 @@ impl<'a> Effects<'a> {
 
     pub(super) fn write(&mut self) {
         self.list.push(Effect::Write);
+    }
+
+    pub(super) fn reach(&mut self, milestone: Milestone) {
+        self.list.push(Effect::Milestone(milestone));
     }
 
     /// Writes a line to the agent's log.

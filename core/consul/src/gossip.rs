@@ -8,6 +8,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::NodeId;
+use glassraft_world::Milestone;
 
 use super::address;
 use super::effects::Effects;
@@ -220,11 +221,14 @@ impl Membership {
         let last = std::mem::replace(&mut member.liveness, liveness);
         member.suspected_by.clear();
         member.suspected_at_ms = effects.now_ms;
-        let event = match liveness {
-            Liveness::Failed => "EventMemberFailed",
-            Liveness::Alive if last == Liveness::Failed => "EventMemberJoin",
+        let (event, milestone) = match liveness {
+            Liveness::Failed => ("EventMemberFailed", Milestone::MemberFailed(node)),
+            Liveness::Alive if last == Liveness::Failed => {
+                ("EventMemberJoin", Milestone::MemberReturned(node))
+            }
             _ => return,
         };
+        effects.reach(milestone);
         let ip = address::ip(node);
         effects.log(format!("agent.server.serf.lan: serf: {event}: {node} {ip}"));
     }

@@ -5,7 +5,7 @@ use raft::eraftpb::ConfState;
 use glassraft_base::{Clock, LocalTime, Micros, NodeId, Role};
 use glassraft_world::raft_log::{EntryPool, LogStorage};
 use glassraft_world::{
-    LazyContents, Node, NodeClock, NodeEvent, NodeHost, Parts, PeerProgress, RandomPurpose,
+    LazyContents, Node, NodeClock, NodeEvent, NodeHost, Note, Parts, PeerProgress, RandomPurpose,
     RandomStream, Setup, ShownContents, System, World,
 };
 
@@ -124,6 +124,7 @@ impl ConsulNode {
         let is_idle = effects.is_empty();
         for effect in effects {
             match effect {
+                Effect::Milestone(reached) => host.note(Note::Milestone(self.node, reached)),
                 Effect::Event(event) => host.emit(event),
                 Effect::Note(note) => host.note(note),
                 Effect::Write => host.start_write(),
@@ -133,6 +134,7 @@ impl ConsulNode {
         }
         if let Program::Running(server) = &self.program {
             let contents = contents_of(server, &self.clock.time);
+            self.clock.show_deadline(self.node, server.wait_ms(), host);
             self.shown.update(contents, LazyContents::is_same_as, host);
             // A message that waits in the inbox has not reached Raft, which therefore has not ignored it either.
             let is_deferred = is_idle && !server.inbox.is_empty();

@@ -6,10 +6,11 @@ use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request};
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
 use glassraft_raft::{Order, command_in, redirection_in};
-use glassraft_run::{Frame, NodeFrame};
+use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    Action, Event, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind, TimeoutRange,
+    Action, Event, EventKind, Milestone, NodeEvent, Note, Outcome, ProgramEvent, SystemKind,
+    TimeoutRange,
 };
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
@@ -75,7 +76,8 @@ pub(crate) enum Fact<'a> {
     },
     Configured(&'a Rc<Configuration>),
 
-    /// A client of etcd or the paper's Raft sends a request. `reads` is the key, if it asks for the current value of one.
+    /// A client sends a request. `reads` is the key, if it asks for the current value of one. In Redis, ZooKeeper and Consul, only
+    /// plain reads, writes and deletions count.
     Asked {
         client: RequestId,
         subject: Subject,
@@ -200,6 +202,14 @@ impl<'a> Fact<'a> {
                     reads: key.map(Bytes::from),
                 }
             }
+            ProgramEvent::Typed(words) if system.is_alternative() => {
+                let (key, asked) = asked_by_command(system, words)?;
+                Self::Asked {
+                    client,
+                    subject: subject_of(&key, &asked),
+                    reads: (asked == Asked::Read).then_some(key),
+                }
+            }
             ProgramEvent::Printed(output) => {
                 let reply = match output.outcome {
                     None => {
@@ -246,6 +256,24 @@ impl<'a> Fact<'a> {
     }
 }
 
+/// The milestones that an event carries, each with its node. The last event of a step has all of that step's.
+pub(crate) fn milestones(event: &Event) -> impl Iterator<Item = (NodeId, Milestone)> {
+    event.notes().iter().filter_map(|note| match *note {
+        Note::Milestone(node, milestone) => Some((node, milestone)),
+        _ => None,
+    })
+}
+
+fn subject_of(key: &Bytes, asked: &Asked) -> Subject {
+    let name = String::from_utf8_lossy(key);
+    let command = match asked {
+        Asked::Read => return Subject::Range(key.clone()),
+        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(value)),
+        Asked::Delete => format!("delete {name}"),
+    };
+    Subject::of_entry(&LogEntry::command(0, 0, command).with_key(&name))
+}
+
 fn read_key(request: &Request) -> Option<Bytes> {
     let Request::Range(range) = request else {
         return None;
@@ -277,6 +305,15 @@ pub(crate) fn rules_out(node: &NodeFrame, entry: &LogEntry) -> bool {
     rival.is_some_and(|own| {
         own != entry && (own.index() == entry.index() || own.term() > entry.term())
     })
+}
+
+/// Whether a server of ZooKeeper that commits does so in a later epoch, and without an entry. Unlike in Raft, that rules the entry
+/// out, because a majority has adopted the new leader's whole history.
+pub(crate) fn is_left_behind(node: &NodeFrame, entry: &LogEntry) -> bool {
+    node.leader.is_some()
+        && node.term > entry.term()
+        && entry.index() >= node.first_index
+        && node.entry(entry.index()) != Some(entry)
 }
 
 /// Whether an action changes how nodes choose their election timeouts.

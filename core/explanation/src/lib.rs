@@ -1,7 +1,7 @@
 //! What explains the steps of a run.
 //!
 //! - `fact` classifies each event once, and the others select from that;
-//! - [`quorum`] says which nodes can work together;
+//! - [`quorum`] says which nodes can work together, and `redis` says so for servers and sentinels;
 //! - [`narration`] chooses the events that are worth a sentence;
 //! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`stop`] decides where the app's steps stop, and what each stop is about;
@@ -17,6 +17,7 @@ pub mod knowledge;
 pub mod narration;
 pub mod outcome;
 pub mod quorum;
+mod redis;
 pub mod roles;
 pub mod sequence;
 pub mod stop;

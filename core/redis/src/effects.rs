@@ -1,7 +1,7 @@
 //! What a program does while it handles something: messages, replies and lines of its log.
 
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::NodeEvent;
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::address::Process;
 use super::message::{Body, Message};
@@ -18,6 +18,8 @@ pub(super) enum Effect {
     Push(RequestId, Reply),
     /// An event of the node.
     Event(NodeEvent),
+    /// A point in the node's story.
+    Milestone(Milestone),
 }
 
 /// The side effects of one call, in order.
@@ -52,6 +54,10 @@ impl Effects {
 
     pub(super) fn event(&mut self, event: NodeEvent) {
         self.list.push(Effect::Event(event));
+    }
+
+    pub(super) fn reach(&mut self, milestone: Milestone) {
+        self.list.push(Effect::Milestone(milestone));
     }
 
     /// Writes a line to the program's log.

@@ -138,6 +138,16 @@ const fn label(name: &str) -> u8 {
 }
 
 impl Message {
+    /// Whether it is a part of the stream that changes the data. Most parts only carry pings and the sentinels' greetings.
+    pub(super) fn has_write(&self) -> bool {
+        let is_write = |line: &CommandLine| {
+            !["PING", "PUBLISH", "REPLCONF"]
+                .iter()
+                .any(|name| line[0].eq_ignore_ascii_case(name.as_bytes()))
+        };
+        matches!(&self.body, Body::Stream { commands, .. } if commands.iter().any(is_write))
+    }
+
     fn label_and_kind(&self) -> (u8, MessageKind) {
         match &self.body {
             Body::Closed => (const { label("CLOSED") }, MessageKind::Heartbeat),

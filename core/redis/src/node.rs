@@ -2,11 +2,11 @@
 
 use std::collections::VecDeque;
 
-use glassraft_base::{Clock, Micros, NodeId};
+use glassraft_base::{Clock, Contents, Micros, NodeId};
 use glassraft_world::raft_log::Entries;
 use glassraft_world::{
-    DurableState, DurationRange, Node, NodeClock, NodeEvent, NodeHost, Parts, RandomPurpose,
-    RandomStream, Setup, ShownContents, System, World, report_start,
+    DurableState, DurationRange, Message as _, Node, NodeClock, NodeEvent, NodeHost, Note, Parts,
+    RandomPurpose, RandomStream, Setup, ShownContents, System, World, report_start,
 };
 
 use super::Redis;
@@ -147,6 +147,7 @@ impl RedisNode {
         let mut waiting = VecDeque::from(effects.list);
         while let Some(effect) = waiting.pop_front() {
             match effect {
+                Effect::Milestone(reached) => host.note(Note::Milestone(self.node, reached)),
                 Effect::Event(event) => host.emit(event),
                 Effect::Reply(session, reply) => pass_on_reply(host.environment, session, reply),
                 Effect::Push(session, reply) => {
@@ -157,6 +158,12 @@ impl RedisNode {
                     waiting.extend(self.handle(to, message, now_ms).list);
                 }
                 Effect::Send(to, mut message) if to.number() <= self.nodes => {
+                    if let Some(server) = self.server.as_ref().filter(|_| message.has_write()) {
+                        host.note(Note::AboutEntry(
+                            message.packet(self.node, to),
+                            server.writes,
+                        ));
+                    }
                     host.send(to, &mut message);
                 }
                 Effect::Send(nowhere, message) => {
@@ -238,6 +245,8 @@ impl RedisNode {
             server: self.server.as_ref().map(ServerContents::of),
             sentinel: SentinelContents::of(sentinel),
         };
+        self.clock
+            .show_deadline(self.node, sentinel.wait_ms(self.clock.now_ms(host)), host);
         self.shown.update(contents, RedisContents::is_same_as, host);
     }
 
@@ -347,10 +356,17 @@ impl Node<Redis> for RedisNode {
     }
 
     fn crash(&mut self, _: usize, host: &mut NodeHost<'_, Redis>) {
-        if self.sentinel.take().is_none() {
+        let Some(sentinel) = self.sentinel.take() else {
             return;
-        }
-        self.server = None;
+        };
+        let kept = RedisContents {
+            server: self.server.take().map(|server| ServerContents {
+                data: self.saved.data.clone(),
+                ..ServerContents::of(&server)
+            }),
+            sentinel: SentinelContents::of(&sentinel),
+        };
+        host.note(Note::Kept(self.node, Contents::new(kept)));
         self.shown = ShownContents::default();
         self.report_crash(host);
         self.close_connections(Process::Server, host);

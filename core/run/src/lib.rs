@@ -56,8 +56,8 @@ pub use frame::{
     InFlightMessages, KeyIndex, Keyspace, LOSS_SHOWN_US, LeaseTimer, LeaseTimers, LinkOverride,
     LinkOverrides, LostMessage, Machine, MemberCatalog, MemberMetrics, MemberReport, News,
     NodeComparison, NodeFrame, NodeState, OpenRequest, ProgramFrame, ProgramFrames, SharedKeyspace,
-    SharedLog, StreamFrame, StreamFrames, StreamUse, Told, Votes, compare_nodes, read_report,
-    report_text,
+    SharedLog, StreamFrame, StreamFrames, StreamUse, Told, Votes, asked_by_command, compare_nodes,
+    read_report, report_text, told_by_program,
 };
 pub use replay::{Replay, ReplayError, ReplayProgress, ReplayTarget};
 pub use run::{

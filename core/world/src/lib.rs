@@ -51,6 +51,7 @@ mod faults;
 mod ids;
 mod key_stores;
 mod measurements;
+mod milestone;
 mod network;
 mod new_cluster;
 mod node_event;
@@ -86,6 +87,7 @@ pub use faults::model::{ActionClass, Fault, OutsideFault};
 pub use ids::{EventId, Slot};
 pub use key_stores::{EntryIndexes, keys_changed};
 pub use measurements::Measurements;
+pub use milestone::Milestone;
 pub use new_cluster::{NewCluster, founded_cluster};
 pub use node_event::{DurableState, LeaseDeadline, NodeEvent, RestoredState};
 pub use nodes::{

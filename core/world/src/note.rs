@@ -7,9 +7,9 @@
 
 use std::rc::Rc;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Contents, Micros, NodeId};
 
-use super::RaftMessage;
+use super::{Milestone, Packet, RaftMessage};
 
 /// A fact that an event carries along.
 #[derive(Clone, Debug)]
@@ -35,6 +35,14 @@ pub enum Note {
     /// The node of this step has come to a rule that the user has changed. The world does not know the changes of the
     /// paper's Raft, so this is a position in their list.
     Reached(usize),
+    /// A node of Redis, ZooKeeper or Consul has come to a point that its story tells.
+    Milestone(NodeId, Milestone),
+    /// From when until when such a node waits before it tries to replace its leader. `None` if it does not wait, or cannot know.
+    Deadline(NodeId, Option<(Micros, Micros)>),
+    /// The index of the last entry that a message of Redis or ZooKeeper is about. Its packet has an offset or a zxid instead.
+    AboutEntry(Packet, u64),
+    /// What the disk of a crashed Redis node holds.
+    Kept(NodeId, Contents),
     /// One more reply has confirmed a leader for a read.
     Confirmed {
         /// The node at which the read waits.

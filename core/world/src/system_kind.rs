@@ -70,6 +70,13 @@ impl SystemKind {
         matches!(self, Self::Etcd | Self::Consul | Self::Raft)
     }
 
+    /// Whether it is Redis, ZooKeeper or Consul, with which etcd is compared.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_alternative(self) -> bool {
+        matches!(self, Self::Redis | Self::ZooKeeper | Self::Consul)
+    }
+
     /// Whether a message of the system is a heartbeat or the response to one. The paper's Raft has no kind of its own
     /// for them: they are an AppendEntries without entries, and the success that answers it.
     #[must_use]

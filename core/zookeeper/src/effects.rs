@@ -1,7 +1,7 @@
 //! What a server does while it handles something: messages, responses, disk writes and lines of its log.
 
 use glassraft_base::NodeId;
-use glassraft_world::NodeEvent;
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::message::{Body, Message};
 use super::request::{Socket, ToClient};
@@ -15,6 +15,8 @@ pub(super) enum Effect {
     Tell(Socket, ToClient),
     /// An event of the node.
     Event(NodeEvent),
+    /// A point in the node's story.
+    Milestone(Milestone),
     /// A disk write.
     Write,
 }
@@ -42,6 +44,10 @@ impl Effects {
 
     pub(super) fn write(&mut self) {
         self.list.push(Effect::Write);
+    }
+
+    pub(super) fn reach(&mut self, milestone: Milestone) {
+        self.list.push(Effect::Milestone(milestone));
     }
 
     /// Writes a line to the server's log.

@@ -166,6 +166,15 @@ const fn label(name: &str) -> u8 {
 }
 
 impl Message {
+    /// The change that it proposes, acknowledges or commits.
+    pub(super) fn change(&self) -> Option<Zxid> {
+        matches!(
+            self.body,
+            Body::Proposal(_) | Body::Ack { .. } | Body::Commit { .. }
+        )
+        .then(|| self.numbers().0)
+    }
+
     fn label_and_kind(&self) -> (u8, MessageKind) {
         match &self.body {
             Body::Closed => (const { label("CLOSED") }, MessageKind::Heartbeat),

@@ -2,8 +2,8 @@
 
 use glassraft_base::{Clock, Micros, NodeId};
 use glassraft_world::{
-    DurableState, LazyContents, Node, NodeClock, NodeEvent, NodeHost, Parts, Setup, ShownContents,
-    System, World, report_start,
+    DurableState, LazyContents, Message as _, Node, NodeClock, NodeEvent, NodeHost, Note, Parts,
+    Setup, ShownContents, System, World, report_start,
 };
 
 use super::ZooKeeper;
@@ -88,16 +88,26 @@ impl ZooKeeperNode {
     fn finish(&mut self, effects: Effects, host: &mut NodeHost<'_, ZooKeeper>) {
         for effect in effects.list {
             match effect {
-                Effect::Send(to, mut message) => host.send(to, &mut message),
+                Effect::Send(to, mut message) => {
+                    if let Some((server, zxid)) = self.server.as_ref().zip(message.change()) {
+                        host.note(Note::AboutEntry(
+                            message.packet(self.node, to),
+                            server.storage.files.index_through(zxid),
+                        ));
+                    }
+                    host.send(to, &mut message);
+                }
                 Effect::Tell(socket, what) => {
                     host.environment.tell_program(socket.client, (socket, what));
                 }
+                Effect::Milestone(reached) => host.note(Note::Milestone(self.node, reached)),
                 Effect::Event(event) => host.emit(event),
                 Effect::Write => host.start_write(),
             }
         }
         if let Some(server) = &self.server {
             let contents = ZooKeeperContents::of(server, &self.clock.time);
+            self.clock.show_deadline(self.node, server.wait_ms(), host);
             self.shown.update(contents, LazyContents::is_same_as, host);
         }
         self.schedule(host);

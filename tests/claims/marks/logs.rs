@@ -160,7 +160,13 @@ fn check_entry(
         format!("it has not the colour of term {term}")
     })?;
     for shown in texts(cell, ".term") {
-        ensure(shown == format!("t{term}"), || {
+        let letter = if rendered.view.setup.system_kind() == glassraft_world::SystemKind::ZooKeeper
+        {
+            'e'
+        } else {
+            't'
+        };
+        ensure(shown == format!("{letter}{term}"), || {
             format!("{shown} is not its term {term}")
         })?;
     }
@@ -193,6 +199,12 @@ fn check_entry(
 
 /// Whether a text is the value that an entry writes, or says what else it does.
 pub(super) fn names(text: &str, entry: &LogEntry) -> bool {
+    let logged = entry.as_command().unwrap_or_default();
+    if text == "session" && logged.contains("Session ")
+        || text == "health" && logged.contains(" serfHealth=")
+    {
+        return true;
+    }
     if let Some(configuration) = glassraft_raft::configuration_of(entry) {
         return is_configuration(text, &configuration);
     }

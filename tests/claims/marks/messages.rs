@@ -79,7 +79,7 @@ fn check_message(
         }
     }
     for entry in inside(message, ".chip") {
-        let last = u64::from(packet.index) + u64::from(packet.entries);
+        let last = frame.last_entry_in(packet).ok_or("it carries no entry")?;
         let shown = text(entry);
         let (value, more) = match shown.rsplit_once(" +") {
             Some((value, more)) => (value, more.parse().unwrap_or(0)),
@@ -94,7 +94,12 @@ fn check_message(
             || format!("it does not bring “{shown}”"),
         )?;
     }
-    let tells = u64::from(packet.commit) > receiver.commit;
+    let commit = if packet.label == 0 {
+        Some(packet.commit.into())
+    } else {
+        frame.last_entry_in(packet)
+    };
+    let tells = commit > Some(receiver.commit);
     ensure(tells || !has(message, ".tick"), || {
         "it tells of no commit".to_owned()
     })?;

@@ -133,6 +133,9 @@ fn check_side(
     let count = up(counted);
     for (place, shown) in texts(side, "text").iter().enumerate() {
         let expected = match (place, is_majority) {
+            (0, _) if shown.ends_with("sentinels") => {
+                format!("{count} of {} sentinels", counted.len())
+            }
             (0, _) if old.is_empty() && shown.ends_with("voters") => {
                 format!("{count} of {} voters", counted.len())
             }

@@ -143,7 +143,14 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
     }
     // No other word stands in place of the term.
     let has_term = details.iter().any(|detail| is_term(detail, node));
-    let needs_term = node.role().is_some() && node.term > 0 && !details.is_empty();
+    let is_redis = node
+        .contents
+        .as_ref()
+        .is_some_and(glassraft_base::Contents::is::<glassraft_redis::RedisContents>);
+    ensure(!(is_redis && has_term), || {
+        "a server of Redis has no term".to_owned()
+    })?;
+    let needs_term = !is_redis && node.role().is_some() && node.term > 0 && !details.is_empty();
     ensure(has_term || !needs_term, || {
         format!("no term in {details:?}")
     })?;

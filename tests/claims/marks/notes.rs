@@ -39,8 +39,9 @@ fn check_timers(rendered: &Rendered<'_>) -> Result<(), String> {
         let node = index
             .and_then(|index| rendered.frame.nodes.get(index))
             .ok_or("a timer of no node")?;
-        let running = node
-            .election_timer
+        let running = rendered
+            .frame
+            .timer(node)
             .ok_or_else(|| format!("{} has no timer", node.node))?;
         let parts = attribute(timer, "stroke-dasharray")
             .split_once(' ')

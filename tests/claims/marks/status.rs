@@ -19,7 +19,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         })?;
         if has_class(label, "time-left") {
             expiries.push((
-                node.election_timer.map(|timer| timer.expires_at),
+                rendered.frame.timer(node).map(|timer| timer.expires_at),
                 has_class(label, "first"),
             ));
         }
@@ -40,12 +40,16 @@ fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
     };
     let end = |own: &NodeFrame| (own.term_at(own.last_index()), own.last_index());
     match Vec::from_iter(said.split_whitespace())[..] {
-        [seconds, "s", "left"] => node.election_timer.is_some_and(|timer| {
+        [seconds, "s", "left"] => rendered.frame.timer(node).is_some_and(|timer| {
             let tenths = (timer.expires_at - rendered.view.now).div_ceil(100_000);
             seconds == format!("{}.{}", tenths / 10, tenths % 10)
         }),
         ["voted", "for", "itself"] => {
             node.vote == Some(node.node) && node.role() == Some(Role::Candidate)
+        }
+        // A server of ZooKeeper passes on the best vote that it has heard of, whatever has become of that candidate.
+        ["voted", "for", name] if !rendered.view.setup.system_kind().has_raft_log() => {
+            node.role() == Some(Role::Candidate) && node.vote == NodeId::parse(name)
         }
         ["voted", "for", name] => candidate(name).is_some_and(|own| node.vote == Some(own.node)),
         ["refused", name] => candidate(name).is_some_and(|own| {

@@ -445,7 +445,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &["That is the latest committed value."],
         holds: |moment, _| {
-            leader(&moment.shown).is_some_and(|own| own.applied >= moment.shown.max_commit())
+            leader(&moment.shown)
+                .is_some_and(|own| own.applied_index() >= moment.shown.max_commit())
         },
     },
     Claim {
@@ -580,7 +581,7 @@ fn are_level(moment: &Moment<'_>, args: &Args<'_>) -> bool {
     let own = moment.node(args.node(0));
     leads(moment, own.node)
         && args.nodes(1).iter().all(|node| {
-            moment.node(*node).applied >= own.commit
+            moment.node(*node).applied_index() >= own.commit
                 && moment.node(*node).synced >= own.last_index()
         })
 }
@@ -589,7 +590,7 @@ fn has(node: &NodeFrame, entry: &LogEntry) -> bool {
     node.entry(entry.index()) == Some(entry)
 }
 
-fn appended<'m>(moment: &'m Moment<'_>) -> impl Iterator<Item = &'m LogEntry> {
+pub(super) fn appended<'m>(moment: &'m Moment<'_>) -> impl Iterator<Item = &'m LogEntry> {
     past(moment).flat_map(|event| match report(event) {
         Some(NodeEvent::Appended { entries }) => &entries[..],
         _ => &[],
@@ -610,7 +611,11 @@ fn names<'t>(args: &Args<'t>) -> impl Iterator<Item = &'t str> {
     all.filter(|name| !name.ends_with(" writes"))
 }
 
-fn each(moment: &Moment<'_>, args: &Args<'_>, holds: impl Fn(&LogEntry) -> bool) -> bool {
+pub(super) fn each(
+    moment: &Moment<'_>,
+    args: &Args<'_>,
+    holds: impl Fn(&LogEntry) -> bool,
+) -> bool {
     names(args).all(|name| entries(moment, name).any(&holds))
 }
 
@@ -627,7 +632,7 @@ fn committed(moment: &Moment<'_>) -> Vec<LogEntry> {
     all
 }
 
-fn is_committed(moment: &Moment<'_>, entry: &LogEntry) -> bool {
+pub(super) fn is_committed(moment: &Moment<'_>, entry: &LogEntry) -> bool {
     committed(moment).contains(entry)
 }
 

@@ -12,6 +12,15 @@ use crate::claims::moment::{Moment, is_majority, named_entry};
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
+            "The heartbeats no longer reach the majority, so the election timers on that side keep running.",
+            "Most assistants no longer hear from the head librarian, so their patience is running out.",
+        ],
+        holds: |moment, _| {
+            moment.after.leader().is_some() && leader(&moment.after).is_none() && all_wait(moment)
+        },
+    },
+    Claim {
+        says: &[
             "{node} receives {entry} from a client and appends it.",
             "{node} receives {entry} from a reader and writes a card.",
         ],
@@ -90,7 +99,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             let first = is(moment);
             first.role() != Some(Role::Leader)
-                && named_entry(args.text(0), first, 1..=first.applied).is_some()
+                && named_entry(args.text(0), first, 1..=first.applied_index()).is_some()
         },
     },
     Claim {

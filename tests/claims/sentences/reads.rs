@@ -184,7 +184,7 @@ pub(super) const CLAIMS: &[Claim] = &[
             let (is_key, shown) = held_value(args.text(1).trim_end_matches('…'));
             let newer = moment.node(args.node(0));
             let keys = recent_keys(&moment.after, 64);
-            newer.applied > is(moment).applied
+            newer.applied_index() > is(moment).applied_index()
                 && (shown.is_empty()
                     || keys.iter().filter(|key| is_key(key)).any(|key| {
                         newer

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 
 use glassraft_base::NodeId;
 use glassraft_run::{NodeFrame, NodeState};
-use glassraft_world::{Event, EventId, EventKind, Packet};
+use glassraft_world::{Event, EventId, EventKind, NodeEvent, Packet};
 
 use super::super::moment::{Moment, named_entry};
 
@@ -99,4 +99,15 @@ pub(super) fn reaches_minority(moment: &Moment<'_>, count: u64, of: u64) -> bool
                 && !links.get(**voter, own.node).cut
     });
     (reached.count() as u64, voters.len() as u64) == (count, of) && 2 * count <= of
+}
+
+/// Whether a node has written these words to its log in this stop. The captions never read the log, so it is a second opinion.
+pub(super) fn has_logged(moment: &Moment<'_>, by: NodeId, words: &str) -> bool {
+    stop(moment).any(|event| match &event.kind {
+        EventKind::Node {
+            node,
+            event: NodeEvent::Logged(line),
+        } => *node == by && line.contains(words),
+        _ => false,
+    })
 }

@@ -261,7 +261,7 @@ fn joint_consensus_needs_both_majorities_and_learners_do_not_count() {
 #[test]
 fn other_systems_have_stories_of_their_own() {
     for (system, line, expected) in [
-        (SystemKind::Redis, "SET k dune", [3, 0, 0, 0]),
+        (SystemKind::Redis, "SET k dune", [2, 0, 0, 0]),
         (SystemKind::ZooKeeper, "create /k dune", [0, 3, 1, 2]),
     ] {
         let mut lab = Lab::with_setup(
@@ -282,6 +282,10 @@ fn other_systems_have_stories_of_their_own() {
         ]
         .map(|story_event| doers(&story, &story_event).len());
         assert_eq!(found, expected, "{story:?}");
+        assert_eq!(
+            doers(&story, &StoryEvent::ExecutedFirst).len(),
+            usize::from(system == SystemKind::Redis)
+        );
         // Redis responds before any replica has the command, so none may join the first line.
         assert_eq!(story.lines[0].nodes, [lab.leader()]);
     }
@@ -298,10 +302,8 @@ fn the_past_reads_as_it_did_at_the_time() {
         for pair in stops(&run, 0).windows(2).take(checked) {
             then.read(&run, pair[1]);
             assert_eq!(then.at(pair[1]), later.at(pair[1]), "{system:?}");
-            if system.has_raft_log() {
-                let back = previous_stop(&run, StepKind::Change.into(), pair[1]).unwrap();
-                assert_eq!(back.map(|id| id.0 + 1), Some(pair[0]), "{system:?}");
-            }
+            let back = previous_stop(&run, StepKind::Change.into(), pair[1]).unwrap();
+            assert_eq!(back.map(|id| id.0 + 1), Some(pair[0]), "{system:?}");
         }
     }
 }

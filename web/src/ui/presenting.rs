@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{LectureCommand, SessionCommand, use_store, use_view};
+use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::actions::OPEN_FORM;
 use crate::ui::caption::step_text;
@@ -14,6 +14,7 @@ use crate::ui::key_line::KeyLine;
 use crate::ui::lessons::LessonQuestion;
 use crate::ui::playback::ThinTimeline;
 use crate::ui::prompt::Prompted;
+use crate::ui::questions::AskElsewhere;
 use crate::ui::rules::RuleLine;
 use crate::ui::slide::Slide;
 use crate::ui::undo::{OtherEnding, UndoButtons};
@@ -45,8 +46,7 @@ pub(crate) fn Presenting() -> Html {
         .map(|(scene, class)| html! { <Vote {scene} {class} /> });
     let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
     let on_sentence = store.on_click(OPEN_FORM);
-    let keeps_rule_line =
-        use_view(|view| view.setup.system_kind().has_raft_log()) && scene.is_none();
+    let keeps_rule_line = use_view(View::has_outcomes) && scene.is_none();
     let told = use_view(step_text);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     let main = use_lost_focus();
@@ -68,6 +68,7 @@ pub(crate) fn Presenting() -> Html {
                     <Prompted />
                     <RuleLine />
                     <OtherEnding />
+                    <AskElsewhere />
                     <NothingFollows />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Views>

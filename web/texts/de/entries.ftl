@@ -45,3 +45,6 @@ refusal = eine abgelehnte Anfrage
 
 # empty = no-op
 empty = No-op
+
+# health = the record of { $node }'s health
+health = der Eintrag zum Zustand von { $node }

@@ -192,3 +192,6 @@ no-promise = Der Client hat nie ein OK erhalten, also wurde keine Zusage gebroch
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { CAPITAL($message) } hat { $to } erreicht und nichts geändert, weil der Term veraltet ist.
+
+# client-waits = A client is still waiting for its answer.
+client-waits = Ein Client wartet noch auf seine Antwort.

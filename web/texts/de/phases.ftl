@@ -48,3 +48,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also starts an election for term { $term }.
 rival = Auch { $node } beginnt eine Wahl für Term { $term }.
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = Die Heartbeats erreichen die Mehrheit nicht mehr, also laufen die Wahl-Timer dort weiter.

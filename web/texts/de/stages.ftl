@@ -45,3 +45,6 @@ incident = Inzwischen
 
 # rest = At rest
 rest = In Ruhe
+
+# detection = Detection
+detection = Erkennung

@@ -224,3 +224,6 @@ client-ends = Der Client bei { $node } beendet sich.
 
 # logged = { $node }: { $line }
 logged = { $node }: { $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = Der Client an { $node } erhält einen Fehler und weiß nicht, ob sein Befehl gewirkt hat.

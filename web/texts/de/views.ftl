@@ -131,12 +131,10 @@ all-committed = { $entries ->
 }
 
 # on-disks = { $system ->
-#     [redis] on { $copies } of { $of } servers
 #     [maelstrom] in { $copies } of { $of } logs
 #    *[other] on { $copies } of { $of } disks
 # }
 on-disks = { $system ->
-    [redis] auf { $copies } von { $of } Servern
     [maelstrom] in { $copies } von { $of } Logs
    *[other] auf { $copies } von { $of } Platten
 }

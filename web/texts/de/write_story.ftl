@@ -46,7 +46,6 @@ others = Weitere Abläufe
 # no-story = The next write or election will appear here, step by step.
 no-story = Der nächste Write oder die nächste Wahl wird hier Schritt für Schritt erzählt.
 
-
 # rule = The rule that decided
 rule = Die entscheidende Regel
 
@@ -228,15 +227,6 @@ stood-for = { $nodes } beginnt eine Wahl für Term { $term }
 voted = { $count ->
     [one] { $nodes } stimmt für { $candidate }
    *[other] { $nodes } stimmen für { $candidate }
-}
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $count ->
-    [one] Der Sentinel auf { $nodes } stimmt ab
-   *[other] Die Sentinels auf { $nodes } stimmen ab
 }
 
 # denied = { $count ->

@@ -26,3 +26,4 @@ refusal = a rejected request
 
 # The no-op entry, where it stands in for a command: “n1 appends entry 1 (no-op) to its log.”
 empty = no-op
+health = the record of { $node }'s health

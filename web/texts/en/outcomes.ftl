@@ -83,3 +83,4 @@ snapshot = It sent a snapshot in place of the entries that it had discarded.
 
 # Two or three writes.
 all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+client-waits = A client is still waiting for its answer.

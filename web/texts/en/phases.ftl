@@ -19,3 +19,4 @@ refuse-for-log = { $count ->
    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
 }
 rival = { $node } also starts an election for term { $term }.
+cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.

@@ -45,3 +45,6 @@ refused = This does not work in the current state of the cluster: { $reason }
 
 # It is followed by a button for each size.
 new-size = Start a new cluster with this many nodes:
+primary-mid-write = the primary crashes in the middle of a write?
+links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+ask-of = Ask the same of

@@ -16,3 +16,4 @@ restart = Start
 repair = Repair
 incident = Meanwhile
 rest = At rest
+detection = Detection

@@ -109,3 +109,4 @@ client-pauses = A client at { $node } is paused.
 client-continues = The client at { $node } resumes.
 client-ends = The client at { $node } exits.
 logged = { $node }: { $line }
+client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.

@@ -86,7 +86,6 @@ all-committed = { $entries ->
 
 # How many nodes have an entry, after its name. It is not known what a program keeps on a disk.
 on-disks = { $system ->
-    [redis] on { $copies } of { $of } servers
     [maelstrom] in { $copies } of { $of } logs
    *[other] on { $copies } of { $of } disks
 }

@@ -100,10 +100,6 @@ voted = { $count ->
     [one] { $nodes } votes for { $candidate }
    *[other] { $nodes } vote for { $candidate }
 }
-sentinels = { $count ->
-    [one] The sentinel on { $nodes } votes
-   *[other] The sentinels on { $nodes } vote
-}
 denied = { $count ->
     [one] { $nodes } refuses to vote for { $candidate }
    *[other] { $nodes } refuse to vote for { $candidate }

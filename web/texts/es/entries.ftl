@@ -45,3 +45,6 @@ refusal = una petición rechazada
 
 # empty = no-op
 empty = no-op
+
+# health = the record of { $node }'s health
+health = el registro de la salud de { $node }

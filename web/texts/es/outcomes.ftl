@@ -192,3 +192,6 @@ no-promise = Su cliente nunca recibió OK, así que no se rompió ninguna promes
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { CAPITAL($message) } llegó a { $to } y no cambió nada, porque su mandato ya pasó.
+
+# client-waits = A client is still waiting for its answer.
+client-waits = Un cliente sigue esperando su respuesta.

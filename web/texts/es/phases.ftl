@@ -48,3 +48,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } también inicia una elección para el mandato { $term }.
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = Los latidos ya no llegan a la mayoría, así que los temporizadores de ese lado siguen corriendo.

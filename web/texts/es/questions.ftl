@@ -126,3 +126,12 @@ refused = Esto no funciona en el estado actual del clúster: { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar un clúster nuevo con este número de nodos:
+
+# primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = el primario se cae en mitad de una escritura?
+
+# links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+links-lost = El primario pierde sus enlaces al caerse. Si hubiera llegado una copia, la escritura podría haber sobrevivido.
+
+# ask-of = Ask the same of
+ask-of = Preguntar lo mismo a

@@ -45,3 +45,6 @@ incident = Entretanto
 
 # rest = At rest
 rest = En reposo
+
+# detection = Detection
+detection = Detección

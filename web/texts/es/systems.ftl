@@ -224,3 +224,6 @@ client-ends = El cliente de { $node } termina.
 
 # logged = { $node }: { $line }
 logged = { $node }: { $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = El cliente de { $node } recibe un error y no puede saber si su orden ha surtido efecto.

@@ -134,12 +134,10 @@ all-committed = { $entries ->
 }
 
 # on-disks = { $system ->
-#     [redis] on { $copies } of { $of } servers
 #     [maelstrom] in { $copies } of { $of } logs
 #    *[other] on { $copies } of { $of } disks
 # }
 on-disks = { $system ->
-    [redis] en { $copies } de { $of } servidores
     [maelstrom] en { $copies } de { $of } logs
    *[other] en { $copies } de { $of } discos
 }

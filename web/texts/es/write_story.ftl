@@ -46,7 +46,6 @@ others = Otras historias
 # no-story = The next write or election will appear here, step by step.
 no-story = La próxima escritura o elección se contará aquí paso a paso.
 
-
 # rule = The rule that decided
 rule = La regla que decidió
 
@@ -228,15 +227,6 @@ stood-for = { $nodes } inicia la elección del mandato { $term }
 voted = { $count ->
     [one] { $nodes } vota por { $candidate }
    *[other] { $nodes } votan por { $candidate }
-}
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $count ->
-    [one] Vota el centinela de { $nodes }
-   *[other] Votan los centinelas de { $nodes }
 }
 
 # denied = { $count ->

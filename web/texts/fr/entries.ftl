@@ -45,3 +45,6 @@ refusal = une requête rejetée
 
 # empty = no-op
 empty = no-op
+
+# health = the record of { $node }'s health
+health = l’entrée sur la santé de { $node }

@@ -192,3 +192,6 @@ no-promise = Son client n’a jamais reçu OK, donc aucune promesse n’est romp
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { CAPITAL($message) } a atteint { $to } sans rien changer, car son mandat est périmé.
+
+# client-waits = A client is still waiting for its answer.
+client-waits = Un client attend toujours sa réponse.

@@ -48,3 +48,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } lance aussi une élection pour le mandat { $term }.
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = Les heartbeats n’atteignent plus la majorité, donc les minuteurs d’élection continuent de ce côté.

@@ -126,3 +126,12 @@ refused = Cela ne fonctionne pas dans l’état actuel du cluster : { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Démarrer un nouveau cluster avec ce nombre de nœuds :
+
+# primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = le primaire tombe en panne au milieu d’une écriture ?
+
+# links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+links-lost = Le primaire perd ses liens en tombant. Si une copie était passée, l’écriture aurait pu survivre.
+
+# ask-of = Ask the same of
+ask-of = Poser la même question à

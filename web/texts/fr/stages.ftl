@@ -45,3 +45,6 @@ incident = Entre-temps
 
 # rest = At rest
 rest = Au repos
+
+# detection = Detection
+detection = Détection

@@ -224,3 +224,6 @@ client-ends = Le client de { $node } se termine.
 
 # logged = { $node }: { $line }
 logged = { $node } : { $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = Le client de { $node } reçoit une erreur et ne peut pas savoir si sa commande a pris effet.

@@ -137,12 +137,10 @@ all-committed = { $entries ->
 }
 
 # on-disks = { $system ->
-#     [redis] on { $copies } of { $of } servers
 #     [maelstrom] in { $copies } of { $of } logs
 #    *[other] on { $copies } of { $of } disks
 # }
 on-disks = { $system ->
-    [redis] sur { $copies }/{ $of } serveurs
     [maelstrom] dans { $copies }/{ $of } journaux
    *[other] sur { $copies }/{ $of } disques
 }

@@ -46,7 +46,6 @@ others = Autres récits
 # no-story = The next write or election will appear here, step by step.
 no-story = La prochaine écriture ou élection sera racontée ici pas à pas.
 
-
 # rule = The rule that decided
 rule = La règle qui a décidé
 
@@ -228,15 +227,6 @@ stood-for = { $nodes } lance l’élection du mandat { $term }
 voted = { $count ->
     [one] { $nodes } vote pour { $candidate }
    *[other] { $nodes } votent pour { $candidate }
-}
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $count ->
-    [one] La sentinelle de { $nodes } vote
-   *[other] Les sentinelles de { $nodes } votent
 }
 
 # denied = { $count ->

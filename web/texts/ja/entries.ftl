@@ -45,3 +45,6 @@ refusal = 拒否された要求
 
 # empty = no-op
 empty = no-op
+
+# health = the record of { $node }'s health
+health = { $node }のヘルスの記録

@@ -192,3 +192,6 @@ no-promise = クライアントはOKを受け取っていないので、約束�
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { $message }は{ $to }に届きましたが、タームが古いので何も変わりませんでした。
+
+# client-waits = A client is still waiting for its answer.
+client-waits = まだ応答を待っているクライアントがあります。

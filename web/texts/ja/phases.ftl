@@ -42,3 +42,6 @@ refuse-for-log = { $nodes }の{ $count }台は、自分のログのほうが新�
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node }もターム{ $term }の選挙を始めます。
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = ハートビートが過半数に届かなくなったため、そちら側の選挙タイマーは進み続けます。

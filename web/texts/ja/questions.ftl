@@ -126,3 +126,12 @@ refused = クラスターの現在の状態では実行できません：{ $reas
 
 # new-size = Start a new cluster with this many nodes:
 new-size = このノード数で新しいクラスタを開始：
+
+# primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = 書き込みの途中でプライマリがクラッシュしたら？
+
+# links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+links-lost = プライマリはクラッシュと同時にリンクも失います。コピーが届いていれば、書き込みは残ったかもしれません。
+
+# ask-of = Ask the same of
+ask-of = 同じ質問を試す：

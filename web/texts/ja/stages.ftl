@@ -45,3 +45,6 @@ incident = その間に
 
 # rest = At rest
 rest = 平常
+
+# detection = Detection
+detection = 検知

@@ -221,3 +221,6 @@ client-ends = { $node }のクライアントが終了します。
 
 # logged = { $node }: { $line }
 logged = { $node }：{ $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = { $node }のクライアントはエラーを受け取りますが、コマンドが実行されたかどうかは分かりません。

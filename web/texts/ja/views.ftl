@@ -122,12 +122,10 @@ some-committed = エントリ{ $entries }件、{ $committed }件コミット済�
 all-committed = エントリ{ $entries }件、全件コミット済み
 
 # on-disks = { $system ->
-#     [redis] on { $copies } of { $of } servers
 #     [maelstrom] in { $copies } of { $of } logs
 #    *[other] on { $copies } of { $of } disks
 # }
 on-disks = { $system ->
-    [redis] サーバー{ $copies }/{ $of }台
     [maelstrom] ログ{ $copies }/{ $of }台
    *[other] ディスク{ $copies }/{ $of }台
 }

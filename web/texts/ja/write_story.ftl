@@ -43,7 +43,6 @@ others = ほかの経過
 # no-story = The next write or election will appear here, step by step.
 no-story = 次の書き込みや選挙の経過が、ここに順に表示されます。
 
-
 # rule = The rule that decided
 rule = 決め手のルール
 
@@ -190,12 +189,6 @@ stood-for = { $nodes }が任期{ $term }の選挙を開始
 #    *[other] { $nodes } vote for { $candidate }
 # }
 voted = { $nodes }が{ $candidate }に投票
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $nodes }のSentinelが投票
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }

@@ -45,3 +45,6 @@ refusal = uma requisição rejeitada
 
 # empty = no-op
 empty = no-op
+
+# health = the record of { $node }'s health
+health = o registro da saúde de { $node }

@@ -192,3 +192,6 @@ no-promise = Seu cliente nunca recebeu OK, então nenhuma promessa foi quebrada.
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { CAPITAL($message) } chegou a { $to } e não mudou nada, pois seu mandato já passou.
+
+# client-waits = A client is still waiting for its answer.
+client-waits = Um cliente ainda espera sua resposta.

@@ -48,3 +48,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } também inicia uma eleição para o mandato { $term }.
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = Os heartbeats já não chegam à maioria, então os temporizadores desse lado continuam correndo.

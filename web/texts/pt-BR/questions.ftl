@@ -126,3 +126,12 @@ refused = Isso não funciona no estado atual do cluster: { $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = Iniciar um novo cluster com este número de nós:
+
+# primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = o primário cair no meio de uma escrita?
+
+# links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+links-lost = O primário perde seus enlaces ao cair. Se uma cópia tivesse chegado, a escrita poderia ter sobrevivido.
+
+# ask-of = Ask the same of
+ask-of = Perguntar o mesmo a

@@ -45,3 +45,6 @@ incident = Enquanto isso
 
 # rest = At rest
 rest = Em repouso
+
+# detection = Detection
+detection = Detecção

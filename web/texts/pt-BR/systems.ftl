@@ -224,3 +224,6 @@ client-ends = O cliente em { $node } termina.
 
 # logged = { $node }: { $line }
 logged = { $node }: { $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = O cliente em { $node } recebe um erro e não sabe se seu comando teve efeito.

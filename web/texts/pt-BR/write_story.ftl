@@ -46,7 +46,6 @@ others = Outras histórias
 # no-story = The next write or election will appear here, step by step.
 no-story = A próxima escrita ou eleição será contada aqui, passo a passo.
 
-
 # rule = The rule that decided
 rule = A regra que decidiu
 
@@ -228,15 +227,6 @@ stood-for = { $nodes } inicia a eleição do mandato { $term }
 voted = { $count ->
     [one] { $nodes } vota em { $candidate }
    *[other] { $nodes } votam em { $candidate }
-}
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $count ->
-    [one] O sentinela de { $nodes } vota
-   *[other] Os sentinelas de { $nodes } votam
 }
 
 # denied = { $count ->

@@ -45,3 +45,6 @@ refusal = 被拒绝的请求
 
 # empty = no-op
 empty = 空操作
+
+# health = the record of { $node }'s health
+health = { $node } 健康状态的记录

@@ -192,3 +192,6 @@ no-promise = 客户端从未收到 OK，因此没有违背任何承诺。
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
 message-outdated = { $message }已到达 { $to }，但任期已过时，没有带来任何变化。
+
+# client-waits = A client is still waiting for its answer.
+client-waits = 还有客户端在等待回复。

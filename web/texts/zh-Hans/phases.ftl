@@ -42,3 +42,6 @@ refuse-for-log = { $nodes } 这 { $count } 个节点的日志更新，因此拒�
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } 也发起任期 { $term } 的选举。
+
+# cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+cut-off = 心跳不再到达多数节点，因此那一侧的选举计时器持续计时。

@@ -126,3 +126,12 @@ refused = 在集群的当前状态下无法完成：{ $reason }
 
 # new-size = Start a new cluster with this many nodes:
 new-size = 以此节点数启动新集群：
+
+# primary-mid-write = the primary crashes in the middle of a write?
+primary-mid-write = 主节点在写入途中崩溃？
+
+# links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
+links-lost = 主节点崩溃时也失去了链路。如果有副本送达，这次写入本可能保留下来。
+
+# ask-of = Ask the same of
+ask-of = 同样的问题问

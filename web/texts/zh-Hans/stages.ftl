@@ -45,3 +45,6 @@ incident = 与此同时
 
 # rest = At rest
 rest = 平稳
+
+# detection = Detection
+detection = 检测

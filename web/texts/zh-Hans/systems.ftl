@@ -221,3 +221,6 @@ client-ends = { $node } 的客户端退出。
 
 # logged = { $node }: { $line }
 logged = { $node }：{ $line }
+
+# client-cannot-tell = The client at { $node } receives an error, and cannot tell whether its command has taken effect.
+client-cannot-tell = { $node } 上的客户端收到错误，无法知道命令是否已生效。

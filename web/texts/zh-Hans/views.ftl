@@ -128,12 +128,10 @@ all-committed = { $entries ->
 }
 
 # on-disks = { $system ->
-#     [redis] on { $copies } of { $of } servers
 #     [maelstrom] in { $copies } of { $of } logs
 #    *[other] on { $copies } of { $of } disks
 # }
 on-disks = { $system ->
-    [redis] { $copies }/{ $of } 台服务器
     [maelstrom] { $copies }/{ $of } 份日志
    *[other] { $copies }/{ $of } 已落盘
 }

@@ -43,7 +43,6 @@ others = 其他过程
 # no-story = The next write or election will appear here, step by step.
 no-story = 下一次写入或选举会在这里逐步讲解。
 
-
 # rule = The rule that decided
 rule = 起决定作用的规则
 
@@ -190,12 +189,6 @@ stood-for = { $nodes } 发起任期 { $term } 的选举
 #    *[other] { $nodes } vote for { $candidate }
 # }
 voted = { $nodes } 投票给 { $candidate }
-
-# sentinels = { $count ->
-#     [one] The sentinel on { $nodes } votes
-#    *[other] The sentinels on { $nodes } vote
-# }
-sentinels = { $nodes } 上的哨兵投票
 
 # denied = { $count ->
 #     [one] { $nodes } refuses to vote for { $candidate }

@@ -152,6 +152,15 @@ impl Server {
         }
     }
 
+    /// From when until when a server waits before it stands. `None` if its timer will fire too early for that, and start again.
+    pub(crate) fn wait_ms(&self) -> Option<(u64, u64)> {
+        // At worst, the timer fires just too early, and then runs for twice the timeout.
+        let earliest_ms = self.election_at_ms.saturating_sub(3 * HEARTBEAT_TIMEOUT_MS);
+        let since_ms = self.last_contact_ms.unwrap_or(0).max(earliest_ms);
+        (!self.is_leader() && self.election_at_ms >= since_ms + HEARTBEAT_TIMEOUT_MS)
+            .then_some((since_ms, self.election_at_ms))
+    }
+
     /// When a leader steps down, unless it hears from its followers.
     fn lease_ends_at_ms(&self) -> u64 {
         let leadership = self.leadership.as_ref();

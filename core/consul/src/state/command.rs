@@ -1,5 +1,6 @@
 //! The entries of the Raft log.
 
+use glassraft_base::markers::REGISTER;
 use std::fmt;
 
 use serde::{Deserialize, Serialize};
@@ -57,7 +58,7 @@ impl fmt::Display for Command {
             Self::CreateSession(session) => session.fmt(f),
             Self::DestroySession(id) => write!(f, "end session {id}"),
             Self::Register(registration) => {
-                write!(f, "register {}", registration.node.node)?;
+                write!(f, "{REGISTER} {}", registration.node.node)?;
                 if let Some(service) = &registration.service {
                     write!(f, " {}", service.id)?;
                 }

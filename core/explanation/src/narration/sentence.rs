@@ -8,7 +8,7 @@ use glassraft_base::etcd_api::Error;
 use glassraft_base::kubernetes::ObjectWrite;
 use glassraft_base::{Configuration, HaltReason, NodeId};
 use glassraft_world::{
-    Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent, Staleness,
+    Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent, Staleness, SystemKind,
 };
 
 use super::{Situation, Subject, Tally};
@@ -307,4 +307,13 @@ pub enum Sentence {
     },
     /// An event that happens all the time. The narrator never returns it.
     Routine(EventKind),
+}
+
+impl Sentence {
+    /// Whether it may stand above the picture. A line of a log may only if it is from a student's own program.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_caption(&self, system: SystemKind) -> bool {
+        system == SystemKind::Maelstrom || !matches!(self, Self::Logged { .. })
+    }
 }

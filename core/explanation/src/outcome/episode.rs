@@ -6,7 +6,7 @@ use std::rc::Rc;
 use glassraft_base::{Configuration, Micros, NodeId, Role};
 use glassraft_raft::has_majority;
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
-use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet};
+use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, SystemKind};
 
 use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
@@ -16,6 +16,7 @@ use super::rest::{can_be_disturbed, is_at_rest, is_cut, is_level, obstacle, side
 use crate::fact::{Fact, sets_timeouts};
 use crate::narration::{Sentence, Tally};
 use crate::quorum::{has_quorum, is_up, reaches, working_leader};
+use crate::redis;
 use crate::stop::{Tampered, arrival};
 
 /// How long a leader has to last after a change whose effect takes time, such as that of a timeout, in µs.
@@ -24,7 +25,12 @@ const PROBATION_US: Micros = 3_000_000;
 /// An episode that has not come to rest gets an outcome this long after the last action, in µs.
 const MAX_SPAN_US: Micros = 20_000_000;
 
-/// The same after this many terms.
+/// Some clients of Redis, ZooKeeper and Consul never give up, and gossip can stay wrong. An episode waits only this long for them, in µs.
+const MAX_PATIENCE_US: Micros = 70_000_000;
+/// An episode of these systems may last this long, in µs. Sentinels that have failed to replace a primary try again after six
+/// minutes, and TCP waits for up to two minutes before it sends a message again.
+pub const LONGEST_EPISODE_US: Micros = 800_000_000;
+/// An episode also gets an outcome after this many terms.
 const MAX_TERMS: u64 = 6;
 
 /// The time from an action, or from some news after an outcome, until the cluster is at rest.
@@ -72,19 +78,26 @@ impl Episode {
             start: before.events,
             acted_at: at,
             leader: leadership.present,
+            term: leadership.present.map_or(0, |(_, term)| term),
             members: leadership.members.clone(),
             ..Self::default()
         }
     }
 
     /// Notes an action of the user, which is the next event.
-    pub(super) fn act(&mut self, at: Micros, fact: &Fact<'_>, before: &Frame) {
+    pub(super) fn act(
+        &mut self,
+        at: Micros,
+        fact: &Fact<'_>,
+        leadership: &Leadership,
+        before: &Frame,
+    ) {
         (self.acted_at, self.terms) = (at, 0);
         self.failures = FailedElections::default();
         let Fact::Acted(action) = *fact else {
             return;
         };
-        let leader = working_leader(before);
+        let leader = leadership.working(before);
         let is_absent = |node: &NodeId| {
             !is_up(before, *node) || leader.is_some_and(|own| !reaches(before, own.node, *node))
         };
@@ -100,6 +113,8 @@ impl Episode {
             Action::Link { .. } | Action::Clock { .. } => self.is_on_probation = true,
             _ if sets_timeouts(action) => self.is_on_probation = true,
             Action::Join { node } => self.absent.extend([*node]),
+            // TCP repeats what is dropped and discards duplicates.
+            Action::Message { .. } if leadership.system.is_alternative() => {}
             Action::Message { sent, fault } if let Some(flight) = before.in_flight.get(*sent) => {
                 match fault {
                     MessageFault::Duplicate => self.duplicated = Some(flight.packet),
@@ -122,10 +137,12 @@ impl Episode {
             _ => {}
         }
         self.has_fault = true;
-        self.disruptor = leader.and_then(|own| {
-            let ahead = before.nodes.iter().filter(|other| other.term > own.term);
-            Some((ahead.max_by_key(|other| other.term)?.node, own.node))
-        });
+        self.disruptor = leader
+            .filter(|_| leadership.system.has_raft_log())
+            .and_then(|own| {
+                let ahead = before.nodes.iter().filter(|other| other.term > own.term);
+                Some((ahead.max_by_key(|other| other.term)?.node, own.node))
+            });
     }
 
     /// The end of a message, for a cluster that has not carried on.
@@ -141,9 +158,10 @@ impl Episode {
 
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
+        let is_raft = trace.system_kind().has_raft_log();
         self.failures.observe(node, fact, frame);
         match *fact {
-            Fact::Stood { term, .. } if term > self.term && has_quorum(frame, node) => {
+            Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
                 (self.terms, self.elections, self.term) =
                     (self.terms + 1, self.elections + 1, term);
             }
@@ -153,8 +171,11 @@ impl Episode {
             Fact::Appended { replaces: true, .. } => self.has_truncated = true,
             Fact::Installed(_) => {
                 self.has_truncated = true;
-                self.restored
-                    .extend(arrival(trace, EventId(frame.events - 1)).map(|_| node));
+                self.restored.extend(
+                    arrival(trace, EventId(frame.events - 1))
+                        .filter(|_| is_raft)
+                        .map(|_| node),
+                );
             }
             _ => {}
         }
@@ -170,10 +191,14 @@ impl Episode {
                     && working_leader(frame).is_some_and(|leader| can_be_disturbed(frame, leader)))
     }
 
-    pub(super) fn has_ended(&self, frame: &Frame) -> bool {
+    pub(super) fn has_patience(&self, system: SystemKind, frame: &Frame) -> bool {
+        !system.is_alternative() || frame.at < self.acted_at + MAX_PATIENCE_US
+    }
+
+    pub(super) fn has_ended(&self, system: SystemKind, frame: &Frame) -> bool {
         self.duplicated
             .is_none_or(|packet| !is_up(frame, packet.to))
-            && is_at_rest(frame)
+            && is_at_rest(system, frame)
     }
 
     /// What to say if it has gone on for too long.
@@ -188,7 +213,12 @@ impl Episode {
                 causes: self.failures.causes(self.terms, frame),
             });
         }
-        (span_us >= MAX_SPAN_US).then_some(Finding::Unsettled(span_us))
+        let max_span_us = if leadership.system.is_alternative() {
+            LONGEST_EPISODE_US
+        } else {
+            MAX_SPAN_US
+        };
+        (span_us >= max_span_us).then_some(Finding::Unsettled(span_us))
     }
 
     /// Sums up an episode that has ended.
@@ -284,6 +314,42 @@ impl Episode {
         findings
     }
 
+    /// Sums up the roles of Redis's servers.
+    pub(super) fn findings_in_redis(&self, leadership: &Leadership, frame: &Frame) -> Vec<Finding> {
+        let Some(primary) = leadership.working(frame) else {
+            return Vec::from_iter(
+                (self.has_fault || self.leader.is_some()).then_some(Finding::NoPrimary),
+            );
+        };
+        let others = || frame.nodes.iter().filter(|own| own.node != primary.node);
+        let reached = || others().filter(|own| reaches(frame, primary.node, own.node));
+        let returned = Vec::from_iter(
+            reached()
+                .filter(|own| self.absent.contains(&own.node) && redis::is_level(primary, own))
+                .map(|own| own.node),
+        );
+        let role = if self.leader.is_none_or(|(node, _)| node != primary.node) {
+            leadership.takeover(primary.node)
+        } else if !returned.is_empty() {
+            Finding::CaughtUp(returned, primary.node)
+        } else if self.has_fault {
+            Finding::StillPrimary(
+                primary.node,
+                Tally {
+                    count: reached().count(),
+                    of: others().count(),
+                },
+            )
+        } else {
+            return Vec::new();
+        };
+        let rival = others().find(|own| own.role() == Some(Role::Leader));
+        [role]
+            .into_iter()
+            .chain(rival.map(|own| Finding::Unaware(own.node)))
+            .collect()
+    }
+
     /// Sums up an episode among simulated clients, which never let the cluster rest. `None` until a leader has committed in its
     /// own term, or no leader can.
     pub(super) fn findings_under_load(
@@ -300,7 +366,9 @@ impl Episode {
         if self.leader == leadership.present {
             return Some(Vec::new());
         }
-        (leader.term_at(leader.commit) == Some(leader.term)).then(|| {
+        (leadership.system == SystemKind::ZooKeeper
+            || leader.term_at(leader.commit) == Some(leader.term))
+        .then(|| {
             let survivors = leadership
                 .survivors(leader)
                 .filter(|_| is_sound)

@@ -41,6 +41,14 @@ pub enum Finding {
     Majority(Vec<NodeId>),
     /// These can win no election.
     Minority(Vec<NodeId>),
+    /// These servers of ZooKeeper have no leader, and so answer not even reads.
+    NotServing(Vec<NodeId>),
+    /// Redis has no running primary, and too few of its sentinels are in contact to promote one.
+    NoPrimary,
+    /// The primary of Redis is the same, and reaches these of the other servers.
+    StillPrimary(NodeId, Tally),
+    /// Writes that Redis has acknowledged, and that have the same fate.
+    Acknowledged(Vec<Subject>, RedisFate),
     /// The leader does without these running nodes, although they reach a majority.
     Unreached(NodeId, Vec<NodeId>),
     /// Too few voters are running.
@@ -77,6 +85,8 @@ pub enum Finding {
     },
     /// A read at this node has failed, and whether that is because the node was down or paused.
     Unanswered(NodeId, bool),
+    /// A client has had no answer for over a minute, and does not give up.
+    ClientWaits,
     /// etcd has refused a membership change, because it would endanger the quorum.
     Unhealthy,
     /// A write has been refused in this event.
@@ -131,6 +141,19 @@ pub enum Fate {
     AwaitsQuorum(Vec<NodeId>),
     /// It is undecided, because it may still reach a leader.
     UnderWay,
+}
+
+/// What has become of a write that Redis has acknowledged. None is ever final, except a loss.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum RedisFate {
+    /// The primary that executed it still has it, and it is on these of the servers.
+    Copied(Tally),
+    /// This later primary has it.
+    Survived(NodeId),
+    /// The working primary lacks it, or there is none. It is on these servers, or else in a message.
+    Undecided(Vec<NodeId>),
+    /// No server, disk or message has it.
+    Lost,
 }
 
 impl Fate {

@@ -4,11 +4,13 @@ use std::rc::Rc;
 
 use glassraft_base::{Configuration, Micros, NodeId};
 use glassraft_run::{Frame, NodeFrame};
+use glassraft_world::SystemKind;
 
 use super::finding::Finding;
 use crate::fact::is_configuration;
 use crate::narration::Subject;
 use crate::quorum::working_leader;
+use crate::redis::working_primary;
 
 /// The longest log whose writes are listed.
 const MAX_LISTED: u64 = 64;
@@ -16,6 +18,7 @@ const MAX_LISTED: u64 = 64;
 /// The working leader of a cluster, and how it came to be one.
 #[derive(Debug, Default)]
 pub(super) struct Leadership {
+    pub(super) system: SystemKind,
     /// With its term.
     pub(super) present: Option<(NodeId, u64)>,
     /// When the last one ceased to work, and when the present one began.
@@ -29,13 +32,28 @@ pub(super) struct Leadership {
 }
 
 impl Leadership {
+    pub(super) fn new(system: SystemKind) -> Self {
+        Self {
+            system,
+            ..Self::default()
+        }
+    }
+
+    pub(super) fn working<'a>(&self, frame: &'a Frame) -> Option<&'a NodeFrame> {
+        if self.system == SystemKind::Redis {
+            working_primary(frame)
+        } else {
+            working_leader(frame)
+        }
+    }
+
     pub(super) fn has_changed(&self, frame: &Frame) -> bool {
-        self.present != working_leader(frame).map(|own| (own.node, own.term))
+        self.present != self.working(frame).map(|own| (own.node, own.term))
     }
 
     /// Looks at the end of a step.
     pub(super) fn update(&mut self, frame: &Frame) {
-        let leader = working_leader(frame);
+        let leader = self.working(frame);
         self.commit = self.commit.max(frame.max_commit());
         let is_changing = |own: &NodeFrame| {
             own.newest_entries()
@@ -72,7 +90,8 @@ impl Leadership {
             .filter(|entry| entry.read_key().is_none() && !is_configuration(entry))
             .map(Subject::of_entry);
         let mut writes = Vec::from_iter(commands.filter(|subject| {
-            subject.written_key().is_some() || matches!(subject, Subject::Command(_))
+            subject.written_key().is_some()
+                || self.system == SystemKind::Raft && matches!(subject, Subject::Command(_))
         }));
         writes.first()?;
         // A client may have sent the same write twice.

@@ -1,4 +1,4 @@
-//! What has come of the user's actions, in etcd and the paper's Raft.
+//! What has come of the user's actions.
 //!
 //! An *episode* begins with an action, takes in any further ones, and ends when the cluster is at rest. Its [`Outcome`] has no
 //! event of its own: it compares the nodes with how they were, and holds until something new happens.
@@ -8,6 +8,8 @@
 //! - `failed_elections.rs`: why elections have brought no lasting leader;
 //! - `rest.rs`: whether the cluster is at rest, or stuck;
 //! - `requests.rs`: the fate of each write, and the answers to other requests;
+//! - `redis_writes.rs`: the fate of the writes that Redis has acknowledged;
+//! - `summary.rs`: which of these findings an outcome has in each system;
 //! - `outcomes.rs`: the episodes of a run.
 
 mod episode;
@@ -15,8 +17,12 @@ mod failed_elections;
 mod finding;
 mod leadership;
 mod outcomes;
+mod redis_writes;
 mod requests;
 mod rest;
+mod summary;
 
-pub use finding::{Cause, Fate, Finding, Outcome};
+pub use episode::LONGEST_EPISODE_US;
+pub use finding::{Cause, Fate, Finding, Outcome, RedisFate};
 pub use outcomes::Outcomes;
+pub use rest::is_at_rest;

@@ -8,12 +8,18 @@ use std::rc::Rc;
 use glassraft_base::{Micros, NodeOptions};
 use glassraft_raft::Order;
 use glassraft_run::{Frame, Run, Trace};
-use glassraft_world::{Action, DiskChange, Event, EventId, NewCluster, SystemKind};
+use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::{
+    Action, DiskChange, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind,
+};
 
 use super::episode::Episode;
 use super::finding::{Finding, Outcome};
 use super::leadership::Leadership;
+use super::redis_writes::RedisWrites;
 use super::requests::Requests;
+use super::rest::is_gossip_settled;
+use super::summary::Summary;
 use crate::fact::Fact;
 use crate::quorum::has_pre_vote;
 use crate::stop::Tampered;
@@ -39,12 +45,13 @@ enum Stage {
 /// ends, which continues that episode.
 #[derive(Debug)]
 pub struct Outcomes {
-    /// Those of the run; `None` in systems without outcomes.
+    /// Those of the run; `None` for a student's program, which has no outcomes.
     options: Option<NodeOptions>,
     stage: Stage,
     episode: Episode,
     leadership: Leadership,
     requests: Requests,
+    redis_writes: RedisWrites,
     /// Each with the number of events after which it no longer holds.
     told: VecDeque<(Rc<Outcome>, u64)>,
     /// The first event of the present step, and whether more than messages and timers has moved in it.
@@ -66,7 +73,7 @@ struct Repair {
 
 impl Outcomes {
     pub(crate) fn new(run: &Run, oldest: &Frame) -> Self {
-        let mut leadership = Leadership::default();
+        let mut leadership = Leadership::new(run.setup().system_kind());
         leadership.update(oldest);
         let (setup, mut requests) = (run.setup(), Requests::default());
         requests.is_unsound = run.trace().dropped() > 0
@@ -76,12 +83,12 @@ impl Outcomes {
                 .iter()
                 .any(|it| undermines(&it.action));
         Self {
-            options: matches!(setup.system_kind(), SystemKind::Etcd | SystemKind::Raft)
-                .then(|| setup.options.clone()),
+            options: (setup.system_kind() != SystemKind::Maelstrom).then(|| setup.options.clone()),
             stage: Stage::Idle,
             episode: Episode::default(),
             leadership,
             requests,
+            redis_writes: RedisWrites::default(),
             told: VecDeque::new(),
             step: 0,
             has_news: false,
@@ -180,6 +187,15 @@ impl Outcomes {
             Fact::Asked { .. } | Fact::Answered { .. } | Fact::Halted(_) | Fact::Crashed { .. } => {
                 true
             }
+            Fact::Appended { entries, .. } if entries.iter().all(is_housekeeping) => false,
+            Fact::Committed { index, .. }
+                if before
+                    .node(event.node())
+                    .and_then(|own| own.entry(*index))
+                    .is_some_and(is_housekeeping) =>
+            {
+                false
+            }
             Fact::Appended { .. } | Fact::Committed { .. } => {
                 self.stage == Stage::Ended || self.requests.has_writes()
             }
@@ -189,7 +205,7 @@ impl Outcomes {
             self.open(event.at, before);
         }
         if is_action {
-            self.episode.act(event.at, fact, before);
+            self.episode.act(event.at, fact, &self.leadership, before);
             self.repair.is_under_way = matches!(
                 fact,
                 Fact::Acted(Action::Heal | Action::Partition { .. } | Action::Link { .. })
@@ -211,6 +227,7 @@ impl Outcomes {
         if let Some((outcome, until @ u64::MAX)) = self.told.back_mut() {
             *until = self.step;
             self.requests.forget(&outcome.findings);
+            self.redis_writes.forget(&outcome.findings);
         }
         if self.stage == Stage::Idle || before.workload.clients > 0 {
             self.requests.forget(&self.requests.fates(before));
@@ -225,6 +242,22 @@ impl Outcomes {
     pub(crate) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         if self.options.is_none() {
             return;
+        }
+        if self.leadership.system == SystemKind::Redis {
+            if let Fact::Answered { client, .. } = fact
+                && self.redis_writes.has_executed()
+            {
+                self.requests.dismiss(*client);
+            }
+            self.redis_writes.observe(event, fact, frame);
+            // A sentinel changes its mind without any other event.
+            self.has_news |= matches!(
+                event.kind,
+                EventKind::Node {
+                    event: NodeEvent::Updated(_),
+                    ..
+                }
+            );
         }
         if !matches!(fact, Fact::Routine) {
             self.has_news = true;
@@ -277,8 +310,16 @@ impl Outcomes {
         if matches!(self.stage, Stage::Idle | Stage::Ended) {
             return;
         }
-        self.is_waiting =
-            self.requests.is_waiting() || self.episode.is_probing(&self.leadership, frame);
+        let awaits_gossip = self
+            .leadership
+            .present
+            .is_some_and(|(leader, _)| !is_gossip_settled(frame, &frame.nodes[leader.index()]));
+        self.is_waiting = (self.requests.is_waiting() || awaits_gossip)
+            && self.episode.has_patience(self.leadership.system, frame)
+            || self.episode.is_probing(&self.leadership, frame);
+        let Some((stage, findings)) = self.ending(frame) else {
+            return;
+        };
         // A link keeps messages in order by delivering them 1 µs apart, which leaves no instant for an outcome between them.
         if frame
             .in_flight
@@ -287,30 +328,35 @@ impl Outcomes {
         {
             return;
         }
-        if frame.workload.clients > 0 {
-            if let Some(findings) =
-                self.episode
-                    .findings_under_load(&self.leadership, !self.requests.is_unsound, frame)
-            {
-                self.conclude(Stage::Ended, findings, frame);
-            }
-        } else if !self.is_waiting && self.episode.has_ended(frame) {
+        if self.stage == Stage::Overdue && frame.workload.clients == 0 {
+            // What the provisional outcome has told is no longer news.
             self.open(frame.at, frame);
-            self.conclude(
-                Stage::Ended,
-                self.episode
-                    .findings(&self.leadership, &self.requests, frame),
-                frame,
-            );
-        } else if self.is_open()
-            && let Some(finding) = self.episode.overdue(&self.leadership, frame)
-        {
-            let findings = [finding]
-                .into_iter()
-                .chain(self.requests.fates(frame))
-                .chain(self.episode.message())
-                .chain(self.requests.answers(frame));
-            self.conclude(Stage::Overdue, findings.collect(), frame);
+            return self.conclude(stage, self.summary().at_rest(frame), frame);
+        }
+        self.conclude(stage, findings, frame);
+    }
+
+    /// How the episode ends with a frame, if it does.
+    fn ending(&self, frame: &Frame) -> Option<(Stage, Vec<Finding>)> {
+        let system = self.leadership.system;
+        if frame.workload.clients > 0 {
+            return Some((Stage::Ended, self.summary().under_load(frame)?));
+        }
+        if !self.is_waiting && self.episode.has_ended(system, frame) {
+            return Some((Stage::Ended, self.summary().at_rest(frame)));
+        }
+        let finding = self
+            .is_open()
+            .then(|| self.episode.overdue(&self.leadership, frame))??;
+        Some((Stage::Overdue, self.summary().provisional(finding, frame)))
+    }
+
+    fn summary(&self) -> Summary<'_> {
+        Summary {
+            episode: &self.episode,
+            leadership: &self.leadership,
+            requests: &self.requests,
+            redis_writes: &self.redis_writes,
         }
     }
 
@@ -333,6 +379,10 @@ impl Outcomes {
             keep(&mut self.told, (Rc::new(outcome), u64::MAX));
         }
     }
+}
+
+fn is_housekeeping(entry: &LogEntry) -> bool {
+    Subject::of_entry(entry).is_housekeeping()
 }
 
 fn keep<T>(queue: &mut VecDeque<T>, item: T) {

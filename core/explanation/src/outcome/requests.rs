@@ -6,12 +6,13 @@ use glassraft_base::etcd_api::Error;
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Frame, NodeFrame, NodeState, Trace};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, MessageKind};
+use glassraft_world::{Event, EventId, MessageKind, SystemKind};
 
 use super::finding::{Fate, Finding};
-use crate::fact::{Fact, Reply, is_configuration, rules_out};
+use crate::fact::{Fact, Reply, is_configuration, is_left_behind, rules_out};
 use crate::narration::{Sentence, Subject, describe};
 use crate::quorum::{has_quorum, is_up, working_leader};
+use crate::redis;
 use crate::stop::{ReadResult, RefusedWrite};
 
 /// How many writes are followed at once. The oldest is dropped, preferably among those that are committed.
@@ -59,11 +60,21 @@ impl Write {
     }
 
     fn is(&self, subject: &Subject) -> bool {
-        self.subject == *subject
-            || subject.place().is_some() && self.subject.typed() == subject.typed()
+        self.subject.has_same_effect(subject)
     }
 
-    fn on_commit(&mut self, node: &NodeFrame) {
+    fn on_commit(&mut self, system: SystemKind, node: &NodeFrame) {
+        if system == SystemKind::ZooKeeper {
+            // Its snapshots can contain what is not committed yet, and do not tell which entries those are.
+            self.is_ambiguous |= self
+                .open
+                .iter()
+                .any(|entry| entry.index() < node.first_index);
+            self.overruled.extend(
+                self.open
+                    .extract_if(.., |entry| is_left_behind(node, entry)),
+            );
+        }
         let found = self
             .open
             .iter()
@@ -163,18 +174,14 @@ impl Write {
     /// Whether a message may have an entry that no log has, or a disk on which its deletion has not been synced.
     fn is_hidden(&self, frame: &Frame) -> bool {
         self.open.iter().any(|entry| {
-            let mut appends = frame
+            frame
                 .in_flight
                 .iter()
-                .map(|flight| flight.packet)
-                .filter(|packet| packet.kind == MessageKind::Append);
-            appends.any(|packet| {
-                (u64::from(packet.index) + 1..=u64::from(packet.index) + u64::from(packet.entries))
-                    .contains(&entry.index())
-            }) || frame
-                .nodes
-                .iter()
-                .any(|node| node.synced < node.last_index())
+                .any(|flight| frame.carries(&flight.packet, entry.index()))
+                || frame
+                    .nodes
+                    .iter()
+                    .any(|node| node.synced < node.last_index())
         })
     }
 }
@@ -200,6 +207,11 @@ pub(super) struct Requests {
 impl Requests {
     pub(super) fn is_waiting(&self) -> bool {
         !self.waiting.is_empty()
+    }
+
+    /// Stops waiting for a client whose answer is told elsewhere.
+    pub(super) fn dismiss(&mut self, client: RequestId) {
+        self.waiting.retain(|(of, _)| *of != client);
     }
 
     pub(super) fn has_writes(&self) -> bool {
@@ -231,6 +243,7 @@ impl Requests {
             } => {
                 self.waiting.push((*client, reads.is_some()));
                 if reads.is_none()
+                    && trace.system_kind() != SystemKind::Redis
                     && (subject.written_key().is_some() || matches!(subject, Subject::Command(_)))
                 {
                     let write = self.follow(subject, false);
@@ -261,7 +274,9 @@ impl Requests {
                             newer.term() > entry.term()
                                 && frame.nodes.iter().any(|any| holds(any, newer))
                         });
-                        if is_late {
+                        let is_replaced = trace.system_kind() == SystemKind::ZooKeeper
+                            && frame.nodes.iter().any(|other| is_left_behind(other, entry));
+                        if is_late || is_replaced {
                             write.overruled.push(entry.clone());
                         } else {
                             write.open.push(entry.clone());
@@ -278,7 +293,7 @@ impl Requests {
             .filter(|write| write.committed.is_none())
         {
             match fact {
-                Fact::Committed { .. } => write.on_commit(node),
+                Fact::Committed { .. } => write.on_commit(trace.system_kind(), node),
                 Fact::Appended { .. } | Fact::Installed(_) => write.on_log(node, true),
                 Fact::Crashed { .. } => write.on_log(node, false),
                 _ => {}
@@ -343,6 +358,10 @@ impl Requests {
             }
         }
         let is_down = !is_up(frame, node);
+        let lacks_leader = matches!(
+            trace.system_kind(),
+            SystemKind::ZooKeeper | SystemKind::Consul
+        ) && frame.nodes[node.index()].leader.is_none();
         self.answers = Vec::from_iter(
             self.answers
                 .pop()
@@ -355,7 +374,9 @@ impl Requests {
                     event: id,
                     is_current: false,
                 },
-                _ if is_read && (is_missing || is_down) => Finding::Unanswered(node, is_down),
+                _ if is_read && (is_missing || is_down || lacks_leader) => {
+                    Finding::Unanswered(node, is_down)
+                }
                 (
                     _,
                     Sentence::RequestFailed {
@@ -431,8 +452,11 @@ impl Requests {
                 result.newer.take_if(|(node, held)| {
                     frame.nodes[node.index()].held(&result.key).as_deref() != held.as_deref()
                 });
-                let informed = working_leader(frame)
-                    .filter(|leader| leader.applied == leader.last_index() && !self.is_unsound);
+                let informed = working_leader(frame).filter(|leader| {
+                    leader.applied_index() == leader.last_index()
+                        && redis::contents(leader).is_none()
+                        && !self.is_unsound
+                });
                 *is_current = result.value.is_some()
                     && informed.is_some_and(|leader| {
                         leader.held(&result.key).as_deref() == result.value.as_deref()

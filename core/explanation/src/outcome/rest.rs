@@ -1,17 +1,29 @@
 //! Whether a cluster is at rest: it has either done all that it can, or it is stuck.
 
 use glassraft_base::{NodeId, Role};
+use glassraft_consul::{ConsulContents, Liveness};
 use glassraft_run::{Frame, InFlightMessage, NodeFrame};
-use glassraft_world::{MessageKind, PeerProgress};
+use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
 use super::finding::Finding;
 use crate::narration::Tally;
 use crate::quorum::{has_quorum, is_up, reaches, with_quorum, working_leader};
+use crate::redis;
 
 /// Whether only heartbeats and hopeless elections are left.
-pub(super) fn is_at_rest(frame: &Frame) -> bool {
+#[must_use]
+pub fn is_at_rest(system: SystemKind, frame: &Frame) -> bool {
+    if system == SystemKind::Redis {
+        return redis::working_primary(frame).map_or_else(
+            || !redis::can_fail_over(frame),
+            |own| redis::has_settled(frame, own),
+        ) && !frame.in_flight.iter().any(|flight| {
+            flight.packet.kind == MessageKind::Append && matters(frame, flight, None)
+        });
+    }
     let leader = working_leader(frame);
     leader.map_or_else(|| obstacle(frame).is_some(), |own| has_finished(frame, own))
+        && leaderless(frame, leader).all(|own| has_noticed(system, own))
         && frame
             .nodes
             .iter()
@@ -22,13 +34,55 @@ pub(super) fn is_at_rest(frame: &Frame) -> bool {
             .any(|flight| matters(frame, flight, leader))
 }
 
+/// Whether a node without a working leader has stopped answering the reads that it used to answer by itself.
+fn has_noticed(system: SystemKind, node: &NodeFrame) -> bool {
+    match system {
+        SystemKind::ZooKeeper => node.role() == Some(Role::Candidate),
+        SystemKind::Consul => node.role() != Some(Role::Leader),
+        _ => true,
+    }
+}
+
+/// The running nodes that do not reach the working leader.
+pub(super) fn leaderless<'a>(
+    frame: &'a Frame,
+    leader: Option<&'a NodeFrame>,
+) -> impl Iterator<Item = &'a NodeFrame> {
+    frame.nodes.iter().map(|own| &**own).filter(move |own| {
+        is_up(frame, own.node) && leader.is_none_or(|it| !reaches(frame, it.node, own.node))
+    })
+}
+
+/// Whether a leader of Consul has found out which members have failed, and which are back. Other systems have no gossip.
+pub(super) fn is_gossip_settled(frame: &Frame, leader: &NodeFrame) -> bool {
+    let contents = leader
+        .contents
+        .as_ref()
+        .and_then(|own| own.get::<ConsulContents>());
+    contents
+        .into_iter()
+        .flat_map(|own| &own.members)
+        .all(|&(member, liveness)| {
+            if reaches(frame, leader.node, member) {
+                liveness == Liveness::Alive
+            } else {
+                // A third node can vouch for a member.
+                liveness == Liveness::Failed
+                    || frame.nodes.iter().any(|third| {
+                        reaches(frame, leader.node, third.node)
+                            && reaches(frame, third.node, member)
+                    })
+            }
+        })
+}
+
 fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) -> bool {
     let packet = &flight.packet;
     let arrives = flight.arrives_at.is_some()
         && is_up(frame, packet.to)
         && !frame.links.get(packet.from, packet.to).cut;
     arrives
-        && (flight.is_delayed
+        && (flight.is_delayed && packet.label == 0
             || match packet.kind {
                 MessageKind::Proposal | MessageKind::TimeoutNow | MessageKind::TransferLeader => {
                     true
@@ -50,13 +104,12 @@ fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) 
             })
 }
 
-/// The other members of a leader's configuration.
-fn peers<'a>(frame: &'a Frame, leader: &'a NodeFrame) -> impl Iterator<Item = NodeId> + 'a {
-    frame
-        .progress_of(leader.node)
-        .iter()
-        .map(PeerProgress::peer)
-        .filter(|peer| *peer != leader.node)
+/// The members of a leader's configuration. ZooKeeper reports no progress, and never changes them.
+fn members(frame: &Frame, leader: &NodeFrame) -> Vec<NodeId> {
+    match frame.progress_of(leader.node) {
+        [] => leader.configuration.voters.clone(),
+        known => known.iter().map(PeerProgress::peer).collect(),
+    }
 }
 
 /// Whether a leader has committed all that it can, and has told every member that it reaches.
@@ -65,9 +118,11 @@ fn has_finished(frame: &Frame, leader: &NodeFrame) -> bool {
     // Entries of earlier terms wait for the next write.
     let has_committed = leader.commit == last || leader.term_at(last) != Some(leader.term);
     has_committed
-        && leader.applied == leader.commit
+        && leader.applied_index() == leader.commit
         && !leader.is_starting
-        && peers(frame, leader)
+        && members(frame, leader)
+            .into_iter()
+            .filter(|peer| *peer != leader.node)
             .all(|peer| !reaches(frame, leader.node, peer) || is_level(frame, leader, peer))
         && (leader.commit < last
             || configuration.outgoing.is_empty() && configuration.is_voter(leader.node))
@@ -77,12 +132,14 @@ fn has_finished(frame: &Frame, leader: &NodeFrame) -> bool {
 pub(super) fn is_level(frame: &Frame, leader: &NodeFrame, node: NodeId) -> bool {
     let is_known = frame
         .progress(leader.node, node)
-        .is_some_and(|known| known.match_index() >= leader.last_index());
+        .map_or(frame.progress_of(leader.node).is_empty(), |known| {
+            known.match_index() >= leader.last_index()
+        });
     is_known
         && frame.node(node).is_some_and(|own| {
             (own.role(), own.term, own.leader)
                 == (Some(Role::Follower), leader.term, Some(leader.node))
-                && own.applied >= leader.commit
+                && own.applied_index() >= leader.commit
                 && !own.is_starting
         })
 }
@@ -131,11 +188,8 @@ pub(super) fn is_cut(frame: &Frame) -> bool {
 
 /// Which running members a leader cannot reach.
 pub(super) fn sides(frame: &Frame, leader: &NodeFrame) -> Vec<Finding> {
-    let members = frame
-        .progress_of(leader.node)
-        .iter()
-        .map(PeerProgress::peer);
-    let (near, far): (Vec<_>, Vec<_>) = members
+    let (near, far): (Vec<_>, Vec<_>) = members(frame, leader)
+        .into_iter()
         .filter(|peer| is_up(frame, *peer))
         .partition(|peer| reaches(frame, leader.node, *peer));
     if far.is_empty() {

@@ -1,6 +1,6 @@
 //! Where the app's steps stop.
 //!
-//! With a Raft log, a step by [`StepKind::Change`] stops after every change that the picture shows, and after every decision
+//! A step by [`StepKind::Change`] stops after every change that the picture shows, and after every decision
 //! that a story tells, even one that changes nothing. The exception is a follower that receives a new entry, which shares the
 //! stop at which it has stored that entry, unless the user has slowed its disk. A step by [`StepBy::Raft`] stops at the arrival instead,
 //! and at every other step of Raft.
@@ -14,14 +14,15 @@ use glassraft_run::{
 };
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{
-    Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Note, Packet,
+    Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Note, Packet, SystemKind,
 };
 
 use super::acknowledgements::beginning_with;
+use super::alternatives::{is_repetition, is_told};
 use super::instant::{arrival, effects, is_boundary, node_event, produced, span};
 use super::reads::ReadStep;
 use super::tampered::Tampered;
-use crate::fact::Fact;
+use crate::fact::{Fact, milestones};
 use crate::quorum::reaches;
 
 /// How far a step looks ahead for a timer or a message that is due, in µs.
@@ -71,7 +72,7 @@ pub fn horizon(run: &Run) -> Micros {
     let elections = frame
         .nodes
         .iter()
-        .filter_map(|node| Some(node.election_timer?.expires_at));
+        .filter_map(|node| Some(frame.timer(node)?.expires_at));
     let leases = frame
         .nodes
         .iter()
@@ -102,8 +103,12 @@ pub fn stop_of(run: &Run, id: EventId) -> u64 {
 /// Whether the app's stops differ from the steps of the console.
 #[must_use]
 pub fn has_own_stops(run: &Run, by: StepBy) -> bool {
-    matches!(by, StepBy::Kind(StepKind::Change) | StepBy::Raft)
-        && run.setup().system_kind().has_raft_log()
+    let system = run.setup().system_kind();
+    match by {
+        StepBy::Kind(StepKind::Change) => system != SystemKind::Maelstrom,
+        StepBy::Raft => system.has_raft_log(),
+        _ => false,
+    }
 }
 
 /// The stops after a frame and before the event `end`.
@@ -157,7 +162,12 @@ impl Finder {
         }
         let is_change = !matches!(inner, Some(NodeEvent::ServesClients(true)))
             && self.changes.observe(trace, event);
-        let is_news = is_change || self.is_told(trace, id, event);
+        let is_news = milestones(event).any(|(_, reached)| is_told(reached))
+            || if trace.system_kind().has_raft_log() {
+                is_change || self.is_told(trace, id, event)
+            } else {
+                is_change && !is_repetition(event)
+            };
         self.is_due |= match self.by {
             StepBy::Raft => is_news && !self.is_disk_write || trace.raft_step_ending(id).is_some(),
             _ => is_news,

@@ -4,7 +4,7 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_world::{Action, EventId, Packet};
+use glassraft_world::{Action, EventId, Milestone, Packet};
 
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
@@ -17,6 +17,14 @@ use crate::narration::{Sentence, Subject, Tally};
 pub enum Highlight {
     /// What the narrator says about one of the events.
     Narrated(Sentence, EventId),
+    /// What this node of Redis, ZooKeeper or Consul has decided.
+    Milestone(NodeId, Milestone),
+    /// A client of one of these systems asks the node to read or write a key.
+    Asked(Subject),
+    /// The node, a primary of Redis, executes a write and acknowledges it at once.
+    Executed(Subject),
+    /// The node, a server of ZooKeeper, begins to serve clients as a follower of this leader.
+    Serves(NodeId),
     /// The decision in the stop's step of Raft, with its reason.
     Decision,
     /// The user has made the same change in several places.

@@ -8,6 +8,7 @@
 //! phase selects the stop.
 
 mod acknowledgements;
+mod alternatives;
 mod change;
 mod failure;
 mod finder;
@@ -24,6 +25,7 @@ mod votes;
 
 pub(crate) use acknowledgements::beginning_with;
 pub use acknowledgements::{Acknowledgement, acknowledged};
+pub(crate) use alternatives::is_told;
 pub use finder::{Finder, MAX_WAIT_US, has_own_stops, horizon, next_stop, previous_stop, stop_of};
 pub(crate) use finder::{backs_up, is_new_rejection};
 pub use highlight::{Count, Highlight, MemberFate, Verdict};

@@ -34,6 +34,8 @@ impl Change<'_> {
         let is_beginning = first.0 == 0 || self.after.loaded_at() != self.before.loaded_at();
         let mut told = if let Some(actions) = self.actions() {
             vec![actions]
+        } else if !is_raft && !is_beginning && self.trace.system_kind().is_alternative() {
+            self.course_without_raft()
         } else if !is_raft || is_beginning {
             let upheaval = narrated!(
                 self,
@@ -194,7 +196,15 @@ impl Change<'_> {
 
     /// The stop of a node that was running.
     fn course(&self) -> Vec<Highlight> {
-        let (mut told, proposal) = (self.election(), self.proposal());
+        let mut proposal = self.proposal();
+        let cause = self.cause(!proposal.is_empty());
+        // A leader that resumes may append a waiting request before it learns that it has been replaced.
+        let mut told = if self.leads() {
+            Vec::new()
+        } else {
+            std::mem::take(&mut proposal)
+        };
+        told.extend(self.election());
         // A leader that removes itself steps down only because of the commit.
         let replication = self.replication();
         let resignation = if matches!(replication.first(), Some(Highlight::Counted(_))) {
@@ -223,7 +233,6 @@ impl Change<'_> {
                 && (configuration.is_some() || found.is_some() && is_logged_read)
         };
         told.extend(applied.filter(|highlight| !is_implied(highlight)));
-        let cause = self.cause(!proposal.is_empty());
         let reads = ReadStep::beginning_with(self.trace, self.events[0].1, self.before)
             .into_iter()
             .map(Highlight::Read);
@@ -233,6 +242,7 @@ impl Change<'_> {
                 .chain(configuration)
                 .chain(resignation),
         );
+        told.extend(found.as_ref().and(self.immediate_read_in_consul()));
         told.extend(found.or_else(|| self.response().filter(|_| !responds)));
         told.extend(narrated!(self, Sentence::CaughtUp { .. }));
         told.extend(narrated!(self, Sentence::CompactedLog { .. }));
@@ -245,6 +255,7 @@ impl Change<'_> {
                 | Sentence::StreamBroke { .. }
                 | Sentence::StreamEnded { .. }
         ));
+        told.extend(self.milestones());
         told.dedup();
         let mut all = Vec::from_iter(
             cause
@@ -288,21 +299,28 @@ impl Change<'_> {
             .take(2)
             .find(|(_, event)| matches!(event.kind, EventKind::Lost { .. }))
             .map(|(id, event)| Highlight::Narrated(describe(event), *id));
-        let asked = narrated!(
-            self,
-            Sentence::Requested { .. }
-                | Sentence::Program {
-                    event: ProgramEvent::Typed(_),
-                    ..
-                }
-        )
-        .filter(|_| !is_appended);
+        let asked = self
+            .request()
+            .or(narrated!(
+                self,
+                Sentence::Requested { .. }
+                    | Sentence::Program {
+                        event: ProgramEvent::Typed(_),
+                        ..
+                    }
+            ))
+            .filter(|_| !is_appended);
         let forwarded = produced(self.trace, self.events[0].0)
-            .find(|packet| packet.kind == MessageKind::Proposal && packet.label == 0);
+            .find(|packet| packet.kind == MessageKind::Proposal);
         let is_answered = self.response().is_some();
         let fate = asked
             .as_ref()
-            .filter(|_| self.trace.system_kind() != SystemKind::Consul)
+            .filter(|_| {
+                self.facts
+                    .iter()
+                    .any(|fact| matches!(fact, Fact::Asked { .. }))
+                    || self.trace.system_kind() != SystemKind::Consul
+            })
             .and_then(|_| match forwarded {
                 Some(proposal) => Some(Highlight::Forwarded(proposal.to)),
                 None if self.found().is_some() => Some(Highlight::Read(ReadStep::Local)),
@@ -329,7 +347,7 @@ impl Change<'_> {
         ))
     }
 
-    fn found(&self) -> Option<Highlight> {
+    pub(super) fn found(&self) -> Option<Highlight> {
         let mut told = self.sentences.iter().rev();
         told.find_map(|(id, _)| ReadResult::of(self.trace, *id, self.after))
             .map(Highlight::Found)

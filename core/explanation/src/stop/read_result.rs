@@ -3,13 +3,13 @@
 use bytes::Bytes;
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::Response;
-use glassraft_run::{Frame, Trace};
-use glassraft_world::{EventId, EventKind, NodeEvent, Outcome, ProgramEvent, SystemKind};
+use glassraft_run::{Asked, Frame, NodeFrame, Told, Trace, told_by_program};
+use glassraft_world::{EventId, EventKind, NodeEvent, ProgramEvent, SystemKind};
 
 use super::instant::{earlier, node_event};
 use crate::fact::Fact;
 
-/// The result of reading one key in etcd or the paper's Raft.
+/// The result of reading one key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadResult {
     /// The node beside which the client runs.
@@ -38,10 +38,12 @@ impl ReadResult {
                 id: client,
                 event: ProgramEvent::Printed(output),
                 ..
-            } if system == SystemKind::Raft && output.outcome == Some(Outcome::Done) => (
-                client,
-                (glassraft_raft::INFO.value)(&output.text).map(Bytes::from),
-            ),
+            } if system != SystemKind::Maelstrom => {
+                match told_by_program(system, &Asked::Read, output) {
+                    Told::Value { value, .. } => (client, value),
+                    _ => return None,
+                }
+            }
             _ => return None,
         };
         let (asked_at, read) =
@@ -49,10 +51,25 @@ impl ReadResult {
                 Fact::Asked {
                     client: of, reads, ..
                 } if of == *client => Some((at, reads)),
+                // This ends an earlier command, so the present one is no plain read.
+                Fact::Answered { client: of, .. } if of == *client => Some((at, None)),
                 _ => None,
             })?;
         let key = read?;
-        let running = frame.nodes.iter().filter(|node| node.role().is_some());
+        let is_reliable = |node: &NodeFrame| match system {
+            SystemKind::Redis => {
+                frame
+                    .leader()
+                    .is_some_and(|primary| primary.node == node.node)
+                    && node.last_index() > frame.nodes[response.node().index()].last_index()
+            }
+            // During an election, a server's tree also has what is not committed.
+            SystemKind::ZooKeeper => {
+                node.leader.is_some() && node.commit > frame.nodes[response.node().index()].commit
+            }
+            _ => node.role().is_some(),
+        };
+        let running = frame.nodes.iter().filter(|node| is_reliable(node));
         let newest =
             running.max_by_key(|node| (node.applied_index(), node.leader == Some(node.node)));
         // A write that overlaps the read does not make it stale.
@@ -62,6 +79,7 @@ impl ReadResult {
                 .take_while(|(each, _)| each.0 < frame.events);
             !since.any(|(_, event)| match node_event(event) {
                 Some(NodeEvent::Applied { .. } | NodeEvent::Restored(_)) => event.node() == node,
+                Some(NodeEvent::Committed { .. }) if !system.has_raft_log() => event.node() == node,
                 Some(NodeEvent::Crashed(_)) => true,
                 _ => false,
             })

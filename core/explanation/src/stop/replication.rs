@@ -287,7 +287,7 @@ impl Change<'_> {
     }
 
     /// Whether a client hears that its write has succeeded, and no client hears more than that.
-    fn responds(&self) -> bool {
+    pub(super) fn responds(&self) -> bool {
         let mut results = self
             .events
             .iter()

@@ -11,7 +11,7 @@ use glassraft_world::{
 };
 
 use super::change::Change;
-use super::finder::stops;
+use super::finder::{has_own_stops, stops};
 use super::highlight::Highlight;
 use super::instant::{appended, earlier, node_event, span, step_end};
 use super::reads::ReadStep;
@@ -95,7 +95,9 @@ impl Stop {
         let step = own
             .clone()
             .or_else(|| waiting_step(run, &change, &highlights[0]).map(Rc::new));
-        let stops_here = |by: StepBy| stops(trace, by, before.clone(), ids.end).next().is_some();
+        let stops_here = |by: StepBy| {
+            has_own_stops(run, by) && stops(trace, by, before.clone(), ids.end).next().is_some()
+        };
         Some(Self {
             at,
             was: Rc::clone(was),
@@ -104,8 +106,9 @@ impl Stop {
             meter: highlights
                 .iter()
                 .find_map(|highlight| meter(&change, highlight)),
-            is_step: trace.system_kind().has_raft_log()
-                && (stops_here(StepKind::Change.into()) || stops_here(StepBy::Raft)),
+            is_step: [StepKind::Change.into(), StepBy::Raft]
+                .into_iter()
+                .any(stops_here),
             nodes: after.nodes.len(),
             names_keys: writes_need_keys(&after),
             events: ids,
@@ -158,6 +161,7 @@ fn narrate<'a>(
         sentences.extend(
             narrator
                 .narrate(event, &previous, &frame)
+                .filter(|sentence| sentence.is_caption(trace.system_kind()))
                 .map(|sentence| (*id, sentence)),
         );
     }

@@ -77,7 +77,7 @@ pub(super) fn ahead(
             });
             let is_quiet = last.is_none_or(|line| matches!(line.story_event, StoryEvent::Split(_)));
             vec![
-                (Ahead::Timeout, is_open && is_quiet),
+                (Ahead::Timeout, is_open && is_quiet && system.has_raft_log()),
                 (Ahead::Votes, is_open && !is_called_off(lines)),
             ]
         }
@@ -98,7 +98,10 @@ pub(super) fn ahead(
                 )
             });
             vec![
-                (Ahead::Confirmation, is_unconfirmed && has_followers),
+                (
+                    Ahead::Confirmation,
+                    is_unconfirmed && has_followers && !system.is_alternative(),
+                ),
                 (Ahead::Result, true),
             ]
         }

@@ -43,9 +43,9 @@ pub(super) fn story_event(
         }
         _ => match *fact {
             Fact::Crashed { led: true } if frame.leader().is_none() => StoryEvent::Crashed,
-            Fact::Voted { candidate, .. } if system != SystemKind::ZooKeeper => {
-                StoryEvent::Voted(candidate)
-            }
+            // Redis and ZooKeeper tell their elections by milestones.
+            _ if system.is_alternative() && !is_raft => return None,
+            Fact::Voted { candidate, .. } => StoryEvent::Voted(candidate),
             Fact::TimedOut if is_raft => StoryEvent::TimedOut,
             Fact::Polled => StoryEvent::Polled,
             Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),

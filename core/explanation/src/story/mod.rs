@@ -6,6 +6,7 @@
 mod ahead;
 mod election;
 mod focus;
+mod milestones;
 mod outline;
 mod phases;
 mod read;
@@ -18,7 +19,7 @@ mod write;
 
 pub use ahead::Ahead;
 pub use outline::OutlineItem;
-pub use phases::{Ballots, Content, Phase, Phases, Rank};
+pub use phases::{Ballots, Content, Phase, Phases, Rank, Silence};
 pub use recorded::Story;
 pub use stage::Stage;
 pub use stories::Stories;

@@ -104,7 +104,10 @@ impl Read {
             .since(self.recorded_story.start)
             .take_while(|(each, _)| *each <= id)
             .skip(1);
-        if found.is_some() && !since.any(|(_, later)| later.is_first_of_step()) {
+        if found.is_some()
+            && (!trace.system_kind().has_raft_log()
+                || !since.any(|(_, later)| later.is_first_of_step()))
+        {
             self.recorded_story
                 .add(frame, node, StoryEvent::Read(ReadStep::Local));
         }

@@ -1,6 +1,6 @@
 //! Follows a node that has restarted, or has fallen behind, until it has caught up.
 
-use glassraft_base::NodeId;
+use glassraft_base::{Contents, NodeId};
 use glassraft_run::{Frame, NodeFrame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind};
 
@@ -45,17 +45,28 @@ impl Recovery {
             _ => return None,
         };
         Some(Self {
+            told,
+            ..Self::of_running(is, frame)
+        })
+    }
+
+    /// The recovery of a node that has not been down.
+    pub(super) fn of_running(is: &NodeFrame, frame: &Frame) -> Self {
+        Self {
             recorded_story: RecordedStory::new(Topic::Recovery(is.node), frame),
             node: is.node,
             goal: frame.max_commit(),
-            told,
+            told: Some((is.last_index(), is.applied)),
             has_ended: false,
-        })
+        }
     }
 
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         let (id, is) = (EventId(frame.events - 1), &frame.nodes[self.node.index()]);
+        if !trace.system_kind().has_raft_log() {
+            return self.observe_without_raft(is, frame);
+        }
         let story_event = match &event.kind {
             EventKind::Delivered { packet, .. } => match packet.kind {
                 MessageKind::Append
@@ -82,6 +93,27 @@ impl Recovery {
         if is_last && !self.has_ended && (self.told.is_none() || event.node() == self.node) {
             self.sum_up(is, frame);
         }
+    }
+
+    /// In Redis and ZooKeeper, milestones tell the way, so only its beginning and its end are left.
+    fn observe_without_raft(&mut self, is: &NodeFrame, frame: &Frame) {
+        let is_ready = is.contents.as_ref().is_some_and(Contents::is_ready);
+        let newest = frame.leader().filter(|leader| {
+            is_ready
+                && is.leader == Some(leader.node)
+                && is.last_index() >= leader.last_index().min(self.goal)
+        });
+        let story_event = match newest {
+            _ if self.told.replace((is.last_index(), is.applied)).is_none() => {
+                StoryEvent::Restarted(is.last_index())
+            }
+            _ if is.role().is_none() => StoryEvent::Crashed,
+            Some(leader) if leader.node == is.node => StoryEvent::Won,
+            Some(_) => StoryEvent::CaughtUp,
+            None => return,
+        };
+        self.has_ended = !matches!(story_event, StoryEvent::Restarted(_));
+        self.recorded_story.add(frame, self.node, story_event);
     }
 
     fn at_node(&mut self, fact: &Fact<'_>, frame: &Frame) -> Option<StoryEvent> {

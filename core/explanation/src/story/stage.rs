@@ -3,6 +3,7 @@
 use super::ahead::Ahead;
 use super::story_event::{StoryEvent, Topic};
 use crate::stop::ReadStep;
+use glassraft_world::Milestone;
 
 /// The part that a phase plays in its story.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -25,6 +26,8 @@ pub enum Stage {
     Crash,
     /// The followers wait for their election timeouts.
     Timers,
+    /// Sentinels or gossip find out whether a node is alive.
+    Detection,
     /// A node asks for votes.
     Candidate,
     /// The voters answer a candidate.
@@ -45,9 +48,13 @@ impl Stage {
     pub(super) fn of(topic: &Topic, event: &StoryEvent) -> Self {
         use StoryEvent as E;
         match event {
-            E::Asked | E::Forwarded | E::Redirected(_) | E::Appended(_) | E::Retried(_) => {
-                Self::Request
-            }
+            E::Asked
+            | E::ExecutedFirst
+            | E::Forwarded
+            | E::Redirected(_)
+            | E::Appended(_)
+            | E::Retried(_) => Self::Request,
+            E::Reached(milestone) => Self::of_milestone(*milestone),
             E::Stored => Self::Copies,
             E::Acknowledged
             | E::Decided
@@ -84,6 +91,34 @@ impl Stage {
             E::CutOff(_) | E::Reconnected(_) | E::Healed | E::SteppedDown | E::Superseded => {
                 Self::Incident
             }
+        }
+    }
+
+    pub(super) fn of_milestone(milestone: Milestone) -> Self {
+        use Milestone as M;
+        match milestone {
+            M::PrimarySuspected(_)
+            | M::PrimaryConfirmedDown(_)
+            | M::MemberFailed(_)
+            | M::MemberReturned(_) => Self::Detection,
+            M::StartedLooking | M::LeaderDisconnected(_) | M::LeaderTimedOut(_) => Self::Candidate,
+            M::FailoverAuthorised
+            | M::FailoverUnauthorised(_)
+            | M::VotedForNewer(_)
+            | M::VotedForHigher(_)
+            | M::Chosen => Self::Votes,
+            M::ReplicaSelected(_) | M::Promoted | M::Established(_) => Self::Winner,
+            M::StartedAsPrimary(_) => Self::Restart,
+            M::NoSuitableReplica | M::Tilted | M::FollowersLost => Self::Incident,
+            M::Demoted(_)
+            | M::PartiallyResynchronised(_)
+            | M::FullCopyNeeded(_)
+            | M::FullCopySent(_)
+            | M::FullyResynchronised(_)
+            | M::Joined(_)
+            | M::ReceivedDiff(_)
+            | M::Truncated(_)
+            | M::ReceivedSnapshot(_) => Self::Repair,
         }
     }
 

@@ -7,16 +7,17 @@ use std::rc::Rc;
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Frame, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{Event, EventId, EventKind, ProgramEvent, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, Milestone, ProgramEvent, SystemKind};
 
 use super::ahead::is_called_off;
 use super::phases::Phases;
 use super::read::Read;
 use super::recorded::{RecordedStory, Story};
 use super::recovery::Recovery;
+use super::stage::Stage;
 use super::story_event::{StoryEvent, Topic};
 use super::write::Write;
-use super::{election, focus};
+use super::{election, focus, milestones};
 use crate::fact::{Fact, is_configuration};
 use crate::outcome::Outcomes;
 use crate::roles::Transitions;
@@ -239,6 +240,9 @@ impl Stories {
         for read in self.reads.extract_if(.., |read| read.has_ended) {
             push(&mut self.ended, read.recorded_story, MAX_ENDED);
         }
+        for (node, milestone) in milestones::notable(event, &self.frame) {
+            self.add_milestone(node, milestone);
+        }
         self.follow_recoveries(trace, event, &fact);
         for ack in acks {
             push(&mut self.acknowledgements, ack, MAX_ACKNOWLEDGEMENTS);
@@ -307,7 +311,7 @@ impl Stories {
             event.message().is_some() && self.writes.iter().any(|write| write.is_doomed_at(node));
         // The story of a lost write tells how a running node overwrites it.
         let is_told = self.recoveries.iter().any(|recovery| recovery.node == node) || is_repair;
-        if self.system.has_raft_log()
+        if self.system != SystemKind::Maelstrom
             && !is_told
             && let Some(recovery) = Recovery::new(event, fact, &self.frame)
         {
@@ -330,6 +334,56 @@ impl Stories {
         }
     }
 
+    /// Adds a milestone to the election that is under way or has followed the user's last action, or else to a recovery.
+    fn add_milestone(&mut self, node: NodeId, milestone: Milestone) {
+        if milestones::begins_election(node, milestone, &self.frame)
+            && self.election.as_ref().is_none_or(RecordedStory::is_decided)
+        {
+            self.begin_election();
+        }
+        let (acted, concerned) = (
+            self.actions.back().map_or(0, |action| action.start),
+            milestones::concerned(node, milestone),
+        );
+        let election = self.election.as_mut().filter(|story| {
+            !story.is_decided() && self.frame.followed_leader().is_none()
+                || story.last_news(u64::MAX) >= Some(EventId(acted))
+        });
+        let is_recovering = self
+            .recoveries
+            .iter()
+            .any(|recovery| recovery.node == concerned);
+        if acted > 0
+            && election.is_none()
+            && !is_recovering
+            && Stage::of_milestone(milestone) == Stage::Repair
+        {
+            self.recoveries.push(Recovery::of_running(
+                &self.frame.nodes[concerned.index()],
+                &self.frame,
+            ));
+        }
+        let recovery = self
+            .recoveries
+            .iter_mut()
+            .find(|recovery| recovery.node == concerned);
+        if let Some(story) = election
+            .or(recovery.map(|own| &mut own.recorded_story))
+            .filter(|story| !story.has(&StoryEvent::Reached(milestone)))
+        {
+            story.add(&self.frame, node, StoryEvent::Reached(milestone));
+        }
+    }
+
+    fn begin_election(&mut self) {
+        if let Some(earlier) = self
+            .election
+            .replace(RecordedStory::new(Topic::Election, &self.frame))
+        {
+            push(&mut self.ended, earlier, MAX_ENDED);
+        }
+    }
+
     fn add_to_election(&mut self, node: NodeId, story_event: StoryEvent) {
         if self.system.has_raft_log()
             && self.frame.changed_rules().is_empty()
@@ -346,10 +400,7 @@ impl Stories {
             return;
         }
         if election::begins(&story_event, self.election.as_ref()) {
-            if let Some(earlier) = self.election.take() {
-                push(&mut self.ended, earlier, MAX_ENDED);
-            }
-            self.election = Some(RecordedStory::new(Topic::Election, &self.frame));
+            self.begin_election();
         }
         if let Some(recorded_story) = &mut self.election {
             recorded_story.add(&self.frame, node, story_event);

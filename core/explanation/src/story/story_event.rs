@@ -4,8 +4,8 @@ use std::ops::RangeInclusive;
 
 use bytes::Bytes;
 use glassraft_base::NodeId;
-use glassraft_world::EventId;
 use glassraft_world::raft_log::Subject;
+use glassraft_world::{EventId, Milestone};
 
 use crate::fact::Reply;
 use crate::stop::{ReadResult, ReadStep};
@@ -56,7 +56,9 @@ pub enum StoryEvent {
     Learned,
     /// It applies a write of Kubernetes whose condition does not hold.
     Refused,
-    /// As a server of Redis, it executes the command.
+    /// As the primary of Redis, it executes the command before any other server.
+    ExecutedFirst,
+    /// As a replica of Redis, it executes the command.
     Executed,
     /// Its client receives a response.
     Responded,
@@ -134,6 +136,8 @@ pub enum StoryEvent {
     Configured(Option<usize>),
     /// It shuts down, because it is no longer a member.
     Removed,
+    /// It does something that only Redis, ZooKeeper or Consul does.
+    Reached(Milestone),
 }
 
 impl From<&Reply> for StoryEvent {
@@ -157,6 +161,7 @@ impl StoryEvent {
                 | Self::CommittedWith(_)
                 | Self::Elected(_)
                 | Self::Won
+                | Self::Reached(Milestone::Promoted | Milestone::Established(_))
         )
     }
 

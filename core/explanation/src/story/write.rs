@@ -10,7 +10,7 @@ use glassraft_world::{Action, Event, EventKind, MessageKind, SystemKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
-use crate::fact::{Fact, rules_out};
+use crate::fact::{Fact, is_left_behind, rules_out};
 use crate::stop::Acknowledgement;
 
 #[derive(Debug)]
@@ -61,7 +61,7 @@ impl Write {
     /// Whether it is a request for this that no leader has appended yet.
     pub(super) fn asks_for(&self, subject: &Subject) -> bool {
         self.appended.is_none()
-            && matches!(&self.recorded_story.topic, Topic::Write(own, _) | Topic::Members(own) if own == subject)
+            && matches!(&self.recorded_story.topic, Topic::Write(own, _) | Topic::Members(own) if own.has_same_effect(subject))
     }
 
     /// Whether its client still waits, and would send this if it tried again.
@@ -293,6 +293,7 @@ impl Write {
     /// `None` if the node has applied the entry before, and does so again after a restart.
     fn apply(&mut self, is: &NodeFrame) -> Option<StoryEvent> {
         self.applied.insert(is.node).then_some(match is.role() {
+            Some(Role::Leader) if self.system == SystemKind::Redis => StoryEvent::ExecutedFirst,
             _ if self.system == SystemKind::Redis => StoryEvent::Executed,
             Some(Role::Leader) => StoryEvent::Applied,
             _ => StoryEvent::Learned,
@@ -304,7 +305,8 @@ impl Write {
         let decides = self.is_open() && self.system != SystemKind::Redis;
         if is.commit < entry.index() || !self.holders.contains(&is.node) {
             decides.then_some(())?;
-            self.is_superseded = rules_out(is, entry);
+            self.is_superseded = rules_out(is, entry)
+                || self.system == SystemKind::ZooKeeper && is_left_behind(is, entry);
             return self.is_superseded.then_some(StoryEvent::Superseded);
         }
         if decides {

@@ -21,7 +21,14 @@ pub fn offered(frame: &Frame, setup: &Setup) -> Vec<WhatIf> {
 }
 
 fn fits(question: WhatIf, connected: &ConnectedVoters<'_>) -> bool {
-    question.needs().iter().all(|need| connected.has(*need))
+    own_script(question, connected).is_some()
+        || question.needs().iter().all(|need| connected.has(*need))
+}
+
+fn own_script(question: WhatIf, connected: &ConnectedVoters<'_>) -> Option<&'static [Step]> {
+    question
+        .script_for_alternatives()
+        .filter(|_| connected.has(Need::HealthyAlternative))
 }
 
 /// What takes one click, but several actions with waits between them.
@@ -43,14 +50,15 @@ impl Arrangement {
         match self {
             Self::Members(change) => change.play(&mut stage)?,
             Self::Question(question) => {
-                if question.needs_leader() && stage.connected().has(Need::Steady) {
+                let own = own_script(question, &stage.connected());
+                if own.is_some() || question.needs_leader() && stage.connected().has(Need::Steady) {
                     stage.settle()?;
                 }
                 if !fits(question, &stage.connected()) {
                     return Err(Obstacle::Unfit);
                 }
                 let mut cast = Cast::of(stage.run);
-                play_steps(question.script(), &mut stage, &mut cast)?;
+                play_steps(own.unwrap_or(question.script()), &mut stage, &mut cast)?;
             }
         }
         stage.finish()

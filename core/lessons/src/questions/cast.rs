@@ -26,8 +26,9 @@ use super::writing::write_line;
 pub(super) struct Cast {
     pub(super) leader: NodeId,
     names: Vec<(&'static str, String)>,
-    /// A line that writes `{value}`.
+    /// The line that writes `{value}` next, and the one for later writes, when the key exists.
     write: String,
+    rewrite: String,
     value: String,
     values: Box<dyn Iterator<Item = String>>,
 }
@@ -47,12 +48,13 @@ impl Cast {
         let is_new = frame
             .node(leader)
             .is_none_or(|node| node.value(&key).is_none());
-        let line = write_line(system, &key, "{value}", is_new);
         // With its name, the client of the paper's Raft ends after one command.
-        let (client, write) = match system {
-            SystemKind::Raft => ("kv", format!("kv {line}")),
-            _ => ("etcdctl", line),
+        let (client, prefix) = match system {
+            SystemKind::Raft => ("kv", "kv "),
+            _ => ("etcdctl", ""),
         };
+        let [write, rewrite] = [is_new, false]
+            .map(|creates| format!("{prefix}{}", write_line(system, &key, "{value}", creates)));
         let flights = frame.in_flight.iter().filter(|it| it.packet.from == leader);
         let last_at = flights.filter_map(|it| it.arrives_at).max().unwrap_or(0);
         let shape = notation::shape(latency.shape);
@@ -85,6 +87,7 @@ impl Cast {
             leader,
             names,
             write,
+            rewrite,
             value: String::new(),
             values: Box::new(fresh_values(run)),
         }
@@ -92,12 +95,12 @@ impl Cast {
 
     /// Replaces the names in a line.
     pub(super) fn fill(&mut self, line: &str) -> String {
+        let unnamed = line.replace("{write}", &self.write);
         if line.contains("{write}") {
+            self.write.clone_from(&self.rewrite);
             self.value = self.values.next().unwrap_or_default();
         }
-        let written = line
-            .replace("{write}", &self.write)
-            .replace("{value}", &self.value);
+        let written = unnamed.replace("{value}", &self.value);
         self.names
             .iter()
             .fold(written, |text, (name, meaning)| text.replace(name, meaning))

@@ -152,6 +152,7 @@ questions! {
         WRITE,
         // What it has sent last would tell the others.
         If(Connections, &[Line("cut {leader}")]),
+        If(REDIS, &[Tell(Preparation::LinksLost)]),
         If(Not(&Connections), &[LOSE_MESSAGES]),
         Line("kill {leader}"),
     ];
@@ -240,7 +241,47 @@ questions! {
     ];
 }
 
+const REDIS: Need = System(SystemKind::Redis);
+
+/// Redis answers at once, so the middle of a write is the time in which its copies are on their way.
+#[rustfmt::skip]
+const CRASH_MID_WRITE_ELSEWHERE: &[Step] = &[
+    If(REDIS, &[WRITE, Show, Line("run 100us"), Line("cut {leader}"), Tell(Preparation::LinksLost)]),
+    If(Not(&REDIS), &[Line("{write} &"), Line("until logged {key} = {value} on 1 nodes")]),
+    Line("kill {leader}"),
+];
+
+#[rustfmt::skip]
+const BOTH_SIDES_ELSEWHERE: &[Step] = &[
+    FIRST_VALUE,
+    // A client cannot open a session without a majority.
+    If(System(SystemKind::ZooKeeper), &[Line("get {key}"), Settle]),
+    Line("partition {minority} | rest"), Show, Line("run 1ms"),
+    Step::Try("{leader}$ {write}"), Settle,
+    WRITE, Settle,
+    Line("heal"),
+];
+
 impl WhatIf {
+    /// The script for a healthy cluster of Redis, ZooKeeper or Consul, if the usual one needs etcd or the paper's Raft.
+    pub(super) fn script_for_alternatives(self) -> Option<&'static [Step]> {
+        match self {
+            Self::CrashMidWrite => Some(CRASH_MID_WRITE_ELSEWHERE),
+            Self::BothSides => Some(BOTH_SIDES_ELSEWHERE),
+            _ => None,
+        }
+    }
+
+    /// Whether a new cluster of any system can answer it.
+    #[must_use]
+    pub fn is_comparable(self) -> bool {
+        self.script_for_alternatives().is_some()
+            || matches!(
+                self,
+                Self::CrashAfterOk | Self::SlowLeader | Self::AllRestart
+            )
+    }
+
     /// Whether its script is only lines, which work in every system and can be sent to a live cluster.
     #[must_use]
     pub fn is_portable(self) -> bool {

@@ -21,6 +21,8 @@ pub enum Preparation {
     Restarted,
     /// The paper's Raft has a fixed number of nodes, so the one that joins was removed.
     RemovedFirst,
+    /// The links of a primary of Redis were cut, because TCP would otherwise deliver what it had sent.
+    LinksLost,
 }
 
 /// Why a script cannot be played to its end.

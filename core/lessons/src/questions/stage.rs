@@ -2,6 +2,7 @@
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::{Console, prompt_node};
+use glassraft_explanation::outcome::{LONGEST_EPISODE_US, is_at_rest};
 use glassraft_run::Run;
 use glassraft_share::Position;
 
@@ -65,6 +66,9 @@ impl<'a> Stage<'a> {
 
     /// Waits for a leader with a majority and, if the cluster is steady, until its followers are up to date.
     pub(super) fn settle(&mut self) -> Result<(), Obstacle> {
+        if self.run.setup().system_kind().is_alternative() {
+            return self.come_to_rest();
+        }
         let limit = self.run.now() + MAX_WAIT_US;
         let mut first_index = None;
         while self.run.now() < limit {
@@ -83,6 +87,17 @@ impl<'a> Stage<'a> {
             .followed_leader()
             .map(drop)
             .ok_or(Obstacle::NoLeader)
+    }
+
+    fn come_to_rest(&mut self) -> Result<(), Obstacle> {
+        let limit = self.run.now() + LONGEST_EPISODE_US;
+        while self.run.now() < limit {
+            self.wait_until(self.run.now() + CHECK_US);
+            if is_at_rest(self.run.setup().system_kind(), self.run.frame()) {
+                return Ok(());
+            }
+        }
+        Err(Obstacle::NoLeader)
     }
 
     /// Chooses the moment after the latest action as the one to show, unless one is chosen already.

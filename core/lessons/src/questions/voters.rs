@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use glassraft_base::{Configuration, MAX_NODES, Micros, NodeId, NodeOptions};
 use glassraft_explanation::quorum::with_quorum;
-use glassraft_run::{Frame, LinkOverride, NodeFrame, NodeState};
+use glassraft_run::{Frame, LinkOverride, Machine, NodeFrame, NodeState};
 use glassraft_world::{DurationRange, Setup, SystemKind};
 
 use super::writing::first_key;
@@ -27,6 +27,8 @@ pub(super) enum Need {
     Answering,
     /// It is steady, or a leader of another system or with changed rules is running.
     Leader,
+    /// It is Redis, ZooKeeper or Consul, with at least three nodes and without any fault or simulated client.
+    HealthyAlternative,
     /// This many voters work together.
     Working(usize),
     /// They remain a majority without one of them.
@@ -87,6 +89,8 @@ impl<'a> ConnectedVoters<'a> {
         if connected.is_raft() {
             connected.working = connected.find_working().unwrap_or_default();
             connected.is_timely = connected.check_timing();
+        } else if connected.is_healthy_alternative() {
+            connected.working = connected.members.voters.clone();
         }
         connected
     }
@@ -104,7 +108,8 @@ impl<'a> ConnectedVoters<'a> {
             Need::Not(other) => !self.has(*other),
             Need::System(wanted) => system == wanted,
             Need::Steady => {
-                self.is_timely
+                self.is_raft()
+                    && self.is_timely
                     && !self.working.is_empty()
                     && frame.raft_settings().broken().is_empty()
             }
@@ -123,6 +128,7 @@ impl<'a> ConnectedVoters<'a> {
                 let leads = frame.leader().is_some_and(|own| is_up(own));
                 self.has(Need::Steady) || self.is_timely && has_majority && leads
             }
+            Need::HealthyAlternative => self.is_healthy_alternative(),
             Need::Working(count) => self.working.len() >= count,
             Need::Spare => self.working.len() > self.majority(),
             Need::Outnumbered => {
@@ -209,6 +215,20 @@ impl<'a> ConnectedVoters<'a> {
             && self
                 .workers()
                 .all(|own| has_all(own) && (own.node == leader.node || follows(own)))
+    }
+
+    fn is_healthy_alternative(&self) -> bool {
+        let frame = self.frame;
+        self.setup.system_kind().is_alternative()
+            && frame.nodes.len() >= 3
+            && frame.workload.clients == 0
+            && frame
+                .nodes
+                .iter()
+                .all(|own| is_up(own) && own.machine == Machine::default())
+            && !self.has(Need::Cut)
+            && !self.has(Need::OtherTiming)
+            && self.setup.network.latency.max_us <= MAX_HOP_US
     }
 
     fn is_raft(&self) -> bool {

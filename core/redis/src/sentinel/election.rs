@@ -6,7 +6,7 @@ use crate::address::Process;
 use crate::effects::Effects;
 use crate::message::{Body, Vote};
 use glassraft_base::NodeId;
-use glassraft_world::RandomStream;
+use glassraft_world::{Milestone, RandomStream};
 
 use super::state::{Sentinel, id};
 
@@ -111,6 +111,9 @@ impl Sentinel {
             return;
         }
         self.agreed_down_since_ms = has_agreed.then_some(now_ms);
+        if has_agreed {
+            effects.reach(Milestone::PrimaryConfirmedDown(self.memory.primary));
+        }
         let name = self.primary_name();
         effects.log(if has_agreed {
             format!("+odown {name} #quorum {}/{quorum}", others + 1)

@@ -6,7 +6,7 @@ use crate::address::Process;
 use crate::effects::Effects;
 use crate::message::Body;
 use glassraft_base::{Change, NodeId};
-use glassraft_world::RandomStream;
+use glassraft_world::{Milestone, RandomStream};
 
 use super::instance::{Failover, Reconfiguration, Step};
 use super::state::Sentinel;
@@ -86,11 +86,15 @@ impl Sentinel {
         match failover.step {
             Step::WaitForVotes => self.count_votes(&failover, now_ms, random, effects),
             Step::SelectReplica => match self.select_replica(now_ms) {
-                None => self.abort_failover("no-good-slave", effects),
+                None => {
+                    effects.reach(Milestone::NoSuitableReplica);
+                    self.abort_failover("no-good-slave", effects);
+                }
                 Some(replica) => {
                     let name = self.replica_name(replica);
                     effects.log(format!("+selected-slave {name}"));
                     effects.log(format!("+failover-state-send-slaveof-noone {name}"));
+                    effects.reach(Milestone::ReplicaSelected(replica));
                     self.set_step(Step::Promote, Some(replica), now_ms);
                 }
             },
@@ -129,8 +133,17 @@ impl Sentinel {
             let name = self.primary_name();
             effects.log(format!("+elected-leader {name}"));
             effects.log(format!("+failover-state-select-slave {name}"));
+            if !failover.is_ordered {
+                effects.reach(Milestone::FailoverAuthorised);
+            }
             self.set_step(Step::SelectReplica, None, now_ms);
         } else if now_ms > self.election_ends_ms(failover) {
+            effects.reach(Milestone::FailoverUnauthorised(
+                self.memory
+                    .settings
+                    .failover_timeout_ms
+                    .saturating_mul(2_000),
+            ));
             self.abort_failover("not-elected", effects);
         }
     }

@@ -4,6 +4,7 @@ use crate::address::Process;
 use crate::effects::Effects;
 use crate::message::{Body, Hello, Report};
 use glassraft_base::{Change, NodeId};
+use glassraft_world::Milestone;
 
 use super::instance::{Health, Reconfiguration, Step};
 use super::state::Sentinel;
@@ -19,6 +20,8 @@ const PATIENCE_MS: u64 = 4 * HELLO_MS;
 /// A longer pause between two ticks means that the process or its clock was disturbed.
 const TILT_TRIGGER_MS: u64 = 2_000;
 pub(super) const TILT_MS: u64 = 30_000;
+/// A wait of more than a day is not shown as a timer.
+const MAX_SHOWN_WAIT_MS: u64 = 86_400_000;
 
 impl Sentinel {
     /// Notices that the process was paused or that the clock has jumped.
@@ -27,6 +30,7 @@ impl Sentinel {
         self.last_tick_ms = now_ms;
         if passed_ms > TILT_TRIGGER_MS {
             if self.tilt_until_ms.is_none() {
+                effects.reach(Milestone::Tilted);
                 effects.log("+tilt #tilt mode entered");
             }
             self.tilt_until_ms = Some(now_ms + TILT_MS);
@@ -126,6 +130,26 @@ impl Sentinel {
         }
     }
 
+    /// From when until when the sentinel waits for an overdue reply of the primary, or for its next chance to replace it.
+    pub(crate) fn wait_ms(&self, now_ms: u64) -> Option<(u64, u64)> {
+        let (settings, health) = (
+            &self.memory.settings,
+            &self.servers.get(&self.memory.primary)?.health,
+        );
+        let (since_ms, span_ms) = if self.failover.is_some() || self.tilt_until_ms.is_some() {
+            return None;
+        } else if health.is_down() {
+            (
+                self.agreed_down_since_ms.and(self.failover_started_ms)?,
+                2 * settings.failover_timeout_ms,
+            )
+        } else {
+            (health.silent_since_ms?, settings.down_after_ms)
+        };
+        (now_ms > since_ms + PING_MS && span_ms <= MAX_SHOWN_WAIT_MS)
+            .then(|| (since_ms, since_ms + span_ms))
+    }
+
     /// Decides which programs are down.
     pub(super) fn form_opinions(&mut self, now_ms: u64, effects: &mut Effects) {
         let after_ms = self.memory.settings.down_after_ms;
@@ -152,6 +176,9 @@ impl Sentinel {
                 Process::Server if node == self.memory.primary => self.primary_name(),
                 Process::Server => self.replica_name(node),
             };
+            if is_down && (node, process) == (self.memory.primary, Process::Server) {
+                effects.reach(Milestone::PrimarySuspected(node));
+            }
             let sign = if is_down { '+' } else { '-' };
             effects.log(format!("{sign}sdown {name}"));
         }

@@ -7,6 +7,7 @@ use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, CommandLine, FullSync, Hello};
 use glassraft_base::NodeId;
+use glassraft_world::Milestone;
 
 use super::replication::{Link, Replica};
 use super::state::Server;
@@ -62,6 +63,7 @@ impl Server {
             if replica.waits_since_ms.take().is_some() {
                 replica.acked_at_ms = now_ms;
                 replica.is_loading = true;
+                effects.reach(Milestone::FullCopySent(*node));
                 let sync = Box::new(sync.clone());
                 effects.send(*node, Process::Server, Body::FullSync(sync));
             }
@@ -121,6 +123,8 @@ impl Server {
                 commands,
             };
             effects.send(node, Process::Server, stream);
+        } else {
+            effects.reach(Milestone::FullCopyNeeded(node));
         }
     }
 

@@ -5,6 +5,7 @@ use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, CommandLine, FullSync};
 use glassraft_base::{Change, NodeId};
+use glassraft_world::Milestone;
 
 use super::replication::Link;
 use super::state::Server;
@@ -96,9 +97,13 @@ impl Server {
                 effects.send(from, Process::Server, request);
             }
             Body::Continue { history, epoch } => {
+                effects.reach(Milestone::PartiallyResynchronised(from));
                 self.continue_history(history, epoch, now_ms, effects);
             }
-            Body::FullSync(sync) => self.copy_all(*sync, now_ms, effects),
+            Body::FullSync(sync) => {
+                effects.reach(Milestone::FullyResynchronised(from));
+                self.copy_all(*sync, now_ms, effects);
+            }
             Body::Stream { after, commands } => {
                 self.copy_stream(after, &commands, now_ms, effects);
             }

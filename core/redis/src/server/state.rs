@@ -9,8 +9,8 @@ use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, Message};
 use glassraft_base::{Behaviour, Change, NodeId, RequestId, Role};
-use glassraft_world::NodeEvent;
 use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::config::Config;
 use super::replication::{Link, OWN_PARAMETERS, Replication};
@@ -85,6 +85,9 @@ impl Server {
             if server.is_replica() {
                 effects.log(OWN_PARAMETERS);
             }
+        }
+        if !server.is_replica() && now_ms > 0 {
+            effects.reach(Milestone::StartedAsPrimary(server.data.len()));
         }
         effects.log("Ready to accept connections");
         server

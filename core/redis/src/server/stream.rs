@@ -7,7 +7,7 @@ use crate::data::Keyspace;
 use crate::effects::Effects;
 use crate::message::Body;
 use glassraft_base::{Change, NodeId};
-use glassraft_world::NodeEvent;
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::replication::{Link, OWN_PARAMETERS, Primary};
 use super::state::Server;
@@ -72,6 +72,7 @@ impl Server {
     }
 
     fn become_primary(&mut self, who: &str, effects: &mut Effects) {
+        effects.reach(Milestone::Promoted);
         let id = self.draw_id();
         let replication = &mut self.replication;
         let primary = replication.primary.take();
@@ -92,7 +93,10 @@ impl Server {
 
     fn become_replica(&mut self, node: NodeId, who: &str, now_ms: u64, effects: &mut Effects) {
         match &self.replication.primary {
-            None => effects.log(OWN_PARAMETERS),
+            None => {
+                effects.reach(Milestone::Demoted(node));
+                effects.log(OWN_PARAMETERS);
+            }
             Some(old) if matches!(old.link, Link::Up { .. }) => {
                 effects.log("Connection with master lost.");
             }

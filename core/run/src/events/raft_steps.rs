@@ -63,7 +63,14 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
         let is_refusal =
             |reply: &Packet| is_of_raft(reply) && leader_term.is_some_and(|term| reply.term > term);
         let is_noted = event.notes().iter().any(|note| match note {
-            Note::Message(_) | Note::Discarded | Note::Reached(_) | Note::Confirmed { .. } => false,
+            Note::Milestone(..)
+            | Note::Deadline(..)
+            | Note::AboutEntry(..)
+            | Note::Kept(..)
+            | Note::Message(_)
+            | Note::Discarded
+            | Note::Reached(_)
+            | Note::Confirmed { .. } => false,
             Note::Waiting(message) => is_refusal(&message.packet),
             Note::Rejected(by) | Note::Ruled(by, _) => *by == node,
             Note::Progress {

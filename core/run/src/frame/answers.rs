@@ -6,7 +6,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Event, EventKind, Outcome, ProgramEvent, SystemKind};
+use glassraft_world::{Event, EventKind, Outcome, Output, ProgramEvent, SystemKind};
 
 use super::exchange::{Asked, Exchange, Told};
 use super::{Frame, NodeFrame};
@@ -112,26 +112,10 @@ impl Frame {
         step: &ProgramEvent,
     ) {
         match step {
-            ProgramEvent::Typed(words) => self.ask(id, node, of_command(system, words)),
-            ProgramEvent::Printed(output) => self.tell(id, |asked| match (output.outcome, asked) {
-                (None, _) => Told::Waiting,
-                (Some(Outcome::Unknown), _) => Told::NoAnswer,
-                (Some(Outcome::Refused), Asked::Read)
-                    if output.text.starts_with("Node does not exist") =>
-                {
-                    found(None)
-                }
-                (Some(Outcome::Refused), _) => Told::Refused(output.text.clone()),
-                (Some(Outcome::Done), Asked::Read)
-                    if system == SystemKind::Consul && output.text.is_empty() =>
-                {
-                    found(Some(Bytes::new()))
-                }
-                (Some(Outcome::Done), Asked::Read) => {
-                    found((systems::info(system).value)(&output.text).map(Bytes::from))
-                }
-                (Some(Outcome::Done), _) => Told::Ok,
-            }),
+            ProgramEvent::Typed(words) => self.ask(id, node, asked_by_command(system, words)),
+            ProgramEvent::Printed(output) => {
+                self.tell(id, |asked| told_by_program(system, asked, output));
+            }
             ProgramEvent::Ended(_) => {
                 self.tell(id, |_| Told::NoAnswer);
                 Rc::make_mut(&mut self.exchanges).programs.remove(&id);
@@ -224,7 +208,8 @@ fn of_request(request: &Request) -> Option<(Bytes, Asked)> {
 }
 
 /// The plain writes, reads and deletions of the other systems' clients. Further options could change what an answer means.
-fn of_command(system: SystemKind, typed: &[String]) -> Option<(Bytes, Asked)> {
+#[must_use]
+pub fn asked_by_command(system: SystemKind, typed: &[String]) -> Option<(Bytes, Asked)> {
     let words = Vec::from_iter(typed.iter().map(String::as_str));
     let (verb, arguments) = words
         .strip_prefix(&["kv"])
@@ -245,4 +230,26 @@ fn of_command(system: SystemKind, typed: &[String]) -> Option<(Bytes, Asked)> {
         ("del" | "delete", [key]) => (bytes(key), Asked::Delete),
         _ => return None,
     })
+}
+
+/// What the output of such a command means.
+#[must_use]
+pub fn told_by_program(system: SystemKind, asked: &Asked, output: &Output) -> Told {
+    match (output.outcome, asked) {
+        (None, _) => Told::Waiting,
+        (Some(Outcome::Unknown), _) => Told::NoAnswer,
+        (Some(Outcome::Refused), Asked::Read) if output.text.starts_with("Node does not exist") => {
+            found(None)
+        }
+        (Some(Outcome::Refused), _) => Told::Refused(output.text.clone()),
+        (Some(Outcome::Done), Asked::Read)
+            if system == SystemKind::Consul && output.text.is_empty() =>
+        {
+            found(Some(Bytes::new()))
+        }
+        (Some(Outcome::Done), Asked::Read) => {
+            found((systems::info(system).value)(&output.text).map(Bytes::from))
+        }
+        (Some(Outcome::Done), _) => Told::Ok,
+    }
 }

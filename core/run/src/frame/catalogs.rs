@@ -3,6 +3,7 @@
 use std::borrow::Cow;
 
 use glassraft_redis::RedisContents;
+use glassraft_world::LazyContents;
 use glassraft_zookeeper::ZooKeeperContents;
 
 use super::NodeFrame;
@@ -28,7 +29,9 @@ impl NodeFrame {
         match &self.contents {
             Some(_) if self.applied == 0 => self.commit,
             // For these, `applied` only says where the last snapshot ended.
-            Some(own) if own.is::<RedisContents>() || own.is::<ZooKeeperContents>() => {
+            Some(own)
+                if own.is::<RedisContents>() || own.is::<LazyContents<ZooKeeperContents>>() =>
+            {
                 self.commit.min(self.last_index()).max(self.applied)
             }
             _ => self.applied,

@@ -20,7 +20,9 @@ mod logs;
 mod merge;
 mod news;
 mod node;
+mod noted;
 mod origins;
+mod other_systems;
 mod paper_raft;
 mod programs;
 mod progress;
@@ -32,6 +34,7 @@ mod stream_use;
 mod streams;
 mod timeouts;
 
+pub use answers::{asked_by_command, told_by_program};
 pub use compare::{NodeComparison, compare_nodes};
 pub use exchange::{Asked, Exchange, Told};
 pub use in_flight::{InFlightMessage, InFlightMessages};
@@ -156,6 +159,7 @@ pub struct Frame {
     /// The commit index that each node had in its memory when it last crashed.
     commit_at_crash: Rc<BTreeMap<NodeId, u64>>,
     exchanges: Rc<exchange::Exchanges>,
+    noted: noted::Noted,
 }
 
 impl Frame {
@@ -194,6 +198,7 @@ impl Frame {
             given_timeouts: Rc::default(),
             origins: Rc::default(),
             commit_at_crash: Rc::default(),
+            noted: noted::Noted::default(),
             exchanges: Rc::default(),
         }
     }

@@ -2,8 +2,11 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::RuleChange;
+use glassraft_redis::RedisContents;
+use glassraft_world::raft_log::Subject;
 use glassraft_world::{MessageKind, Packet, SystemKind};
 
+use super::other_systems::has_own_numbers;
 use super::{Frame, NodeFrame};
 
 /// What a message changes at its receiver.
@@ -22,6 +25,9 @@ impl Frame {
     #[must_use]
     pub fn news(&self, packet: &Packet) -> Option<News> {
         let receiver = self.node(packet.to)?;
+        if has_own_numbers(packet) {
+            return self.news_by_notes(packet, receiver);
+        }
         let is_news = match packet.kind {
             MessageKind::Append | MessageKind::Heartbeat => {
                 return self.news_of_leader(packet, receiver);
@@ -43,6 +49,32 @@ impl Frame {
             _ => true,
         };
         is_news.then_some(News::Other)
+    }
+
+    /// What a message of Redis or ZooKeeper will change when it arrives.
+    fn news_by_notes(&self, packet: &Packet, receiver: &NodeFrame) -> Option<News> {
+        if packet.kind.is_heartbeat() || receiver.role().is_none() {
+            return None;
+        }
+        if !matches!(
+            packet.kind,
+            MessageKind::Append | MessageKind::AppendResponse
+        ) {
+            return Some(News::Other);
+        }
+        let Some(index) = self.last_entry_in(packet) else {
+            // ZooKeeper synchronises a follower, whereas Redis only keeps its stream alive.
+            return (!receiver.contents.as_ref()?.is::<RedisContents>()).then_some(News::Other);
+        };
+        let entry = self.node(packet.from)?.entry(index);
+        match packet.kind {
+            _ if entry.is_some_and(|own| Subject::of_entry(own).is_housekeeping()) => None,
+            MessageKind::AppendResponse => (receiver.role() == Some(Role::Leader)
+                && index > receiver.commit)
+                .then_some(News::Other),
+            _ if packet.entries > 0 => (index > receiver.last_index()).then_some(News::Entries),
+            _ => (index > receiver.commit).then_some(News::Commit),
+        }
     }
 
     fn news_of_leader(&self, packet: &Packet, receiver: &NodeFrame) -> Option<News> {

@@ -36,6 +36,13 @@ impl Frame {
                 (Note::Progress { leader, peers, .. }, _) => {
                     Rc::make_mut(&mut self.progress).insert(*leader, Rc::clone(peers));
                 }
+                (Note::Deadline(node, wait), _) => self.noted.set_deadline(*node, *wait),
+                (Note::AboutEntry(packet, index), _) => self.noted.add_index(*packet, *index),
+                (Note::Kept(node, contents), _) => {
+                    if let Some(own) = self.node_mut(*node) {
+                        own.contents = Some(contents.clone());
+                    }
+                }
                 _ => {}
             }
         }

@@ -5,8 +5,8 @@
 
 use std::rc::Rc;
 
-use crate::{NodeEvent, Parts};
-use glassraft_base::{Clock, Configuration, Contents, LocalTime, Micros, NodeContents};
+use crate::{NodeEvent, Note, Parts};
+use glassraft_base::{Clock, Configuration, Contents, LocalTime, Micros, NodeContents, NodeId};
 
 use super::NodeHost;
 
@@ -16,6 +16,8 @@ pub struct NodeClock {
     pub time: LocalTime,
     /// When the node will be woken, in ms of its clock.
     pub wake_ms: Option<u64>,
+    /// The wait that frames show, in virtual time.
+    deadline: Option<(Micros, Micros)>,
 }
 
 impl NodeClock {
@@ -33,6 +35,20 @@ impl NodeClock {
     /// Lets the clock jump ahead.
     pub fn jump(&mut self, span_us: Micros) {
         self.time.jump(span_us);
+    }
+
+    /// Tells frames from when until when the node waits for its leader, in ms of its own clock.
+    pub fn show_deadline<S: Parts>(
+        &mut self,
+        node: NodeId,
+        wait_ms: Option<(u64, u64)>,
+        host: &mut NodeHost<'_, S>,
+    ) {
+        let deadline = wait_ms
+            .map(|(since, until)| (self.time.when(since * 1_000), self.time.when(until * 1_000)));
+        if std::mem::replace(&mut self.deadline, deadline) != deadline {
+            host.note(Note::Deadline(node, deadline));
+        }
     }
 
     /// Asks to be woken, unless an earlier call is planned.

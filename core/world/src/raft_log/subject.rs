@@ -6,6 +6,7 @@ use glassraft_base::etcd_api::{
     AlarmAction, Compare, Operation, Request, RequestUnion, TxnRequest,
 };
 use glassraft_base::kubernetes::{self, ObjectWrite, Writer};
+use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REGISTER, SERVER_HEALTH};
 
 use super::LogEntry;
 
@@ -177,6 +178,29 @@ impl Subject {
             }
             _ => None,
         }
+    }
+
+    /// Whether ZooKeeper or Consul logs this for itself: a client's session, or the health of a server.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_housekeeping(&self) -> bool {
+        matches!(self, Self::Command(command) if match words(command) {
+            (CREATE_SESSION | CLOSE_SESSION, ..) => true,
+            (REGISTER, _, rest) => rest.starts_with(SERVER_HEALTH),
+            _ => false,
+        })
+    }
+
+    /// Whether both do the same, although a client and a log may spell the command differently.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_same_effect(&self, other: &Self) -> bool {
+        let is_write =
+            |subject: &Self| matches!(subject, Self::Command(_)) && subject.written_key().is_some();
+        self == other
+            || is_write(self)
+                && is_write(other)
+                && (self.written_key(), self.value()) == (other.written_key(), other.value())
     }
 
     /// Whether this is what kube-apiserver does all the time for itself. Only the catalog tells for whom it deletes an

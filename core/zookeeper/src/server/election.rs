@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use crate::effects::Effects;
 use crate::message::{Body, ELECTION, Notification, Role, Vote};
 use glassraft_base::{NodeId, Role as ShownRole};
-use glassraft_world::NodeEvent;
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::state::{Looking, Phase, Server};
 
@@ -151,6 +151,14 @@ impl Server {
             looking.votes.clear();
         }
         looking.votes.insert(from, said);
+        if said.vote > self.vote && said.vote.leader != self.vote.leader {
+            let is_tie = (said.vote.epoch, said.vote.zxid) == (self.vote.epoch, self.vote.zxid);
+            effects.reach(if is_tie {
+                Milestone::VotedForHigher(said.vote.leader)
+            } else {
+                Milestone::VotedForNewer(said.vote.leader)
+            });
+        }
         if is_new_round || said.vote > self.vote {
             self.vote = self.vote.max(said.vote);
             self.send_vote(effects);
@@ -205,6 +213,9 @@ impl Server {
         ];
         if agree.into_iter().any(|servers| servers >= self.majority()) {
             self.round = said.round;
+            if leader != node {
+                effects.reach(Milestone::Joined(leader));
+            }
             self.vote = said.vote;
             self.end_election(now_ms, effects);
         }

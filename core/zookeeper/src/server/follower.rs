@@ -11,8 +11,8 @@ use crate::ids::{SessionId, Zxid};
 use crate::message::{Body, Start, Synchronization};
 use crate::storage::{Written, entry};
 use crate::tree::Change;
-use glassraft_base::Role;
-use glassraft_world::NodeEvent;
+use glassraft_base::{NodeId, Role};
+use glassraft_world::{Milestone, NodeEvent};
 
 use super::state::{Following, INIT_LIMIT, Phase, SYNC_LIMIT, Server, Stage, TICK_MS};
 
@@ -77,6 +77,7 @@ impl Server {
         if following.stage == Stage::Discovery && following.attempts < MAX_ATTEMPTS {
             following.retry_ms = Some(now_ms + RETRY_MS);
         } else {
+            effects.reach(Milestone::LeaderDisconnected(following.leader));
             self.leave_leader(now_ms, effects);
         }
     }
@@ -108,7 +109,7 @@ impl Server {
         match body {
             Body::Closed => self.on_leader_closed(now_ms, effects),
             Body::LeaderInfo { epoch } => self.accept_epoch(epoch, now_ms, effects),
-            Body::Synchronize(sync) => self.take_history(*sync, effects),
+            Body::Synchronize(sync) => self.take_history(leader, *sync, effects),
             Body::UpToDate => self.begin_to_follow(now_ms, effects),
             Body::Proposal(change) => self.on_proposal(change, now_ms, effects),
             Body::Commit { zxid } => {
@@ -170,15 +171,19 @@ impl Server {
     }
 
     /// Takes over what the server lacks of the leader's history.
-    fn take_history(&mut self, sync: Synchronization, effects: &mut Effects) {
+    fn take_history(&mut self, leader: NodeId, sync: Synchronization, effects: &mut Effects) {
         let zxid = sync.zxid;
         let mode = |name: &str| format!("state: following - synchronization - {name}");
         match sync.start {
             Start::Diff => {
                 effects.log(format!("Learner: Getting a diff from the leader {zxid}"));
+                if !sync.changes.is_empty() {
+                    effects.reach(Milestone::ReceivedDiff(leader));
+                }
                 effects.log(mode("diff"));
             }
             Start::Trunc(last) => {
+                effects.reach(Milestone::Truncated(leader));
                 effects.log(mode("trunc"));
                 effects.log(format!(
                     "Learner: Truncating log to get in sync with the leader {last}"
@@ -186,6 +191,7 @@ impl Server {
                 self.truncate(self.storage.files.index_through(last), effects);
             }
             Start::Snap(tree) => {
+                effects.reach(Milestone::ReceivedSnapshot(leader));
                 effects.log(mode("snap"));
                 effects.log(format!("Learner: Getting a snapshot from leader {zxid}"));
                 effects.event(NodeEvent::LogReset {

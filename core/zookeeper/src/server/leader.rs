@@ -7,7 +7,7 @@ use crate::ids::{SessionId, Zxid};
 use crate::message::Body;
 use crate::storage::Written;
 use glassraft_base::{NodeId, Role};
-use glassraft_world::{Deadlines, NodeEvent};
+use glassraft_world::{Deadlines, Milestone, NodeEvent};
 
 use super::state::{
     CONTAINERS_MS, Leading, Learner, Phase, Progress, Server, Stage, TICK_MS, expiry_ms,
@@ -37,6 +37,7 @@ impl Server {
             expiries: Deadlines::default(),
             next_containers_ms: now_ms + CONTAINERS_MS,
         }));
+        effects.reach(Milestone::Chosen);
         effects.log("state: leading");
         effects.log(format!(
             "Leader: LEADING - LEADER ELECTION TOOK - {election_ms} MS"
@@ -275,6 +276,7 @@ impl Server {
             "Leader: Have quorum of supporters, sids: [{}]; starting up and setting last processed zxid: {first}",
             server_list(self.node, &synced)
         ));
+        effects.reach(Milestone::Established(leading.epoch));
         self.tree.zxid = first;
         self.vote.epoch = leading.epoch;
         leading.proposed = self.tree.clone();

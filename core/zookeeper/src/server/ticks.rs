@@ -5,6 +5,7 @@ use crate::ids::SessionId;
 use crate::message::{Body, ELECTION, Message};
 use crate::request::Write;
 use glassraft_base::NodeId;
+use glassraft_world::Milestone;
 
 use super::state::{
     CONTAINERS_MS, INIT_LIMIT, Phase, Progress, SYNC_LIMIT, Server, Stage, TICK_MS, server_list,
@@ -31,16 +32,28 @@ impl Server {
         }
     }
 
+    /// From when until when a follower waits for its leader's next message.
+    pub(crate) fn wait_ms(&self) -> Option<(u64, u64)> {
+        match &self.phase {
+            Phase::Following(following) => Some((following.heard_ms, following.deadline_ms())),
+            _ => None,
+        }
+    }
+
     /// Does what is due.
     pub(crate) fn wake(&mut self, now_ms: u64, effects: &mut Effects) {
         if now_ms < self.next_deadline() {
             return;
         }
         match &self.phase {
-            Phase::Starting { .. } => self.look_for_leader(now_ms, effects),
+            Phase::Starting { .. } => {
+                effects.reach(Milestone::StartedLooking);
+                self.look_for_leader(now_ms, effects);
+            }
             Phase::Looking(_) => self.continue_election(now_ms, effects),
             Phase::Following(following) => {
                 if following.deadline_ms() <= now_ms {
+                    effects.reach(Milestone::LeaderTimedOut(following.leader));
                     self.leave_leader(now_ms, effects);
                 } else {
                     self.connect_to_leader(now_ms, effects);
@@ -117,6 +130,7 @@ impl Server {
             let synced = server_list(self.node, &synced);
             let reason =
                 format!("Not sufficient followers synced, only synced with sids: [ {synced} ]");
+            effects.reach(Milestone::FollowersLost);
             self.stop_leading(&reason, now_ms, effects);
         }
     }

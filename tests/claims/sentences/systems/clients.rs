@@ -51,7 +51,11 @@ pub(super) const CLAIMS: &[Claim] = &[
             EventKind::Node {
                 node,
                 event: NodeEvent::Logged(line),
-            } => *node == args.node(0) && is_same(args.text(1), line),
+            } => {
+                moment.run.setup().system_kind() == glassraft_world::SystemKind::Maelstrom
+                    && *node == args.node(0)
+                    && is_same(args.text(1), line)
+            }
             _ => false,
         },
     },

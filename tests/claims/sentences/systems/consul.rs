@@ -5,11 +5,43 @@ use glassraft_world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::is_majority;
+use crate::claims::sentences::step::has_logged;
 
 /// How long a leader leads without responses of a majority, in µs.
 const LEADER_LEASE_US: Micros = 2_500_000;
 
 pub(super) const CLAIMS: &[Claim] = &[
+    Claim {
+        says: &[
+            "Through gossip, {node} declares {node} failed. That starts no election, because Raft has its own timers.",
+        ],
+        holds: |moment, args| {
+            has_logged(
+                moment,
+                args.node(0),
+                &format!("EventMemberFailed: {}", args.node(1)),
+            )
+        },
+    },
+    Claim {
+        says: &["Through gossip, {node} now regards {node} as alive again."],
+        holds: |moment, args| {
+            has_logged(
+                moment,
+                args.node(0),
+                &format!("EventMemberJoin: {}", args.node(1)),
+            )
+        },
+    },
+    Claim {
+        says: &[
+            "{node} gives {node} no vote, because it regards {node} as its leader until its own timer expires.",
+        ],
+        holds: |moment, args| {
+            has_logged(moment, args.node(0), "since we have a leader")
+                && moment.node(args.node(0)).leader == Some(args.node(2))
+        },
+    },
     Claim {
         says: &["{node} has gone too long without hearing from a quorum, so it steps down."],
         holds: |moment, args| {

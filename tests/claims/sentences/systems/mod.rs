@@ -6,8 +6,11 @@ mod consul;
 mod paper;
 mod quiet;
 mod redis;
+mod redis_stories;
+mod requests;
 mod servers;
 mod zookeeper;
+mod zookeeper_stories;
 
 use glassraft_world::SystemKind;
 
@@ -19,9 +22,13 @@ pub(super) const CLAIMS: &[&[Claim]] = &[clients::CLAIMS, quiet::CLAIMS, servers
 /// The claims about one of the systems.
 pub(super) fn own(system: SystemKind) -> &'static [&'static [Claim]] {
     match system {
-        SystemKind::Redis => &[redis::CLAIMS],
-        SystemKind::ZooKeeper => &[zookeeper::CLAIMS],
-        SystemKind::Consul => &[consul::CLAIMS, applying::CLAIMS],
+        SystemKind::Redis => &[redis::CLAIMS, redis_stories::CLAIMS, requests::CLAIMS],
+        SystemKind::ZooKeeper => &[
+            zookeeper::CLAIMS,
+            zookeeper_stories::CLAIMS,
+            requests::CLAIMS,
+        ],
+        SystemKind::Consul => &[consul::CLAIMS, requests::CLAIMS, applying::CLAIMS],
         SystemKind::Raft => &[paper::CLAIMS, applying::CLAIMS],
         SystemKind::Etcd | SystemKind::Maelstrom => &[],
     }

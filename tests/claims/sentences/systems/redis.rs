@@ -68,7 +68,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
 ];
 
-fn contents(node: &NodeFrame) -> Option<&RedisContents> {
+pub(super) fn contents(node: &NodeFrame) -> Option<&RedisContents> {
     node.contents.as_ref()?.get::<RedisContents>()
 }
 

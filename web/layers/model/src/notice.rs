@@ -44,6 +44,8 @@ pub enum Notice {
     Prepared(Preparation),
     /// The user's action has taken the place of a question's later acts.
     QuestionReplaced,
+    /// The result in a comparison of systems whose run has been opened.
+    Verdict(String),
     /// The run was paused, because this event broke a promise.
     PromiseBroken {
         promise: Promise,
@@ -91,6 +93,7 @@ impl Notice {
                 | Self::OlderRun
                 | Self::Prepared(_)
                 | Self::QuestionReplaced
+                | Self::Verdict(_)
                 | Self::RunReplaced
                 | Self::RunStarted
                 | Self::ProgressLoaded

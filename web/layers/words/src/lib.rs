@@ -23,6 +23,7 @@ mod lesson_list;
 pub mod lessons;
 mod log;
 pub mod menu;
+mod milestones;
 mod narrated;
 mod notice;
 pub mod outcome;

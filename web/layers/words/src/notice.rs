@@ -26,6 +26,7 @@ pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
         }
         Notice::Restored(saved_at) => texts::notice::restored(when(*saved_at)),
         Notice::Prepared(done) => questions::preparation(*done),
+        Notice::Verdict(text) => text.clone().into(),
         Notice::QuestionReplaced => texts::questions::replaced().into(),
         Notice::RunReplaced => texts::notice::run_replaced().into(),
         Notice::RunStarted => texts::notice::run_started().into(),

@@ -2,12 +2,12 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Subject, Tally};
-use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome};
+use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome, RedisFate};
 use glassraft_world::SystemKind;
 
 use crate::narrated::sentence;
 use crate::tampering::{kind_of, tampered};
-use crate::texts::{Phrase, Piece, Voice, duration, list, outcomes, phrase};
+use crate::texts::{Phrase, Piece, Voice, duration, list, outcomes, phrase, redis, zookeeper};
 use crate::{keyed, shared, stops};
 
 /// More writes than this are counted instead of named.
@@ -36,7 +36,12 @@ pub fn in_full(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phras
         .into_iter()
         .map(|each| finding(system, each, names_keys));
     parts
-        .chain(outcome.findings.iter().filter_map(detail))
+        .chain(
+            outcome
+                .findings
+                .iter()
+                .filter_map(|each| detail(system, each)),
+        )
         .reduce(Phrase::then)
         .unwrap_or_default()
 }
@@ -53,7 +58,9 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
             ..
         } if has_survivors => 6,
         F::Writes { fate, .. } if fate.is_lost() => 0,
+        F::Acknowledged(_, RedisFate::Lost) => 0,
         F::TooFew(_)
+        | F::NoPrimary
         | F::Divided
         | F::Unstable { .. }
         | F::Unsettled(_)
@@ -62,11 +69,12 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::Members(..)
         | F::Unhealthy => 1,
         F::Writes { .. }
+        | F::Acknowledged(_, RedisFate::Undecided(_) | RedisFate::Copied(_))
         | F::Read { .. }
         | F::Unanswered(..)
         | F::Refused(..)
         | F::Response(..) => 2,
-        F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) => 3,
+        F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) | F::StillPrimary(..) => 3,
         F::Majority(_)
         | F::Unreached(..)
         | F::CaughtUp(..)
@@ -75,8 +83,13 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::Held(_)
         | F::Resent(..)
         | F::Dropped => 4,
-        F::Unaware(_) | F::Survived(_) | F::Minority(_) | F::NothingDiscarded => 5,
-        F::Elections(_) => 6,
+        F::Unaware(_)
+        | F::Survived(_)
+        | F::Acknowledged(_, RedisFate::Survived(_))
+        | F::NotServing(_)
+        | F::Minority(_)
+        | F::NothingDiscarded => 5,
+        F::Elections(_) | F::ClientWaits => 6,
     });
     findings
 }
@@ -94,9 +107,13 @@ fn sentences(text: &Phrase) -> usize {
 }
 
 /// What only the panel adds to a finding.
-pub fn detail(found: &Finding) -> Option<Phrase> {
+pub fn detail(system: SystemKind, found: &Finding) -> Option<Phrase> {
     match found {
+        Finding::TookOver { gap_us, .. } if system == SystemKind::Redis => {
+            (*gap_us > 0).then(|| redis::gap(duration(*gap_us)))
+        }
         Finding::TookOver { gap_us, .. } => Some(outcomes::gap(duration(*gap_us))),
+        Finding::Acknowledged(_, RedisFate::Lost) => Some(redis::why_lost().into()),
         Finding::Unstable { causes, .. } => causes.get(1).map(cause),
         _ => None,
     }
@@ -112,6 +129,10 @@ fn cause(of: &Cause) -> Phrase {
 }
 
 /// One or two sentences of an outcome.
+#[expect(
+    clippy::too_many_lines,
+    reason = "it is a table with a row for each finding"
+)]
 pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
     let named = |subject: &Subject| {
         keyed::writes(
@@ -120,6 +141,19 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
         )
     };
     match found {
+        Finding::TookOver { leader, .. } if system == SystemKind::Redis => {
+            redis::is_primary(*leader)
+        }
+        Finding::Unaware(node) if system == SystemKind::Redis => redis::rival(*node),
+        Finding::StillPrimary(node, Tally { count: 0, .. }) => redis::alone(*node),
+        Finding::StillPrimary(node, Tally { count, of }) => {
+            phrase!(redis::StillPrimary, node, count, of)
+        }
+        Finding::NoPrimary => redis::no_primary().into(),
+        Finding::Acknowledged(subjects, fate) => {
+            fate_in_redis(each_of(subjects.iter().map(named).collect()), fate)
+        }
+        Finding::NotServing(nodes) => zookeeper::not_serving(names(nodes)),
         Finding::TookOver { leader, .. } => outcomes::leads_now(*leader),
         Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, node, leader),
         &Finding::TooFewDisks(leader, Tally { count, of }) => {
@@ -179,7 +213,12 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
             subjects,
             fate,
             is_untold,
-        } => writes(Vec::from_iter(subjects.iter().map(named)), fate, *is_untold),
+        } => writes(
+            system,
+            Vec::from_iter(subjects.iter().map(named)),
+            fate,
+            *is_untold,
+        ),
         Finding::NothingDiscarded => outcomes::nothing_discarded().into(),
         Finding::Read {
             result, is_current, ..
@@ -200,6 +239,7 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
         Finding::Refused(write, _) => {
             stops::refused(Voice::Technical, write, named(&write.subject))
         }
+        Finding::ClientWaits => outcomes::client_waits().into(),
         Finding::Unhealthy => outcomes::unhealthy().into(),
         Finding::Response(told, _) => sentence(Voice::Technical, system, told),
         Finding::Tampered(message) => tampered(message),
@@ -226,17 +266,21 @@ fn names(nodes: &[NodeId]) -> Phrase {
     list(nodes.iter().copied())
 }
 
-fn writes(all: Vec<Phrase>, fate: &Fate, is_untold: bool) -> Phrase {
-    let entry = match all.len() {
+/// One or more writes as the singular subject of a sentence.
+fn each_of(all: Vec<Phrase>) -> Phrase {
+    match all.len() {
         1 => list(all),
-        2..=MAX_NAMED if *fate == Fate::Committed && !is_untold => {
-            return outcomes::all_committed(list(all));
-        }
         2..=MAX_NAMED => outcomes::each_of(list(all)),
         many => outcomes::each_of_many(many),
-    };
+    }
+}
+
+fn writes(system: SystemKind, all: Vec<Phrase>, fate: &Fate, is_untold: bool) -> Phrase {
+    if (2..=MAX_NAMED).contains(&all.len()) && *fate == Fate::Committed && !is_untold {
+        return outcomes::all_committed(list(all));
+    }
     followed(
-        fate_of(entry, fate),
+        fate_of(system, each_of(all), fate),
         is_untold && (fate.is_committed() || fate.is_lost()),
         if fate.is_lost() {
             outcomes::no_promise()
@@ -246,8 +290,22 @@ fn writes(all: Vec<Phrase>, fate: &Fate, is_untold: bool) -> Phrase {
     )
 }
 
-fn fate_of(entry: Phrase, fate: &Fate) -> Phrase {
+fn fate_in_redis(entry: Phrase, fate: &RedisFate) -> Phrase {
     match fate {
+        RedisFate::Copied(Tally { count, of }) => phrase!(redis::Copied, entry, count, of),
+        RedisFate::Survived(node) => phrase!(redis::Survived, entry, node),
+        RedisFate::Undecided(nodes) if nodes.is_empty() => redis::in_transit(entry),
+        RedisFate::Undecided(nodes) => phrase!(redis::Endangered, entry, nodes = names(nodes)),
+        RedisFate::Lost => redis::lost(entry),
+    }
+}
+
+fn fate_of(system: SystemKind, entry: Phrase, fate: &Fate) -> Phrase {
+    match fate {
+        Fate::Inherited(leader) if system == SystemKind::ZooKeeper => {
+            phrase!(zookeeper::Inherited, entry, leader)
+        }
+        Fate::Overruled if system == SystemKind::ZooKeeper => zookeeper::overruled(entry),
         Fate::Committed => outcomes::committed(entry),
         Fate::Inherited(leader) => phrase!(outcomes::Inherited, entry, leader),
         Fate::Repeated => outcomes::repeated(entry),

@@ -1,13 +1,21 @@
 //! The captions and titles of phases.
 
 use glassraft_explanation::narration::{Subject, Tally};
-use glassraft_explanation::story::{Ballots, Content, Stage};
+use glassraft_explanation::story::{Ballots, Content, Silence, Stage};
+use glassraft_world::SystemKind;
 
-use crate::texts::{Phrase, Voice, list, phases, phrase, stages, stops};
-use crate::{keyed, shared};
+use crate::texts::{
+    Phrase, Voice, duration, list, phases, phrase, redis, stages, stops, zookeeper,
+};
+use crate::{keyed, milestones, shared};
 
 /// The caption of a phase that has words of its own. `names_keys` is whether a value needs its key beside it.
-pub fn caption(voice: Voice, content: &Content, names_keys: bool) -> Option<Phrase> {
+pub fn caption(
+    voice: Voice,
+    system: SystemKind,
+    content: &Content,
+    names_keys: bool,
+) -> Option<Phrase> {
     let named = |subject: &Subject| {
         keyed::writes(
             shared::entry(voice, subject),
@@ -19,9 +27,11 @@ pub fn caption(voice: Voice, content: &Content, names_keys: bool) -> Option<Phra
         Content::Request { leader, subject } => {
             phrase!(phases::Request, voice, leader, entry = named(subject))
         }
-        Content::Copies { leader, subject } => {
-            phrase!(phases::Copies, voice, leader, entry = named(subject))
-        }
+        Content::Copies { leader, subject } => match system {
+            SystemKind::Redis => phrase!(redis::Copies, leader, entry = named(subject)),
+            SystemKind::ZooKeeper => phrase!(zookeeper::Proposes, leader, entry = named(subject)),
+            _ => phrase!(phases::Copies, voice, leader, entry = named(subject)),
+        },
         Content::Acknowledgements { leader, quorum } => {
             let stored = Phrase::from(phases::acknowledge(voice));
             match *quorum {
@@ -32,12 +42,16 @@ pub fn caption(voice: Voice, content: &Content, names_keys: bool) -> Option<Phra
             }
         }
         Content::Success(subject) => phases::success(voice, named(subject)),
+        Content::Catalogs(subject) if system == SystemKind::Redis => {
+            redis::catalogs(named(subject))
+        }
         Content::Catalogs(subject) => phases::catalogs(voice, named(subject)),
         Content::Timers {
-            had_leader,
-            is_random,
-        } => {
-            let cause = if *had_leader {
+            silence: Silence::CutOff,
+            ..
+        } => phases::cut_off(voice).into(),
+        Content::Timers { silence, is_random } => {
+            let cause = if *silence == Silence::Stopped {
                 phases::no_heartbeats(voice)
             } else {
                 phases::no_leader(voice)
@@ -48,6 +62,11 @@ pub fn caption(voice: Voice, content: &Content, names_keys: bool) -> Option<Phra
                 phases::wait(voice)
             })
         }
+        Content::Patience(wait_us) if system == SystemKind::Redis => {
+            redis::patience(duration(*wait_us))
+        }
+        Content::Patience(wait_us) => zookeeper::patience(duration(*wait_us)),
+        Content::Milestone(node, reached) => milestones::sentence(*node, *reached),
         Content::Rival { node, term } => phrase!(phases::Rival, voice, node, term),
         Content::Votes(ballots) => votes(voice, ballots),
     })
@@ -99,6 +118,7 @@ pub fn title(stage: Stage) -> &'static str {
         Stage::Members => stages::members(),
         Stage::Crash => stages::crash(),
         Stage::Timers => stages::timers(),
+        Stage::Detection => stages::detection(),
         Stage::Candidate => stages::candidate(),
         Stage::Votes => stages::votes(),
         Stage::Winner => stages::winner(),

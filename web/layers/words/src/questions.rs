@@ -10,6 +10,7 @@ pub fn label(question: WhatIf, system: SystemKind) -> &'static str {
     match question {
         WhatIf::SlowLeader if system == SystemKind::Redis => questions::slow_primary(),
         WhatIf::CrashAfterOk if system == SystemKind::Redis => questions::primary_after_ok(),
+        WhatIf::CrashMidWrite if system == SystemKind::Redis => questions::primary_mid_write(),
         WhatIf::Restart => questions::restart(),
         WhatIf::Resume => questions::resume(),
         WhatIf::Heal => questions::heal(),
@@ -42,6 +43,7 @@ pub fn label(question: WhatIf, system: SystemKind) -> &'static str {
 pub(super) fn preparation(done: Preparation) -> Phrase {
     match done {
         Preparation::Waited(span_us) => questions::waited(duration(span_us)),
+        Preparation::LinksLost => questions::links_lost().into(),
         Preparation::Restarted => questions::restarted().into(),
         Preparation::RemovedFirst => questions::removed_first().into(),
     }

@@ -2,7 +2,9 @@
 
 use glassraft_base::etcd_api::lock_name;
 use glassraft_base::kubernetes::name_of;
-use glassraft_base::markers::{CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE};
+use glassraft_base::markers::{
+    CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE, REGISTER, SERVER_HEALTH,
+};
 use glassraft_explanation::narration::Subject;
 
 use crate::kubernetes;
@@ -100,6 +102,9 @@ fn without_value(voice: Voice, command: &str) -> Phrase {
         Some("members") => whole_paper::new_entry().into(),
         Some(CREATE_SESSION) => entries::new_session(voice).into(),
         Some(CLOSE_SESSION) => entries::end_of_session(voice).into(),
+        Some(REGISTER) if command.contains(SERVER_HEALTH) => {
+            entries::health(voice, command.split(' ').nth(1).unwrap_or_default())
+        }
         Some(REFUSED_WRITE) => entries::refusal(voice).into(),
         _ => Piece::Code(beginning(command.as_bytes(), MAX_ENTRY_CHARS)).into(),
     }

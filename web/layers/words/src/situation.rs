@@ -53,6 +53,10 @@ pub fn after(
         } if system == SystemKind::Etcd && !has_pre_vote => {
             return Some(elections::pre_vote_prevents(voice));
         }
+        // Any leader is a successor, of which the others have yet to hear.
+        Sentence::Crashed { led: true, .. } if matches!(situation, Situation::Unheard { .. }) => {
+            return None;
+        }
         Sentence::Crashed { node, .. } | Sentence::Halted { node, .. } => Some(*node),
         Sentence::Acted { action } => match &**action {
             Action::Pause { node } => Some(*node),

@@ -7,11 +7,14 @@ use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{
     Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
 };
-use glassraft_world::Setup;
+use glassraft_world::{Outcome, ProgramEvent, Setup, SystemKind};
 
 use crate::narrated::sentence;
-use crate::texts::{Phrase, Piece, Voice, clients, list, phrase, stops, whole_paper};
-use crate::{actions, keyed, raft, shared, tampering};
+use crate::texts::{
+    Phrase, Piece, Voice, clients, consul, list, phrase, redis, stops, systems, whole_paper,
+    zookeeper,
+};
+use crate::{actions, keyed, milestones, raft, shared, tampering};
 
 /// All that has happened at a stop.
 pub fn caption(voice: Voice, setup: &Setup, stop: &Stop) -> Phrase {
@@ -40,6 +43,15 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         _ => raft::entries(indexes),
     };
     match highlight {
+        Highlight::Narrated(
+            Sentence::Program {
+                node: at,
+                event: ProgramEvent::Printed(output),
+            },
+            _,
+        ) if setup.system_kind().is_alternative() && output.outcome == Some(Outcome::Unknown) => {
+            systems::client_cannot_tell(*at)
+        }
         Highlight::Narrated(said, _) => {
             let told = sentence(voice, setup.system_kind(), said);
             if stop.names_keys {
@@ -48,6 +60,23 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 told
             }
         }
+        Highlight::Milestone(at, reached) => milestones::sentence(*at, *reached),
+        Highlight::Asked(subject) => {
+            let asked = Sentence::Requested {
+                node,
+                subject: subject.clone(),
+                down: stop.is.role().is_none(),
+            };
+            keyed::writes(
+                sentence(voice, setup.system_kind(), &asked),
+                stop.names_keys.then(|| subject.clone()).as_slice(),
+            )
+        }
+        Highlight::Executed(write) if write.value().is_some() => {
+            phrase!(redis::Written, node, entry = named(write))
+        }
+        Highlight::Executed(write) => phrase!(redis::Executed, node, entry = named(write)),
+        Highlight::Serves(leader) => phrase!(zookeeper::Serves, node, leader),
         Highlight::Decision => stop
             .step
             .as_ref()
@@ -135,6 +164,9 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         &Highlight::CannotWin(Tally { count, of }) => phrase!(stops::CannotWin, voice, count, of),
         Highlight::Ignored { candidate, leader } if *leader == node => {
             phrase!(stops::LeaderIgnores, voice, node, candidate, term)
+        }
+        Highlight::Ignored { candidate, leader } if setup.system_kind() == SystemKind::Consul => {
+            phrase!(consul::Loyal, node, candidate, leader)
         }
         Highlight::Ignored { candidate, leader } => {
             phrase!(stops::Ignores, voice, node, leader, candidate, term)

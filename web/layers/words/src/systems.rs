@@ -121,7 +121,9 @@ pub(super) fn sentence(system: SystemKind, sentence: &Sentence) -> Option<Phrase
             (SystemKind::Redis, _) => phrase!(systems::Promoted, node = *node, term = *term),
             _ => phrase!(systems::Elected, node = *node, term = *term, system),
         },
-        Sentence::SteppedDown { node, .. } => phrase!(systems::SteppedDown, node = *node, system),
+        Sentence::SteppedDown { node, .. } if system != SystemKind::Consul => {
+            phrase!(systems::SteppedDown, node = *node, system)
+        }
         Sentence::Crashed {
             node, led: true, ..
         } => phrase!(systems::LeaderCrashed, node = *node, system),

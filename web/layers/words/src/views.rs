@@ -1,14 +1,17 @@
 //! The labels of the three views.
 
+use glassraft_base::markers::REGISTER;
 use glassraft_base::{NodeId, Role};
-use glassraft_explanation::narration::Tally;
+use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_run::{ChainEnd, StreamUse, systems};
 use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::fields::Fields;
 use crate::model::{DisplayState, MessageFlag};
 use crate::text::{beginning, ending, readable};
-use crate::texts::{self, Phrase, Voice, flights, list, messages, nodes, phrase, views};
+use crate::texts::{
+    self, Phrase, Voice, consul, flights, list, messages, nodes, phrase, views, zookeeper,
+};
 use crate::{ClientStatus, EntryCopies, NodeFacts};
 
 /// The longest name of a lock or key at a client.
@@ -34,6 +37,23 @@ pub fn indexes(row: &std::ops::RangeInclusive<u64>) -> String {
 /// The term on an entry. The letter keeps it from being taken for an index.
 pub fn short_term(term: u64) -> String {
     format!("t{term}")
+}
+
+/// That mark in the terms of a system. ZooKeeper has epochs, and the servers of Redis have neither.
+pub fn short_term_in(system: SystemKind, term: u64) -> Option<String> {
+    match system {
+        SystemKind::Redis => None,
+        SystemKind::ZooKeeper => Some(format!("e{term}")),
+        _ => Some(short_term(term)),
+    }
+}
+
+/// The label of an entry that ZooKeeper or Consul logs for itself.
+pub fn housekeeping(subject: &Subject) -> &'static str {
+    match subject {
+        Subject::Command(command) if command.starts_with(REGISTER) => consul::health(),
+        _ => zookeeper::session(),
+    }
 }
 
 /// In place of a value: whether the key was deleted.

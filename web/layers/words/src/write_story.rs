@@ -7,6 +7,7 @@ use glassraft_explanation::story::{Ahead, Line, StoryEvent, Topic};
 use glassraft_world::SystemKind;
 
 use crate::kubernetes::condition;
+use crate::milestones;
 use crate::raft::entries;
 use crate::shared::{key, named, value};
 use crate::texts::{self, Phrase, Piece, list, phrase, write_story as story};
@@ -54,7 +55,7 @@ pub fn line(system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
         StoryEvent::AppliedAndResponded => story::applied_and_responded(nodes),
         StoryEvent::Learned => phrase!(story::Learned, nodes, count),
         StoryEvent::Refused => phrase!(story::Refused, nodes, count),
-        StoryEvent::Executed => phrase!(story::Executed, nodes, count),
+        StoryEvent::ExecutedFirst | StoryEvent::Executed => phrase!(story::Executed, nodes, count),
         StoryEvent::Responded => kubectl
             .and_then(printed)
             .map_or_else(|| story::responded().into(), prints),
@@ -75,9 +76,7 @@ pub fn line(system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
         StoryEvent::Polled => phrase!(story::Polled, nodes, count),
         StoryEvent::Stood(Some(term)) => phrase!(story::StoodFor, nodes, term),
         StoryEvent::Stood(None) => phrase!(story::Stood, nodes, count),
-        StoryEvent::Voted(_) if system == SystemKind::Redis => {
-            phrase!(story::Sentinels, nodes, count)
-        }
+        StoryEvent::Reached(reached) => milestones::sentence(line.nodes[0], reached),
         StoryEvent::Voted(candidate) => phrase!(story::Voted, nodes, count, candidate),
         StoryEvent::Denied(candidate) => phrase!(story::Denied, nodes, count, candidate),
         StoryEvent::Counted(candidate) => phrase!(story::Counted, nodes, count, candidate),
@@ -102,6 +101,7 @@ pub fn line(system: SystemKind, topic: &Topic, line: &Line) -> Phrase {
             phrase!(story::Received, nodes, entries = entries(indexes))
         }
         StoryEvent::AppliedUpTo(index) => phrase!(story::AppliedUpTo, nodes, index),
+        StoryEvent::CaughtUp if system == SystemKind::Redis => texts::redis::caught_up(nodes),
         StoryEvent::CaughtUp => story::caught_up(nodes),
         StoryEvent::Configured(Some(of)) => {
             phrase!(story::Configured, nodes, needed = of / 2 + 1, of)

@@ -32,6 +32,19 @@ impl Session {
         }
     }
 
+    /// The question whose acts all lie behind, unless the user has acted since.
+    pub(super) fn answered_question(&self) -> Option<WhatIf> {
+        let (script, run) = (self.undo.script.as_ref()?, self.run());
+        let acted = run.action(run.action_count().checked_sub(1)?)?.1.events.end;
+        let is_last = script.branch == self.branch()
+            && (script.events.start..=script.events.end.min(self.playback.frame().events))
+                .contains(&acted);
+        match script.arrangement {
+            Arrangement::Question(asked) if is_last => Some(asked),
+            _ => None,
+        }
+    }
+
     /// Records all actions from the shown moment on, and shows the first interesting one. If that fails, nothing changes.
     pub(super) fn arrange(&mut self, wanted: Arrangement) -> Result<(), CommandError> {
         self.finish_step();

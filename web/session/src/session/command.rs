@@ -6,7 +6,7 @@ use glassraft_assignments::Work;
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::EntryId;
 use glassraft_experiments::Experiment;
-use glassraft_lessons::questions::Arrangement;
+use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::{BranchId, Recording, StepKind};
 use glassraft_share::backup::Backup;
@@ -75,6 +75,8 @@ pub enum SessionCommand {
     StartFreshWith(u8),
     /// The same with this system.
     StartFreshOn(SystemKind),
+    /// Start a new cluster of this system, and ask it a question.
+    AskOf(SystemKind, WhatIf),
     /// Open the run of the page's address.
     OpenAddress,
     /// Open the lesson, task or screen with this fragment, which the search has found.
@@ -99,6 +101,8 @@ pub enum SessionCommand {
     LeaveLesson,
     /// Show a moment of a recorded run, and go on from there.
     GoOnFrom(Rc<Recording>, Position),
+    /// Open one run of a comparison, and play it from this moment with its verdict beside it.
+    PlayFrom(Rc<Recording>, Position, String),
 
     /// A command about the path, a quiz or a task.
     Learn(LearnCommand),

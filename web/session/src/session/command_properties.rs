@@ -33,6 +33,10 @@ const ON_RUN: Properties = Properties {
 
 impl Properties {
     /// The match names every command, so that a new one cannot get its properties by accident.
+    #[expect(
+        clippy::too_many_lines,
+        reason = "it is a table with a row for each command"
+    )]
     pub(super) fn of(command: &SessionCommand) -> Self {
         use SessionCommand as C;
 
@@ -102,6 +106,7 @@ impl Properties {
             | C::StartFresh
             | C::StartFreshWith(_)
             | C::StartFreshOn(_)
+            | C::AskOf(..)
             | C::OpenFound(_)
             | C::OpenFile(_)
             | C::OpenBackup(_)
@@ -110,6 +115,7 @@ impl Properties {
             | C::Guess(_)
             | C::LeaveLesson
             | C::GoOnFrom(..)
+            | C::PlayFrom(..)
             | C::Learn(_)
             | C::Assignment(_)
             | C::Exam(_)

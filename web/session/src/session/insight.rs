@@ -5,10 +5,10 @@ use std::rc::Rc;
 use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::roles::Transition;
-use glassraft_explanation::stop::{Acknowledgement, Stop};
+use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_explanation::survival::NoReturn;
-use glassraft_run::Run;
+use glassraft_run::{Run, StepKind};
 use glassraft_world::EventId;
 
 use super::playback::Playback;
@@ -60,7 +60,7 @@ impl Insight {
         };
         let present = playback
             .present_event()
-            .filter(|_| !is_lesson && run.setup().system_kind().has_raft_log());
+            .filter(|_| !is_lesson && has_own_stops(run, StepKind::Change.into()));
         let stop = present
             .and_then(around)
             .filter(|stop| stop.is_step && stop.events.end == events);

@@ -34,7 +34,9 @@ pub(super) fn narrate(
     for (id, event) in events.take_while(|(id, _)| id.0 < end) {
         let before = frame.clone();
         frame.apply(event);
-        if let Some(sentence) = narrator.narrate(event, &before, &frame) {
+        if let Some(sentence) = narrator.narrate(event, &before, &frame)
+            && sentence.is_caption(run.trace().system_kind())
+        {
             on_sentence(id, sentence);
         }
     }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::outcome::{Outcome, Outcomes};
+use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Outcomes};
 use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
 use glassraft_explanation::story::Stage;
 use glassraft_run::{Run, StepBy};
@@ -196,7 +196,15 @@ impl Session {
             return recorded.unwrap_or(Next::Nothing);
         }
         self.playback.drop_copy();
-        let (limit, run) = (self.end() + MAX_WAIT_US, self.branches.run_mut());
+        let (limit, run) = (
+            self.end()
+                + if self.setup().system_kind().is_alternative() {
+                    LONGEST_EPISODE_US + MAX_WAIT_US
+                } else {
+                    MAX_WAIT_US
+                },
+            self.branches.run_mut(),
+        );
         let found = self
             .console
             .advance_until_found(run, limit, |later| find(&mut self.caches, later));

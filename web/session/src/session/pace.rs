@@ -33,6 +33,8 @@ const ROUND_TRIP: f64 = 2.5;
 /// earlier.
 const WAITS_FOR_LEADER: f64 = 0.35;
 
+/// By how many times its initial value the pace between two phases grows, in the time that one message takes.
+const ACCELERATION: f64 = 6.0;
 /// Moments with less time between them belong together, in µs.
 const GAP_US: Micros = 120_000;
 
@@ -54,6 +56,13 @@ pub(super) fn after_observation(setup: &Setup, since_us: Micros, flight_ms: f64)
     } else {
         LISTENING * LONGEST_WAIT_MS / flight_ms
     }
+}
+
+/// The virtual time per real time in a story of Redis, ZooKeeper or Consul whose last phase began this long ago. Their waits last
+/// from a fifth of a second to six minutes and are full of messages, so time passes ever faster until there is something to tell.
+pub(super) fn towards_next_phase(setup: &Setup, since_us: Micros, flight_ms: f64) -> f64 {
+    let flights = since_us as f64 / flight_us(setup);
+    while_flying(setup, flight_ms) * (ACCELERATION * (flights - 1.0)).max(1.0)
 }
 
 /// Whether a message is not worth slowing down for, because it will not arrive or belongs to an election that cannot be won.
@@ -97,7 +106,7 @@ pub(super) fn of_frame(
         return WRITING * faster;
     }
     let timeout = |node: &Rc<NodeFrame>| {
-        let timer = node.election_timer?;
+        let timer = frame.timer(node)?;
         (timer.progress(now) > WAITS_FOR_LEADER).then(|| timer.duration())
     };
     if let Some(duration_us) = running().filter_map(timeout).min() {

@@ -4,6 +4,7 @@
 //! depend on how many frames the computer draws.
 
 use glassraft_base::Micros;
+use glassraft_explanation::outcome::is_at_rest;
 use glassraft_explanation::story::{Phase, Rank, Stage};
 use glassraft_world::EventId;
 
@@ -11,6 +12,9 @@ use crate::model::{CommandError, Speed};
 
 use super::pace::{self, whole_us};
 use super::state::Session;
+
+/// How much faster Redis, ZooKeeper and Consul play once a caption has been read, because their stories have many more messages.
+const HURRY: f64 = 8.0;
 
 impl Session {
     /// Plays for this much real time, at a speed at which a message flies for `flight_ms`.
@@ -82,6 +86,31 @@ impl Session {
         })
     }
 
+    /// The pace of Redis, ZooKeeper and Consul while a story is under way.
+    pub(super) fn pace_of_alternative(&mut self, flight_ms: f64) -> Option<f64> {
+        self.setup().system_kind().is_alternative().then_some(())?;
+        let (shown, frame) = (self.playback.shown(), self.playback.frame());
+        let is_busy = frame.workload.clients > 0;
+        let is_starting =
+            self.run().action_count() == 0 && !is_at_rest(self.setup().system_kind(), frame);
+        (is_starting || self.awaits_outcome()).then_some(())?;
+        let phases = self
+            .caches
+            .read_stories(self.branches.active(), self.branches.run(), shown.events)
+            .phases();
+        let last = phases
+            .until(shown.events, shown.at)
+            .find(|phase| !matches!(phase.stage, Stage::Rest) && phase.rank > Rank::Traffic)?
+            .at;
+        let pace = pace::towards_next_phase(self.setup(), shown.at - last, flight_ms);
+        let is_read = self.playback.picture().told.unread_ms <= 0.0;
+        Some(match (is_busy, is_read) {
+            (true, _) => pace.max(1.0),
+            (_, true) => pace * HURRY,
+            _ => pace,
+        })
+    }
+
     fn next_event_at(&self) -> Option<Micros> {
         let recorded = self
             .run()
@@ -109,7 +138,7 @@ impl Session {
         let timeouts = frame
             .nodes
             .iter()
-            .filter_map(|node| Some(node.election_timer?.expires_at));
+            .filter_map(|node| Some(frame.timer(node)?.expires_at));
         let news = frame
             .in_flight
             .iter()
@@ -123,6 +152,11 @@ impl Session {
             return usual;
         };
         let stretched = (end - now) as f64 / (told.unread_ms * 1_000.0);
+        if self.setup().system_kind().is_alternative()
+            && phase.is_some_and(|own| own.stage == Stage::Timers)
+        {
+            return stretched;
+        }
         // On the way to an election, nothing moves but the timers, so they need no more time than the caption.
         let only_waits = phase.is_some_and(|own| {
             own.stage == Stage::Timers

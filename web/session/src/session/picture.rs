@@ -82,7 +82,9 @@ impl Picture {
             }
             replies.push_back(reply);
         }
-        if let Some(sentence) = self.narrator.narrate(event, &before, &self.frame) {
+        if let Some(sentence) = self.narrator.narrate(event, &before, &self.frame)
+            && sentence.is_caption(trace.system_kind())
+        {
             let next = Caption {
                 sentence,
                 at: event.at,

@@ -92,6 +92,7 @@ impl Session {
             || self.coursework.task_waits(now);
         self.witness_pace(flight_ms)
             .or_else(|| self.lesson_pace(flight_ms))
+            .or_else(|| self.pace_of_alternative(flight_ms))
             .unwrap_or_else(|| {
                 pace::of_frame(
                     self.playback.frame(),

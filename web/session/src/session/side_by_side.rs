@@ -38,7 +38,11 @@ pub struct LaneStep {
     pub has_key: bool,
     /// What clients did.
     pub entries: Vec<Rc<ConsoleEntry>>,
+    /// The moments of its first action and of its pause.
+    pub begun: Position,
     pub shown: Position,
+    /// The number of actions up to its pause.
+    actions: usize,
     /// How long the step took.
     pub duration: Micros,
 }
@@ -78,8 +82,15 @@ impl LaneStep {
 }
 
 impl Lane {
+    /// The run without the actions of later steps.
+    pub fn recording_through(&self, step: usize) -> Recording {
+        let mut recording = (*self.recording).clone();
+        recording.actions.truncate(self.steps[step].actions);
+        recording
+    }
+
     fn new(system: SystemKind, run: &Run, scene: &PlayedScene) -> Self {
-        let mut before = 0;
+        let (mut before, mut events_before) = (0, scene.start.events);
         // The first leader stays at the same place.
         let first = scene
             .steps
@@ -89,7 +100,22 @@ impl Lane {
             let PlayedPart { end, key, .. } = &step.part;
             let entries = step.part.entries.iter();
             let duration = end.at - before;
-            before = end.at;
+            let actions = (0..run.action_count()).filter_map(|index| run.action(index));
+            let taken = actions
+                .clone()
+                .take_while(|(_, receipt)| receipt.events.end <= end.events)
+                .count();
+            let begun = actions
+                .map(|(action, receipt)| Position {
+                    events: receipt.events.end,
+                    at: action.at,
+                })
+                .find(|acted| acted.events > events_before);
+            (before, events_before) = (end.at, end.events);
+            let shown = Position {
+                events: end.events,
+                at: end.at,
+            };
             LaneStep {
                 heading: step.heading.clone(),
                 texts: step.part.text.clone(),
@@ -99,10 +125,11 @@ impl Lane {
                     .filter(|entry| is_client_line(system, &entry.line))
                     .cloned()
                     .collect(),
-                shown: Position {
-                    events: end.events,
-                    at: end.at,
-                },
+                begun: begun
+                    .filter(|acted| acted.events <= end.events)
+                    .unwrap_or(shown),
+                shown,
+                actions: taken,
                 duration,
             }
         });

@@ -216,6 +216,7 @@ impl Session {
             actions: self.recording().actions.len(),
             prepared: self.origin.prepared(),
             questions: self.questions(),
+            answered_question: self.answered_question(),
             running_question: self.running_question(),
             futures: self.futures_offered(&insight),
             forecast: self.forecast(),

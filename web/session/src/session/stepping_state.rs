@@ -2,7 +2,7 @@
 
 use glassraft_base::Micros;
 use glassraft_console::Console;
-use glassraft_explanation::stop::{horizon, next_stop, previous_stop};
+use glassraft_explanation::stop::{has_own_stops, horizon, next_stop, previous_stop};
 use glassraft_lessons::advance::run_to_stop;
 use glassraft_run::{Branches, Replay, Search, StepBy, StepKind};
 use glassraft_world::{Event, EventId};
@@ -108,10 +108,10 @@ impl SteppingState {
         by: StepBy,
     ) -> Effect {
         let next = next_stop(copy.run(), by, parts.playback.frame().events);
-        // Without a Raft log, the next stop depends on all effects of this one's trigger, which may take the world several steps.
+        // In a student's program, the next stop depends on all effects of this one's trigger, which may take the world several steps.
         let trace = copy.run().trace();
         let needed = next.ok().flatten().and_then(|id| {
-            if trace.system_kind().has_raft_log() {
+            if has_own_stops(copy.run(), by) {
                 return Some(id.0 + 1);
             }
             (id.0..=trace.len()).find(|later| trace.trigger(EventId(*later)) != trace.trigger(id))

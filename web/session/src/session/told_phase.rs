@@ -71,7 +71,7 @@ impl ToldPhase {
                     .fold(words::stops::caption(voice, setup, stop), Phrase::then),
             )
         };
-        words::phases::caption(voice, &self.phase.content, names_keys)
+        words::phases::caption(voice, setup.system_kind(), &self.phase.content, names_keys)
             .or_else(of_sentence)
             .or_else(of_stop)
             .unwrap_or_default()

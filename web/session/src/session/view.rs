@@ -141,6 +141,8 @@ pub struct ThrottledView {
     pub questions: Vec<WhatIf>,
     /// The question whose later acts lie ahead.
     pub running_question: Option<WhatIf>,
+    /// The question whose acts all lie behind, unless the user has acted since.
+    pub answered_question: Option<WhatIf>,
     /// What is offered about the futures of the shown moment, and their count once the user has asked.
     pub futures: Vec<FuturesCommand>,
     pub forecast: Option<Rc<Forecast>>,
@@ -306,10 +308,7 @@ impl View {
 
     /// Whether stories end with an outcome in this system.
     pub fn has_outcomes(&self) -> bool {
-        matches!(
-            self.setup.system_kind(),
-            SystemKind::Etcd | SystemKind::Raft
-        )
+        self.setup.system_kind() != SystemKind::Maelstrom
     }
 
     /// Whether there is an outcome to skip to.

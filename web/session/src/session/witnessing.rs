@@ -70,6 +70,7 @@ impl Session {
             caption: None,
 
             insight: Rc::default(),
+            answered_question: None,
             running_question: None,
             futures: Vec::new(),
             forecast: None,

@@ -5,6 +5,7 @@ mod requests;
 use glassraft_base::NodeId;
 use glassraft_console::presets::PartitionPreset;
 use glassraft_run::{Frame, NodeState};
+use glassraft_world::SystemKind;
 use yew::{Callback, MouseEvent};
 
 use crate::session::{SessionCommand, Store, View};
@@ -74,7 +75,12 @@ pub(crate) fn cut_or_heal(view: &View) -> Option<SessionCommand> {
 
 /// Shows what a follower knows, or everything again.
 pub(crate) fn see_as_follower(view: &View) -> Option<SessionCommand> {
-    let nodes = view.frame.nodes.iter().filter(|_| view.has_outcomes());
+    let nodes = view.frame.nodes.iter().filter(|_| {
+        matches!(
+            view.setup.system_kind(),
+            SystemKind::Etcd | SystemKind::Raft
+        )
+    });
     let follower =
         nodes.max_by_key(|node| (node.role().is_some(), node.leader != Some(node.node)))?;
     Some(SessionCommand::SeeAs(

@@ -18,7 +18,7 @@ use crate::ui::client::Answers;
 use crate::ui::futures::FuturesCount;
 use crate::ui::learn::StartHere;
 use crate::ui::menu::message_card;
-use crate::ui::questions::{AllQuestions, FirstQuestions};
+use crate::ui::questions::{AllQuestions, AskElsewhere, FirstQuestions};
 use crate::ui::rules::{Explained, InForce, deciding_rule, plain_rule};
 use crate::ui::widgets::PtrEq;
 use crate::words;
@@ -63,6 +63,7 @@ pub(crate) fn Explain() -> Html {
                     <Parts />
                     <div class="rules"><InForce /></div>
                     <Answers />
+                    <AskElsewhere />
                     <AllQuestions />
                 }
                 <div class="onwards">

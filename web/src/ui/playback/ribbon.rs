@@ -33,7 +33,7 @@ impl Naming {
     fn name(self, (term, phase): (u64, Phase), has_leader: bool, width: f64) -> Option<String> {
         let (long, short) = (
             words::views::term(self.voice, self.system, term),
-            words::views::short_term(term),
+            words::views::short_term_in(self.system, term).unwrap_or_default(),
         );
         let both = |term: &str, leader: &str| phrase!(texts::playback::TermOf, term, leader).text();
         let none = if self.system == SystemKind::Redis {
@@ -42,7 +42,7 @@ impl Naming {
             texts::playback::no_leader()
         };
         let names = match phase {
-            Phase::Led(leader) if term == 0 => vec![leader.to_string()],
+            Phase::Led(leader) if term == 0 || short.is_empty() => vec![leader.to_string()],
             Phase::Led(leader) => vec![
                 both(&long, &leader.to_string()),
                 both(&short, &leader.to_string()),
@@ -51,7 +51,7 @@ impl Naming {
             // A student's program need not have leaders.
             _ if term == 0 && self.system == SystemKind::Maelstrom => Vec::new(),
             Phase::Paused(leader) => vec![texts::playback::paused(leader).text()],
-            _ if term == 0 || has_leader => vec![none.to_owned()],
+            _ if term == 0 || short.is_empty() || has_leader => vec![none.to_owned()],
             _ => vec![both(&long, none), both(&short, none), short],
         };
         names

@@ -1,8 +1,10 @@
 //! "What happens if …": a few questions on the first screen, and all of them in a dialog.
 
 mod all;
+mod elsewhere;
 
 pub(crate) use all::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
+pub(crate) use elsewhere::AskElsewhere;
 
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use yew::prelude::*;

@@ -39,7 +39,11 @@ pub(super) fn cell(
         ColumnKind::Verdict => {
             let verdict = step.verdict().map(text_html);
             let class = if step.is_good() { "good" } else { "bad" };
-            return html! { <td class="verdict" data-testid="verdict" data-heading={heading}><p {class}>{ verdict }</p></td> };
+            return html! {
+                <td class="verdict" data-testid="verdict" data-heading={heading}>
+                    <p {class}><button type="button" title={texts::side_by_side::open_run()} onclick={go_on}>{ verdict }</button></p>
+                </td>
+            };
         }
         ColumnKind::Gap(longest) => {
             return html! { <td class="gap" data-heading={heading}>{ gap(step.duration, longest) }</td> };

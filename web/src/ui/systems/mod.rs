@@ -75,12 +75,14 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
     let intro = played.lanes.first().map(|lane| &lane.intro[..]);
     let answer = columns.last().filter(|_| !*is_covered);
     let (question, notes) = intro.and_then(<[_]>::split_first).unzip();
+    // A table that consists of verdicts opens with its first column, which the style sheet leaves uncovered.
+    let first_covered = (1..columns.len()).find(|place| columns[*place].is_verdict());
     let head = |(number, column): (usize, &Column)| {
         html! {
             <th scope="col" class={column.class()}>
                 if !column.is_verdict() { <span class="number">{ number }</span> }
                 { text_html(&column.heading) }
-                if column.is_verdict() && *is_covered && !is_voting {
+                if Some(number - 1) == first_covered && *is_covered && !is_voting {
                     <button type="button" class="primary" data-testid="show-verdicts" onclick={uncover.reform(|_: MouseEvent| ())}>
                         { texts::scenes::show_answer() }<kbd>{ "→" }</kbd>
                     </button>
@@ -239,6 +241,25 @@ fn Row(props: &RowProps) -> Html {
         let shown = lane.steps[step].shown;
         store.on_click(SessionCommand::GoOnFrom(Rc::clone(&lane.recording), shown))
     };
+    // A verdict leads to the whole story, from the step after the previous verdict on.
+    let open = |step: usize| {
+        if !columns[step].is_verdict() {
+            return go_on(step);
+        }
+        let first = columns[..step]
+            .iter()
+            .rposition(Column::is_verdict)
+            .map_or(0, |previous| previous + 1);
+        let verdict = lane.steps[step]
+            .verdict()
+            .map(ToString::to_string)
+            .unwrap_or_default();
+        store.on_click(SessionCommand::PlayFrom(
+            Rc::new(lane.recording_through(step)),
+            lane.steps[first].begun,
+            verdict,
+        ))
+    };
     // The last step before the verdict.
     let last = columns
         .iter()
@@ -254,7 +275,7 @@ fn Row(props: &RowProps) -> Html {
                     { texts::side_by_side::open_run() }
                 </button>
             </th>
-            { for cells.map(|((index, step), column)| cell(lane.system, step, column, go_on(index))) }
+            { for cells.map(|((index, step), column)| cell(lane.system, step, column, open(index))) }
         </tr>
     }
 }

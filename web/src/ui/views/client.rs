@@ -1,9 +1,11 @@
 //! The clients of the nodes: what they are doing, and the mark that shows it.
 
 use glassraft_base::{NodeId, RequestId};
+use glassraft_explanation::narration::Subject;
+use glassraft_explanation::outcome::{Finding, RedisFate};
 use glassraft_explanation::stop::ReadResult;
-use glassraft_run::{StreamUse, Told};
-use glassraft_world::Outcome;
+use glassraft_run::{Asked, StreamUse, Told};
+use glassraft_world::{Outcome, SystemKind};
 use yew::prelude::*;
 
 use crate::model::PageView;
@@ -125,7 +127,8 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
         )
     };
     let is_busy = view.frame.has_kubernetes();
-    let user = of_user
+    let user = empty_promise(view, node)
+        .or(of_user)
         .or_else(|| last_answer(view, node))
         .filter(|(status, _)| !is_busy || is_news(status));
     let client = AtNode {
@@ -134,6 +137,38 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
         workload: workload.map(|(status, _)| status),
     };
     (client.user.is_some() || client.workload.is_some()).then_some(client)
+}
+
+/// The OK of a primary of Redis that has since been cut off or replaced. It stays in sight until the write's fate has been told.
+fn empty_promise(view: &View, node: NodeId) -> Option<(ClientStatus, Option<ReadResult>)> {
+    let last = view
+        .frame
+        .exchanges()
+        .iter()
+        .rfind(|own| own.node == node)
+        .filter(|_| view.setup.system_kind() == SystemKind::Redis)?;
+    let (Asked::Write(value), Told::Ok) = (&last.asked, &last.told) else {
+        return None;
+    };
+    let is_at_stake = |finding: &Finding| match finding {
+        Finding::Acknowledged(writes, RedisFate::Lost | RedisFate::Undecided(_)) => {
+            writes.iter().any(|it| it.value() == Some(value))
+        }
+        _ => false,
+    };
+    let has_spread = || {
+        let mut others = view.frame.nodes.iter().filter(|other| other.node != node);
+        others.any(|other| {
+            other
+                .newest_entries()
+                .any(|entry| Subject::of_entry(entry).value() == Some(value))
+        })
+    };
+    let is_shown = match view.outcome() {
+        Some(outcome) => outcome.findings.iter().any(is_at_stake),
+        None => view.throttled.insight.awaits_outcome && !has_spread(),
+    };
+    is_shown.then_some((ClientStatus::Answered, None))
 }
 
 /// A presentation has no list of answers, so the client keeps its last one until the next action.
@@ -232,7 +267,16 @@ fn program_status(view: &View, node: NodeId) -> Option<ClientStatus> {
         Some(Outcome::Refused) => ClientStatus::Failed,
         Some(Outcome::Unknown) => ClientStatus::GaveUp,
         None if program.typed.is_some() && program.prompt.is_none() => ClientStatus::Waiting(1),
+        None if !accepts_clients(view, node) => return None,
         None => ClientStatus::Connected,
+    })
+}
+
+/// Whether a node runs. A server of ZooKeeper also closes its clients' connections while it has no leader.
+fn accepts_clients(view: &View, node: NodeId) -> bool {
+    view.frame.node(node).is_some_and(|own| {
+        own.role().is_some()
+            && (own.leader.is_some() || view.setup.system_kind() != SystemKind::ZooKeeper)
     })
 }
 

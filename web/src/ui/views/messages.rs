@@ -74,10 +74,21 @@ fn is_notable(news: Option<News>, flag: Option<MessageFlag>) -> bool {
         )
 }
 
+/// Whether a message is one of the hundreds that TCP keeps back at a cut link, and delivers once that has healed. Only those with
+/// new entries are worth drawing.
+fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
+    let (frame, packet) = (&view.frame, &flight.packet);
+    view.setup.system_kind().is_alternative()
+        && (flight.arrives_at.is_none() || flight.is_delayed)
+        && frame
+            .news(packet)
+            .is_none_or(|news| news != News::Entries && frame.links.get(packet.from, packet.to).cut)
+}
+
 /// Whether heartbeats are drawn: they change nothing, so they are hidden behind messages that do.
 fn shows_heartbeats(view: &View) -> bool {
     let mut flights = view.frame.in_flight.iter();
-    flights.all(|flight| view.frame.news(&flight.packet).is_none())
+    flights.all(|flight| is_backlog(view, flight) || view.frame.news(&flight.packet).is_none())
 }
 
 /// The messages to draw. `is_obvious` tells the losses that need no cross.
@@ -92,7 +103,7 @@ pub(super) fn moving(
         .in_flight
         .by_age()
         .into_iter()
-        .filter(|flight| !waits(view, flight))
+        .filter(|flight| !waits(view, flight) && (shows_all || !is_backlog(view, flight)))
         .map(|flight| (flight, news(view, flight)))
         .map(|(flight, (news, saying))| MovingMessage {
             sent: flight.sent,
@@ -281,10 +292,12 @@ pub(super) fn word_size(text: &str, font: f64) -> (f64, f64) {
 
 /// The name and the term of the last entry in a message.
 fn carried(frame: &Frame, packet: &Packet) -> (String, u64) {
-    let last = u64::from(packet.index) + u64::from(packet.entries);
+    let last = frame.last_entry_in(packet).unwrap_or(0);
     let is_named = |entry: &&LogEntry| {
         let subject = Subject::of_entry(entry);
-        !matches!(subject, Subject::Empty(_)) && !frame.is_background(&subject)
+        !matches!(subject, Subject::Empty(_))
+            && !subject.is_housekeeping()
+            && !frame.is_background(&subject)
     };
     let entry = frame
         .node(packet.from)

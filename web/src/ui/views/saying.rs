@@ -98,7 +98,11 @@ pub(super) fn news(view: &View, flight: &InFlightMessage) -> (Option<News>, Opti
             (None, None)
         }
         // Its words would crowd out the acknowledgement that has just decided it.
-        (news @ Some(News::Commit), _) if flight.sent_at == view.now || has_newer => (news, None),
+        (news @ Some(News::Commit), _)
+            if flight.sent_at == view.now || has_newer || packet.label != 0 =>
+        {
+            (news, None)
+        }
         (news @ Some(News::Commit), _) => (news, Some(Saying::Committed(packet.commit))),
         (news, saying) => (news, news.and(saying)),
     }

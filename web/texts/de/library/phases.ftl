@@ -36,3 +36,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also applies for tenure { $term }.
 rival = Auch { $node } bewirbt sich für Amtszeit { $term }.
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = Die meisten hören nichts mehr von der Leitung, und ihre Geduld geht zu Ende.

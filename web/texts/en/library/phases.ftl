@@ -14,3 +14,4 @@ refuse-for-log = { $count ->
    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
 }
 rival = { $node } also applies for tenure { $term }.
+cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.

@@ -36,3 +36,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } también se presenta para el periodo { $term }.
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = La mayoría ya no sabe nada de la dirección y se le acaba la paciencia.

@@ -36,3 +36,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } brigue aussi le mandat { $term }.
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = La plupart des assistants n’ont plus de nouvelles de la direction et perdent patience.

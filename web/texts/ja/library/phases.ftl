@@ -33,3 +33,6 @@ refuse-for-log = { $nodes }の{ $count }人は、自分のカードのほうが�
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node }も第{ $term }期に立候補します。
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = 大半の司書には館長の連絡が届かなくなり、待ちきれなくなってきます。

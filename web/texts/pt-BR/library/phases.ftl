@@ -36,3 +36,6 @@ refuse-for-log = { $count ->
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } também se candidata para a gestão { $term }.
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = A maioria já não tem notícias da chefia e vai perdendo a paciência.

@@ -33,3 +33,6 @@ refuse-for-log = { $nodes } 这 { $count } 位的卡片更新，因此回绝 { $
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } 也竞聘第 { $term } 届馆长。
+
+# cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+cut-off = 大多数助理再也收不到馆长的消息，耐心正在耗尽。

@@ -15,5 +15,5 @@ mod sequence;
 mod silence;
 mod step;
 
-pub use phase::{Ballots, Content, Phase, Rank};
+pub use phase::{Ballots, Content, Phase, Rank, Silence};
 pub use sequence::Phases;

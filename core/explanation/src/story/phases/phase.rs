@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_run::{Frame, InFlightMessage};
-use glassraft_world::EventId;
+use glassraft_world::{EventId, Milestone};
 
 use crate::narration::{Situation, Subject, Tally};
 use crate::quorum::is_up;
@@ -61,14 +61,29 @@ pub enum Content {
     Success(Subject),
     /// The followers learn of the commit.
     Catalogs(Subject),
-    /// No follower hears from a leader. `had_leader` says whether they still believe in one.
-    Timers { had_leader: bool, is_random: bool },
+    /// No node that could win an election hears from a leader.
+    Timers { silence: Silence, is_random: bool },
+    /// The sentinels of Redis or the followers of ZooKeeper wait this long for a silent leader.
+    Patience(Micros),
+    /// What a node of Redis, ZooKeeper or Consul has decided.
+    Milestone(NodeId, Milestone),
     /// A second node stands in the same term.
     Rival { node: NodeId, term: u64 },
     /// The voters have answered the candidates.
     Votes(Ballots),
     /// The state of a cluster in which nothing is under way.
     Rest(Situation),
+}
+
+/// Why the followers get no heartbeats.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Silence {
+    /// They know of no leader.
+    NoLeader,
+    /// Their leader has stopped sending them.
+    Stopped,
+    /// Their leader still sends them, but they do not get through.
+    CutOff,
 }
 
 /// How the voters have answered the candidates of one term.

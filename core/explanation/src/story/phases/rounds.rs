@@ -24,12 +24,19 @@ pub(super) struct Replication {
     /// The last event in which a node has appended or stored the entry.
     pub(super) event: EventId,
     pub(super) has_told_copies: bool,
+    /// Redis does not, so its round ends with the copies.
+    pub(super) needs_majority: bool,
 }
 
 impl Replication {
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let leader = &frame.nodes[self.leader.index()];
-        leader.role() != Some(Role::Leader) || leader.commit >= self.index
+        leader.role() != Some(Role::Leader)
+            || if self.needs_majority {
+                leader.commit >= self.index
+            } else {
+                self.has_told_copies
+            }
     }
 
     pub(super) fn next_phase(&self, frame: &Frame) -> Option<Phase> {
@@ -46,9 +53,9 @@ impl Replication {
 
     fn copies(&self, frame: &Frame) -> Option<Phase> {
         let copies = Flights::of(frame, |packet| {
-            let before = u64::from(packet.index);
-            (packet.kind, packet.from) == (MessageKind::Append, self.leader)
-                && (before + 1..=before + u64::from(packet.entries)).contains(&self.index)
+            packet.from == self.leader
+                && frame.carries(packet, self.index)
+                && (packet.label == 0 || frame.nodes[packet.to.index()].leader == Some(self.leader))
         });
         let content = Content::Copies {
             leader: self.leader,
@@ -70,7 +77,7 @@ impl Replication {
         let replies = Flights::of(frame, |packet| {
             (packet.kind, packet.to, packet.reject)
                 == (MessageKind::AppendResponse, self.leader, false)
-                && u64::from(packet.index) >= self.index
+                && frame.last_entry_in(packet) >= Some(self.index)
         });
         let of = configuration.voters.len();
         let quorum = configuration.outgoing.is_empty().then_some(Tally {

@@ -14,6 +14,7 @@ use super::step::{Offer, Shared};
 use crate::fact::{Fact, sets_timeouts};
 use crate::quorum::{has_quorum, with_quorum};
 use crate::stop::split_vote;
+use crate::story::milestones::notable;
 use crate::story::recorded::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::{StoryEvent, Topic};
@@ -127,6 +128,10 @@ impl Phases {
             }
             _ => {}
         }
+        for (node, milestone) in notable(event, before) {
+            self.offers
+                .push(Offer::of_milestone(node, milestone, EventId(before.events)));
+        }
         self.offers
             .extend(Offer::of_fact(trace, event, fact, before));
     }
@@ -162,6 +167,7 @@ impl Phases {
                 offer.stage == Stage::Request
                     || self.begun.back().is_none_or(|last| {
                         last.at < frame.at
+                            || (last.stage, offer.stage) == (Stage::Request, Stage::Answer)
                             || last.rank <= offer.rank && last.stage != Stage::Members
                     })
             }),
@@ -238,7 +244,7 @@ impl Phases {
         frame: &Frame,
     ) {
         let is_raft = self.system.has_raft_log() && frame.changed_rules().is_empty();
-        let offer = Offer::of_news(news, step, is_raft, frame);
+        let offer = Offer::of_news(news, step, self.system, frame);
         match news.topic {
             Topic::Election if is_raft => {
                 let told = self.follow_election(trace, news, offer, frame);
@@ -251,7 +257,7 @@ impl Phases {
                     (self.followed, self.replication) = (Some(news.story), None);
                 }
                 if self.followed == Some(news.story) {
-                    self.follow_replication(news);
+                    self.follow_replication(news, frame);
                     self.offers.extend(offer);
                 } else if !is_busy {
                     self.offers
@@ -267,21 +273,26 @@ impl Phases {
                         ..Offer::new(Stage::Majority, Rank::Traffic, news.event)
                     });
                 }
-                self.replication.take_if(|_| !is_raft);
+                self.replication
+                    .take_if(|_| !frame.changed_rules().is_empty());
             }
         }
     }
 
-    fn follow_replication(&mut self, news: &News<'_>) {
+    fn follow_replication(&mut self, news: &News<'_>, frame: &Frame) {
         match (news.topic, news.story_event, &mut self.replication) {
             (
                 Topic::Write(subject, _) | Topic::Members(subject),
-                StoryEvent::Appended(index),
+                first @ (StoryEvent::Appended(_) | StoryEvent::ExecutedFirst),
                 round,
             ) => {
                 *round = Some(Replication {
                     leader: news.node,
-                    index: *index,
+                    index: match first {
+                        StoryEvent::Appended(index) => *index,
+                        _ => frame.nodes[news.node.index()].last_index(),
+                    },
+                    needs_majority: self.system != SystemKind::Redis,
                     subject: subject.clone(),
                     event: news.event,
                     has_told_copies: false,
@@ -372,10 +383,11 @@ impl Phases {
             (Content::Votes(_), _) if let Some(election) = &mut self.election => {
                 election.take_ballots();
             }
-            (Content::Timers { .. }, _) => self.has_told_timers = true,
+            (Content::Timers { .. } | Content::Patience(_), _) => self.has_told_timers = true,
             _ => {}
         }
-        if phase.rank == Rank::Action || phase.stage == Stage::Winner {
+        if phase.rank == Rank::Action || phase.stage == Stage::Winner && self.system.has_raft_log()
+        {
             self.shared.clear();
             self.has_told_timers &= phase.stage == Stage::Request;
         }
@@ -408,6 +420,9 @@ impl Phases {
             && frame.raft_settings().timers()
         {
             next.extend(silence::timers(frame, last.at, !self.has_set_timeouts));
+        }
+        if !self.has_told_timers && !self.system.has_raft_log() {
+            next.extend(silence::patience(frame, last.at));
         }
         if next.is_empty() && self.has_changed && silence::is_calm(frame) {
             next.extend(silence::rest(frame, self.system, last));

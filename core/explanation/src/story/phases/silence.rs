@@ -4,9 +4,10 @@ use glassraft_base::{Micros, Role};
 use glassraft_run::{Frame, NodeState};
 use glassraft_world::SystemKind;
 
-use super::phase::{Content, Phase, Rank, arriving};
+use super::phase::{Content, Phase, Rank, Silence, arriving};
 use crate::narration::Situation;
 use crate::quorum::{has_quorum, is_up, with_quorum};
+use crate::redis;
 use crate::story::stage::Stage;
 
 /// The part of the wait for an election that passes under the caption of its cause, in per cent.
@@ -34,7 +35,9 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
         node.role() == Some(Role::Follower)
             && leaders().all(|leader| frame.links.get(leader.node, node.node).cut)
             && !arriving(frame).any(|(_, flight)| {
-                flight.packet.to == node.node && flight.packet.kind.is_from_leader()
+                flight.packet.to == node.node
+                    && flight.packet.kind.is_from_leader()
+                    && flight.packet.label == 0
             })
     });
     let expiries = waiting
@@ -42,7 +45,13 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
         .filter_map(|node| Some(node.election_timer?.expires_at));
     let first = expiries.min().filter(|at| is_silent && *at > frame.at)?;
     let content = Content::Timers {
-        had_leader: frame.leader().is_some() || waiting.iter().any(|node| node.leader.is_some()),
+        silence: if leaders().next().is_some() {
+            Silence::CutOff
+        } else if frame.leader().is_some() || waiting.iter().any(|node| node.leader.is_some()) {
+            Silence::Stopped
+        } else {
+            Silence::NoLeader
+        },
         is_random,
     };
     Some(Phase {
@@ -56,6 +65,30 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
     })
 }
 
+/// The wait of Redis's sentinels or ZooKeeper's followers for a leader that they no longer reach.
+pub(super) fn patience(frame: &Frame, since: Micros) -> Option<Phase> {
+    let waiting = frame.nodes.iter().filter_map(|own| {
+        let timer = frame.timer(own)?;
+        let awaited = redis::contents(own).map_or(own.leader, |held| {
+            (!held.sentinel.is_primary_down).then_some(held.sentinel.primary)
+        })?;
+        let is_silent = !is_up(frame, awaited) || frame.links.get(awaited, own.node).cut;
+        (is_silent && has_quorum(frame, own.node) && !has_quorum(frame, awaited)).then_some(timer)
+    });
+    let first = waiting
+        .min_by_key(|timer| timer.expires_at)
+        .filter(|timer| timer.expires_at > frame.at)?;
+    Some(Phase {
+        expected_end: Some(first.expires_at),
+        ..Phase::scheduled(
+            Stage::Timers,
+            Content::Patience(first.duration()),
+            since + (first.expires_at - since) * CAUSE_SHARE / 100,
+            frame,
+        )
+    })
+}
+
 /// The state of the whole cluster, unless something is under way or the `last` phase already says the same.
 pub(super) fn rest(frame: &Frame, system: SystemKind, last: &Phase) -> Option<Phase> {
     let situation = Situation::of_system(frame, system);
@@ -63,10 +96,8 @@ pub(super) fn rest(frame: &Frame, system: SystemKind, last: &Phase) -> Option<Ph
         situation,
         Situation::NoLeader | Situation::Unheard { .. } | Situation::PausedLeader { .. }
     );
-    let awaits_election = lacks_leader
-        && system.has_raft_log()
-        && frame.raft_settings().timers()
-        && !with_quorum(frame).is_empty();
+    let awaits_election =
+        lacks_leader && frame.raft_settings().timers() && !with_quorum(frame).is_empty();
     let content = Content::Rest(situation);
     (!awaits_election && content != last.content).then(|| Phase {
         rank: Rank::Result,

@@ -1,8 +1,10 @@
 //! Which phase a step of the world begins. Each of its events can offer one, and the highest rank wins.
 
-use glassraft_base::Role;
+use std::mem::{Discriminant, discriminant};
+
+use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Event, EventId, EventKind};
+use glassraft_world::{Event, EventId, EventKind, Milestone, SystemKind};
 
 use super::phase::{Content, Rank};
 use crate::fact::Fact;
@@ -27,6 +29,7 @@ pub(super) struct Offer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shared {
     Ignoring,
+    Following,
     Rejecting,
     Storing,
     Receiving,
@@ -34,6 +37,7 @@ pub(super) enum Shared {
     Installing,
     CatchingUp,
     Compacting,
+    Reaching(Discriminant<Milestone>),
 }
 
 impl Offer {
@@ -59,19 +63,20 @@ impl Offer {
         }
     }
 
-    /// What a story's news offers. `step` has all news of the same step. Unless the nodes follow Raft's rules, `is_raft` is false
-    /// and no caption gives these rules as reasons.
+    /// What a story's news offers. `step` has all news of the same step. With changed rules, no caption gives a rule as its reason.
     #[expect(
         clippy::match_same_arms,
+        clippy::too_many_lines,
         reason = "it is a table in the order of the stories"
     )]
     pub(super) fn of_news(
         news: &News<'_>,
         step: &[News<'_>],
-        is_raft: bool,
+        system: SystemKind,
         frame: &Frame,
     ) -> Option<Self> {
         use StoryEvent as E;
+        let keeps_rules = frame.changed_rules().is_empty();
         let offer = |rank| Self::new(Stage::of(news.topic, news.story_event), rank, news.event);
         let comes_with = |other: &E| {
             step.iter()
@@ -80,11 +85,14 @@ impl Offer {
         let is_command = |index: u64| {
             frame.nodes[news.node.index()]
                 .entry(index)
-                .is_some_and(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)))
+                .map(Subject::of_entry)
+                .is_some_and(|subject| {
+                    !matches!(subject, Subject::Empty(_)) && !subject.is_housekeeping()
+                })
         };
         let written = match news.topic {
             Topic::Write(subject, _)
-                if is_raft && !matches!(subject, Subject::Txn(_) | Subject::Object(_)) =>
+                if keeps_rules && !matches!(subject, Subject::Txn(_) | Subject::Object(_)) =>
             {
                 Some(subject.clone())
             }
@@ -92,7 +100,7 @@ impl Offer {
         };
         Some(match (news.topic, news.story_event, written) {
             (Topic::Election, E::Stood(_) | E::Polled | E::Split(_), _) => offer(Rank::Detail),
-            (Topic::Election, E::Voted(_), _) if news.is_first && !is_raft => {
+            (Topic::Election, E::Voted(_), _) if news.is_first && !keeps_rules => {
                 offer(Rank::Detail).saying(Content::Sentence)
             }
             (Topic::Election, E::Ignored(_), _) => offer(Rank::Detail).shared(Shared::Ignoring),
@@ -100,6 +108,9 @@ impl Offer {
                 offer(Rank::Election).saying(Content::Sentence)
             }
 
+            (Topic::Recovery(_), E::Followed(_), _) if news.is_first => {
+                offer(Rank::Detail).shared(Shared::Following)
+            }
             (Topic::Recovery(_), E::Rejected(_), _) => {
                 offer(Rank::Detail).shared(Shared::Rejecting)
             }
@@ -125,8 +136,22 @@ impl Offer {
                 E::Read(ReadStep::Checks(_) | ReadStep::AwaitsCommit | ReadStep::Grants(..)),
                 _,
             ) => offer(Rank::Detail),
-            (_, E::Decided | E::DecidedByDisk, Some(subject)) if comes_with(&E::Responded) => {
+            (_, E::Decided | E::DecidedByDisk | E::Committed, Some(subject))
+                if comes_with(&E::Responded) =>
+            {
                 Self::new(Stage::Answer, Rank::Result, news.event).saying(Content::Success(subject))
+            }
+            // A client of Consul prints its leader's answer in a later step, which then tells the commit as well.
+            (Topic::Write(..), E::Decided | E::DecidedByDisk, _)
+                if system == SystemKind::Consul && is_asking_leader(frame) =>
+            {
+                return None;
+            }
+            (_, E::Responded, Some(subject))
+                if system == SystemKind::Consul
+                    && frame.nodes[news.node.index()].role() == Some(Role::Leader) =>
+            {
+                offer(Rank::Result).saying(Content::Success(subject))
             }
             (
                 Topic::Write(..),
@@ -134,7 +159,8 @@ impl Offer {
                 _,
             ) if !comes_with(&E::Responded) => {
                 // Only the stop says that a leader has committed without waiting for its own disk.
-                let is_early = is_raft
+                let is_early = keeps_rules
+                    && system.has_raft_log()
                     && frame
                         .leader()
                         .is_some_and(|leader| leader.synced < leader.commit);
@@ -147,7 +173,7 @@ impl Offer {
             (Topic::Members(_), E::Decided | E::DecidedByDisk | E::Committed, _) => {
                 Self::new(Stage::Members, Rank::Result, news.event)
             }
-            (_, E::Learned, Some(subject)) if news.is_first => {
+            (_, E::Learned | E::Executed, Some(subject)) if news.is_first => {
                 offer(Rank::Detail).saying(Content::Catalogs(subject))
             }
             (Topic::Write(..), E::Learned | E::Refused, None) if news.is_first => {
@@ -162,6 +188,25 @@ impl Offer {
             (_, E::Responded | E::Failed(_) | E::Found(_), _) => offer(Rank::Result),
             _ => return None,
         })
+    }
+
+    /// What a milestone offers. Other nodes that reach the same one share its phase.
+    pub(super) fn of_milestone(node: NodeId, milestone: Milestone, event: EventId) -> Self {
+        use Milestone as M;
+        let rank = match milestone {
+            M::Promoted | M::Demoted(_) | M::Established(_) | M::FollowersLost => Rank::Election,
+            M::FailoverUnauthorised(_)
+            | M::NoSuitableReplica
+            | M::FullyResynchronised(_)
+            | M::Truncated(_)
+            | M::ReceivedSnapshot(_) => Rank::Result,
+            _ => Rank::Detail,
+        };
+        Self {
+            content: Content::Milestone(node, milestone),
+            shared: (rank != Rank::Election).then(|| Shared::Reaching(discriminant(&milestone))),
+            ..Self::new(Stage::of_milestone(milestone), rank, event)
+        }
     }
 
     /// What the next event after a frame offers, whatever story it belongs to.
@@ -214,4 +259,11 @@ impl Offer {
             _ => return None,
         })
     }
+}
+
+/// Whether the user's latest request has gone straight to the leader.
+fn is_asking_leader(frame: &Frame) -> bool {
+    frame
+        .current_exchange()
+        .is_some_and(|asked| frame.nodes[asked.node.index()].role() == Some(Role::Leader))
 }

@@ -131,6 +131,7 @@ impl Store {
             SessionCommand::StartFresh => self.start_fresh(view)?,
             SessionCommand::StartFreshWith(nodes) => self.start_fresh_with(nodes, view)?,
             SessionCommand::StartFreshOn(system) => self.start_fresh_on(system, view)?,
+            SessionCommand::AskOf(system, question) => self.ask_of(system, question, view)?,
             SessionCommand::OpenAddress => self.open_address(view),
             SessionCommand::OpenFound(fragment) => self.open_found(&fragment, view)?,
             SessionCommand::OpenFile(text) => self.open_text(&text, view)?,
@@ -139,6 +140,7 @@ impl Store {
 
             SessionCommand::OpenLesson(source) => self.start_lesson(&source, view)?,
             SessionCommand::GoOnFrom(recording, at) => self.go_on_from(&recording, at, view)?,
+            SessionCommand::PlayFrom(run, at, text) => self.play_from(&run, at, text, view)?,
             SessionCommand::NextPause => view.playing = session().next_pause()?,
             SessionCommand::PreviousPause => session().previous_pause()?,
             SessionCommand::ReturnToLesson => session().show_pause()?,

@@ -1,5 +1,6 @@
 //! The runs that a lecture asks for, and the clean start that can be taken back.
 
+use glassraft_lessons::questions::{Arrangement, WhatIf};
 use glassraft_share::RunStart;
 use glassraft_world::SystemKind;
 
@@ -83,6 +84,28 @@ impl Store {
         view: &mut View,
     ) -> Result<(), CommandError> {
         self.start_default_run(RunStart::of_system(system), view)
+    }
+
+    /// Plays a question in a new cluster of the same size.
+    pub(super) fn ask_of(
+        &self,
+        system: SystemKind,
+        question: WhatIf,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.start_default_run(
+            RunStart {
+                system,
+                nodes: view.nodes(),
+                ..view.start
+            },
+            view,
+        )?;
+        view.playing = true;
+        self.0
+            .session
+            .borrow_mut()
+            .arrange(Arrangement::Question(question))
     }
 
     fn swap_runs(&self, view: &mut View) {

@@ -73,6 +73,18 @@ impl Store {
         Ok(())
     }
 
+    pub(super) fn play_from(
+        &self,
+        recording: &Recording,
+        shown: Position,
+        verdict: String,
+        view: &mut View,
+    ) -> Result<(), CommandError> {
+        self.go_on_from(recording, shown, view)?;
+        (view.playing, view.notice) = (true, Some(Notice::Verdict(verdict).into()));
+        Ok(())
+    }
+
     pub(super) fn start_run(&self, setup: &Setup, view: &mut View) -> Result<(), CommandError> {
         let mut recording = empty_recording(view.start, setup);
         // A table and the settings with which it was loaded belong to the start.

@@ -43,7 +43,7 @@ impl Store {
         };
         let fresh = start.setup().and_then(|setup| Session::fresh(start, setup));
         let store = Self::detached(fresh.expect("the setup is valid"));
-        let line = write_line(system, first_key(system), "emma", true);
+        let line = write_line(system, first_key(system), "emma", false);
         store.show(|session| session.step_through(session.run().frame().nodes[0].node, &line));
         store
     }

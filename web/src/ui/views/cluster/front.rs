@@ -91,6 +91,9 @@ fn front(view: &View, node: &NodeFrame) -> Option<Front> {
     let own = view.stop().filter(|stop| stop.node() == node.node);
     match node.role()? {
         Role::Follower => None,
+        // Redis counts nothing, and the servers of ZooKeeper show their own votes.
+        _ if view.setup.system_kind() == SystemKind::Redis => None,
+        _ if view.setup.system_kind() == SystemKind::ZooKeeper => copies(view, node),
         Role::Leader
             if let Some(Meter::Confirmations(by)) = own.and_then(|stop| stop.meter.as_ref()) =>
         {
@@ -338,9 +341,7 @@ fn copies(view: &View, leader: &NodeFrame) -> Option<Front> {
     let named = meters(&meter.configuration, &meter.nodes, &|tally| {
         format!("{name}: {}", briefly(tally))
     });
-    let committed = Vec::from_iter(
-        (system != SystemKind::Redis).then(|| verdict(texts::views::committed(), meter.is_green)),
-    );
+    let committed = vec![verdict(texts::views::committed(), meter.is_green)];
     // Where a long value has no room, the index of its row names the entry.
     let numbered = meters(&meter.configuration, &meter.nodes, &|tally| {
         format!("#{}: {}", meter.index, briefly(tally))

@@ -3,6 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
+use crate::session::use_store;
 use crate::ui::entries::EntryId;
 use crate::ui::views::text_width::{bold_em, text_em};
 use crate::ui::widgets::px;
@@ -43,7 +44,11 @@ pub(super) struct LogCellProps {
 
 #[component]
 pub(super) fn LogCell(props: &LogCellProps) -> Html {
-    let (row, width) = (&props.row, props.width);
+    let (row, width, system) = (
+        &props.row,
+        props.width,
+        use_store().view().setup.system_kind(),
+    );
     let (first, index) = (*row.indexes.start(), *row.indexes.end());
     let gap = (row.height * 0.12).max(1.5);
     let (y, height) = (row.y + gap / 2.0, (row.height - gap).max(0.0));
@@ -70,6 +75,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         cell.doomed.then_some("doomed"),
         props.is_pointed.then_some("pointed"),
     );
+    let mark = term.and_then(|own| words::views::short_term_in(system, own));
     let middle = y + height / 2.0;
     html! {
         <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}
@@ -79,7 +85,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
             if is_striped { <g class="stripes">{ for stripes }</g>{ part("outline", 0.0) } } else { { part("box", 0.0) } }
             if !cell.synced { { part("unsynced", 0.0) } }
             if let Some(font) = row.font {
-                { texts(cell, term, (width, middle), font, props.longest) }
+                { texts(cell, mark, (width, middle), font, props.longest) }
             }
             if props.is_compared { { part("compared", 0.0) } }
         </g>
@@ -95,13 +101,19 @@ pub(super) fn text_length(cell: &Cell) -> f64 {
 }
 
 /// The text of a cell stands in its middle, unless it has to make room for the term.
-fn texts(cell: &Cell, term: Option<u64>, (width, y): (f64, f64), usual: f64, longest: f64) -> Html {
+fn texts(
+    cell: &Cell,
+    mark: Option<String>,
+    (width, y): (f64, f64),
+    usual: f64,
+    longest: f64,
+) -> Html {
     let (length, font) = (
         text_length(cell),
         cell.label.as_ref().map_or(usual, |(_, size)| *size),
     );
     let end_of = |name: &String| (INDENT_EM + text_em(name) + 0.3) * font;
-    let name = term.map(words::views::short_term).filter(|name| {
+    let name = mark.filter(|name| {
         width >= WIDTH_FOR_TERM_EM * font
             && end_of(name) + longest.max(length) + 0.3 * font <= width
     });

@@ -127,7 +127,7 @@ fn details(
     let is_program = system == SystemKind::Maelstrom;
     let is_unknown = is_program && !look.reports_role;
     let has_role = !(is_unknown && matches!(look.state, DisplayState::Up(_)));
-    let has_term = !(is_unknown || is_program && look.term == 0);
+    let has_term = !(is_unknown || is_program && look.term == 0 || system == SystemKind::Redis);
     (
         has_role.then(|| role(look, voice, system)),
         has_term.then(|| words::views::term(voice, system, look.term)),

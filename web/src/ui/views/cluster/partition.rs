@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use glassraft_lessons::sides::{SideVoters, Sides};
 use glassraft_run::Frame;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -27,12 +28,15 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
     let layout = &props.layout;
     let placed = Rc::clone(layout);
     let voters = use_view(move |view| voters(&view.frame, &placed));
+    let system = use_view(|view| view.setup.system_kind());
     let sides = layout
         .sides
         .iter()
         .zip(voters)
         .enumerate()
-        .map(|(index, (area, voters))| side(layout, index, with_bridge(layout, *area), voters));
+        .map(|(index, (area, voters))| {
+            side(layout, index, with_bridge(layout, *area), voters, system)
+        });
     let cuts = (1..layout.sides.len())
         .filter(|_| bridge(layout).is_none())
         .map(|next| {
@@ -86,23 +90,25 @@ fn voters(frame: &Frame, layout: &Layout) -> Vec<SideVoters> {
     voters.collect()
 }
 
-fn side(layout: &Layout, index: usize, area: Area, voters: SideVoters) -> Html {
+fn side(layout: &Layout, index: usize, area: Area, voters: SideVoters, system: SystemKind) -> Html {
     let class = if voters.is_majority { "yes" } else { "no" };
     let corner = if layout.is_narrow() { "12" } else { "16" };
     html! {
         <g key={index} class={classes!("side", class)} data-testid="side" data-majority={voters.is_majority.to_string()}>
             <rect class="side-area" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={corner} />
-            { title(layout, index, voters) }
+            { title(layout, index, voters, system) }
         </g>
     }
 }
 
 /// “3 of 5 voters” and “a majority”, or as much of that as has room.
-fn title(layout: &Layout, index: usize, voters: SideVoters) -> Option<Html> {
+fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) -> Option<Html> {
     let (place, up) = (layout.side_title(index)?, voters.up);
     let short = words::views::side(up, voters.is_old);
     let long = if voters.is_old {
         short.clone()
+    } else if system == SystemKind::Redis {
+        phrase!(texts::redis::Side, count = up.count, of = up.of).text()
     } else {
         phrase!(texts::views::SideVoters, voters = up.count, of = up.of).text()
     };

@@ -10,7 +10,6 @@ use glassraft_lessons::paper::configuration_entries;
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
-use glassraft_world::raft_log::LogEntry;
 
 use crate::session::View;
 
@@ -33,7 +32,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let (frame, system) = (&view.frame, view.setup.system_kind());
     let leader = frame
         .node(node)
-        .filter(|own| own.role() == Some(Role::Leader))?;
+        .filter(|own| own.role() == Some(Role::Leader) && system != SystemKind::Redis)?;
     let stop = view.stop();
     // Between two stops, only these captions count copies.
     let caption = view.throttled.caption.as_ref().map(|shown| &shown.sentence);
@@ -68,7 +67,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
             _ => None,
         });
     let index = entry.index();
-    let has_entry = |other: &&Rc<NodeFrame>| has_entry(system, leader, other, entry);
+    let has_entry = |other: &&Rc<NodeFrame>| other.has_on_disk(index, entry.term());
     let (configuration, is_paper) = (
         counting.map_or(&leader.configuration, |(previous, _)| previous),
         system == SystemKind::Raft,
@@ -85,6 +84,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     if is_done
         || has_ended
         || voters.all(|voter| *voter == node)
+        || stop.is_none() && Subject::of_entry(entry).is_housekeeping()
         || frame.is_background(&Subject::of_entry(entry))
     {
         return None;
@@ -101,8 +101,7 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
             .map(|other| other.node)
             .collect()
     };
-    // A primary of Redis commits nothing.
-    let is_green = system != SystemKind::Redis && index <= leader.commit;
+    let is_green = index <= leader.commit;
     // A new leader has no acknowledgements yet for what its predecessor committed, and neither has a new
     // configuration for what the old one committed.
     let is_earlier = entry.term() < leader.term
@@ -116,18 +115,4 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
         is_green,
         configuration: Rc::clone(configuration),
     })
-}
-
-fn has_entry(system: SystemKind, leader: &NodeFrame, node: &NodeFrame, entry: &LogEntry) -> bool {
-    let index = entry.index();
-    match node.entry(index) {
-        _ if system != SystemKind::Redis => node.has_on_disk(index, entry.term()),
-        // Replicas number copied commands with their own epoch.
-        Some(own) => node.synced >= index && own.data() == entry.data(),
-        // A full resynchronisation brings the data without the commands.
-        None => {
-            let has_value = |key| node.held(key) == leader.held(key);
-            index < node.first_index && Subject::of_entry(entry).written_key().is_none_or(has_value)
-        }
-    }
 }

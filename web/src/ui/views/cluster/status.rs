@@ -3,10 +3,11 @@
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_explanation::story::{Stage, StoryEvent};
 use glassraft_run::{NodeFrame, NodeState};
-use glassraft_world::MessageKind;
+use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::View;
 use crate::texts::{Phrase, numbers::seconds, status};
+use crate::ui::views::timer;
 
 /// Heartbeats are overdue once a node has missed this many.
 const MISSED_HEARTBEATS: u64 = 2;
@@ -32,8 +33,8 @@ pub(super) enum Status {
 
 impl Status {
     pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
-        let takes_part =
-            matches!(node.state, NodeState::Up(_)) && view.setup.system_kind().has_raft_log();
+        let takes_part = matches!(node.state, NodeState::Up(_))
+            && view.setup.system_kind() != SystemKind::Maelstrom;
         takes_part
             .then(|| Self::in_election(view, node))
             .flatten()
@@ -45,6 +46,19 @@ impl Status {
             left_us: left_us.next_multiple_of(ROUNDING_US),
             is_first: is_first_to_time_out(view, node.node),
         });
+        if view.setup.system_kind() == SystemKind::ZooKeeper && node.role() == Some(Role::Candidate)
+        {
+            return node.vote.map(|choice| {
+                if choice == node.node {
+                    Self::VotedForItself
+                } else {
+                    Self::VotedFor(choice)
+                }
+            });
+        }
+        if !view.setup.system_kind().has_raft_log() {
+            return waits;
+        }
         let is_decided = view
             .frame
             .leader()
@@ -121,7 +135,7 @@ impl Status {
 
 /// How long a node's election timer still runs, if its heartbeats are overdue.
 fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
-    let (timer, options) = (node.election_timer?, &view.setup.options);
+    let (timer, options) = (timer::shown(view, node)?, &view.setup.options);
     let heartbeat_us = view.frame.raft_settings().heartbeat_us().map_or(
         options.tick_us * u64::from(options.heartbeat_ticks),
         Micros::from,
@@ -146,7 +160,9 @@ pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
         || view.frame.in_flight.iter().any(|flight| {
             flight.packet.kind == MessageKind::VoteRequest && flight.arrives_at.is_some()
         });
+    // Only in Raft is the wait a race.
     !is_asked
+        && view.setup.system_kind().has_raft_log()
         && own.is_some()
         && own
             == view

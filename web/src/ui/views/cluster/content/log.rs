@@ -7,6 +7,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{self, phrase};
 use crate::ui::entries::is_doomed;
+use crate::words;
 
 use super::lettering::Lettering;
 use super::rows::LogRow;
@@ -52,6 +53,9 @@ pub(super) fn cell(
         }
         Some(entry) => match Subject::of_entry(entry) {
             Subject::Empty(_) => described(&[texts::views::first_entry()]),
+            subject if subject.is_housekeeping() => {
+                described(&[words::views::housekeeping(&subject)])
+            }
             // What Kubernetes writes for itself would distract from the user's entries.
             subject if frame.is_background(&subject) => described(&[]),
             _ => (lettering.command(row, entry), true),

@@ -1,0 +1,35 @@
+# The phases and outcomes of Redis. $entry is a value or a command, and $time is a duration such as “30 s”.
+
+executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
+written = { $node } writes { $entry } and answers OK at once, before any replica has it.
+copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
+catalogs = Each replica applies { $entry } as soon as its copy arrives.
+patience = Each node has a sentinel, which watches the primary. The sentinels wait { $time } for it to answer.
+suspected = { $node }'s sentinel now regards { $primary } as down, but it needs the others to agree.
+confirmed = { $node }'s sentinel learns that a quorum regards { $primary } as down.
+authorised = A majority elects { $node }'s sentinel to carry out the failover.
+unauthorised = { $node }'s sentinel has not won enough votes to carry out a failover. It may try only once every { $time }.
+no-replica = { $node }'s sentinel finds no replica that is fit to be promoted, and gives up for now.
+selected = { $node }'s sentinel picks { $replica }, the best replica that it can reach.
+tilted = { $node }'s sentinel notices a gap in its time, so it takes no decisions for a while (TILT).
+started-empty = { $node } still acts as a primary, although its disk had no keys.
+started-saved = { $node } still acts as a primary, with the keys that it last saved.
+promoted = { $node } is promoted to primary, with whatever data it has received.
+demoted = { $node } is told to stop being a primary, and becomes a replica of { $primary }.
+continues = { $node } now replicates { $primary }, and needs only the writes that it has missed.
+needs-all = { $node } cannot continue from where { $replica } left off, so it prepares a copy of all its data.
+replaced = { $node } discards all of its own data, and loads the copy from { $primary }.
+is-primary = { $node } is now the primary.
+gap = It took { $time } until the sentinels had a working primary again.
+still-primary = { $node } is still the primary, and reaches { $count } of the { $of } other servers.
+alone = { $node } carries on as a primary without any replica, because Redis needs no majority for a write.
+no-primary = No primary is running, and the sentinels lack the majority that they need to promote one.
+rival = { $node } still regards itself as a primary, too.
+copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
+survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
+endangered = { CAPITAL($entry) } was acknowledged, but is undecided: it is only on { $nodes }, and will be lost if a primary without it prevails.
+in-transit = { CAPITAL($entry) } was acknowledged, but is undecided: no server has it, although a copy may still arrive.
+lost = { CAPITAL($entry) } is lost, although Redis had told its client that the write succeeded.
+side = { $count } of { $of } sentinels
+caught-up = { $nodes } has caught up with the primary
+why-lost = By default, Redis waits neither for its replicas nor for its disk before it answers.

@@ -23,8 +23,16 @@ use super::{conclude, sampled_seeds};
 const SYSTEMS: [SystemKind; 3] = [SystemKind::Redis, SystemKind::ZooKeeper, SystemKind::Consul];
 const FRAME_MS: u32 = 100;
 const STORIES_PER_RUN: usize = 5;
-/// Runs that have to come to rest, although ZooKeeper applies entries after a snapshot or Consul's gossip stays wrong.
-const PINNED: [u64; 2] = [56, 238];
+
+/// Runs that have to come to rest. In ZooKeeper's, a server applies entries after a snapshot. In Consul's, gossip stays wrong, no
+/// node runs, a candidate has an old term, and a server without a leader holds a call.
+fn pinned(system: SystemKind) -> &'static [u64] {
+    match system {
+        SystemKind::ZooKeeper => &[56],
+        SystemKind::Consul => &[238, 72, 77, 154],
+        _ => &[],
+    }
+}
 
 fn at_rest(system: SystemKind, nodes: u8, seed: u64) -> Store {
     let store = Store::stepping_through(system, nodes, seed);
@@ -278,7 +286,11 @@ fn check_random_stories(system: SystemKind) {
     let (mut findings, mut counts) = (Findings::default(), BTreeMap::<String, usize>::new());
     let [verdict, value] = [r"([^.]*) (?:is|are) (committed|lost|undecided)", r"v\d+"]
         .map(|it| Regex::new(it).expect("it is valid"));
-    for seed in PINNED.into_iter().chain(sampled_seeds(3, 0..300)) {
+    for seed in pinned(system)
+        .iter()
+        .copied()
+        .chain(sampled_seeds(3, 0..300))
+    {
         let (mut random, mut said) = (Pcg64::seed_from_u64(seed), BTreeMap::new());
         let (store, mut at) = (
             at_rest(system, [3, 3, 5][(seed % 3) as usize], seed),
@@ -297,8 +309,8 @@ fn check_random_stories(system: SystemKind) {
                 }
             }
             store.skip_still();
-            at += "; skip";
             let text = whole_caption(&store);
+            at = format!("{at}; skip to “{text}”");
             *counts.entry("outcomes".to_owned()).or_default() += 1;
             if store.view().outcome().is_none() {
                 findings.add(&text, format!("{at}: “{text}” is no outcome"));
@@ -314,8 +326,13 @@ fn check_random_stories(system: SystemKind) {
                     )
                 }));
                 println!("{at}: {text} {states:?}");
-                assert!(!PINNED.contains(&seed));
+                assert!(!pinned(system).contains(&seed));
                 *counts.entry("unsettled".to_owned()).or_default() += 1;
+            }
+            // The claims need every event since the start, which a run no longer has after a very long story.
+            if store.query(|session| session.run().trace().dropped()) > 0 {
+                *counts.entry("too long to check".to_owned()).or_default() += 1;
+                break;
             }
             check_shown(&store, &[], &at, &mut findings);
             for found in verdict.captures_iter(&text) {

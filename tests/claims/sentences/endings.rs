@@ -6,6 +6,7 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
     Action, Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
+    SystemKind,
 };
 
 use super::reach::{can_win, is_stuck, leader, leads, reached, talks};
@@ -417,7 +418,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         says: &["{entry} is undecided, because it may still reach a leader."],
         holds: |moment, _| {
             let frame = &moment.after;
-            !frame.requests.is_empty()
+            let may_be_held = moment.run.setup().system_kind() == SystemKind::Consul
+                && frame
+                    .nodes
+                    .iter()
+                    .any(|node| node.role().is_some() && node.leader.is_none());
+            may_be_held
+                || !frame.requests.is_empty()
                 || !frame.programs.is_empty()
                 || frame.in_flight.iter().next().is_some()
                 || frame

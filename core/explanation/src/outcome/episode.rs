@@ -12,7 +12,9 @@ use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
 use super::requests::Requests;
-use super::rest::{can_be_disturbed, is_at_rest, is_cut, is_level, obstacle, sides};
+use super::rest::{
+    can_be_disturbed, has_rivals_apart, is_at_rest, is_cut, is_level, obstacle, sides,
+};
 use crate::fact::{Fact, sets_timeouts};
 use crate::narration::{Sentence, Tally};
 use crate::quorum::{has_quorum, is_up, reaches, working_leader};
@@ -78,7 +80,7 @@ impl Episode {
             start: before.events,
             acted_at: at,
             leader: leadership.present,
-            term: leadership.present.map_or(0, |(_, term)| term),
+            term: leadership.last_term,
             members: leadership.members.clone(),
             ..Self::default()
         }
@@ -191,8 +193,11 @@ impl Episode {
                     && working_leader(frame).is_some_and(|leader| can_be_disturbed(frame, leader)))
     }
 
+    /// Whether to wait for clients and gossip. Without a running node, no later event might end that wait.
     pub(super) fn has_patience(&self, system: SystemKind, frame: &Frame) -> bool {
-        !system.is_alternative() || frame.at < self.acted_at + MAX_PATIENCE_US
+        !system.is_alternative()
+            || frame.at < self.acted_at + MAX_PATIENCE_US
+                && frame.nodes.iter().any(|own| is_up(frame, own.node))
     }
 
     pub(super) fn has_ended(&self, system: SystemKind, frame: &Frame) -> bool {
@@ -206,7 +211,9 @@ impl Episode {
         let span_us = frame.at - self.acted_at;
         let is_lasting =
             leadership.present.is_some() && frame.at >= leadership.gained_at + PROBATION_US;
-        if !is_lasting && self.terms >= MAX_TERMS {
+        // After a partition, Consul's elections fail only until TCP has resumed, which says nothing about its timeouts.
+        let may_be_unstable = leadership.system != SystemKind::Consul || has_rivals_apart(frame);
+        if !is_lasting && self.terms >= MAX_TERMS && may_be_unstable {
             return Some(Finding::Unstable {
                 terms: self.terms,
                 span_us,

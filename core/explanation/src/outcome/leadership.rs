@@ -21,6 +21,8 @@ pub(super) struct Leadership {
     pub(super) system: SystemKind,
     /// With its term.
     pub(super) present: Option<(NodeId, u64)>,
+    /// The term of the latest one, even if it no longer works.
+    pub(super) last_term: u64,
     /// When the last one ceased to work, and when the present one began.
     lost_at: Micros,
     pub(super) gained_at: Micros,
@@ -54,6 +56,7 @@ impl Leadership {
     /// Looks at the end of a step.
     pub(super) fn update(&mut self, frame: &Frame) {
         let leader = self.working(frame);
+        self.last_term = leader.map_or(self.last_term, |own| own.term);
         self.commit = self.commit.max(frame.max_commit());
         let is_changing = |own: &NodeFrame| {
             own.newest_entries()

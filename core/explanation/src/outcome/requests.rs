@@ -3,7 +3,8 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::Error;
-use glassraft_base::{NodeId, RequestId};
+use glassraft_base::{Contents, NodeId, RequestId};
+use glassraft_consul::ConsulContents;
 use glassraft_run::{Frame, NodeFrame, NodeState, Trace};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, EventId, MessageKind, SystemKind};
@@ -159,8 +160,19 @@ impl Write {
                 self.waits_at == Some(node.node)
             }
         };
+        // A server of Consul keeps a forwarded call while it has no leader, even if the client has given up.
+        let may_hold = |node: &NodeFrame| {
+            is_up(frame, node.node)
+                && node.leader.is_none()
+                && node
+                    .contents
+                    .as_ref()
+                    .and_then(Contents::get::<ConsulContents>)
+                    .is_some()
+        };
         !is_known_lost
             && (!self.clients.is_empty()
+                || self.waits_at.is_some() && frame.nodes.iter().any(|node| may_hold(node))
                 || frame
                     .in_flight
                     .iter()

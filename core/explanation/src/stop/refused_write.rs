@@ -5,10 +5,10 @@ use glassraft_run::Trace;
 use glassraft_world::EventId;
 
 use super::instant::earlier;
-use crate::fact::Fact;
+use crate::fact::{Fact, Reply};
 use crate::narration::{Sentence, Subject, describe};
 
-/// A put that etcd has refused.
+/// A plain write that has been refused.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct RefusedWrite {
     /// The node that the client has asked.
@@ -21,16 +21,22 @@ impl RefusedWrite {
     /// The write whose client receives an error in an event, if it is certain to have no effect.
     pub(crate) fn of(trace: &Trace, id: EventId) -> Option<Self> {
         let (response, system) = (trace.get(id)?, trace.system_kind());
-        let (
-            Fact::Answered { client, .. },
-            Sentence::RequestFailed {
-                node,
-                error,
-                unknown: false,
-            },
-        ) = (Fact::of_client(system, response), describe(response))
-        else {
+        let Fact::Answered { client, reply } = Fact::of_client(system, response) else {
             return None;
+        };
+        let error = match (describe(response), reply) {
+            (
+                Sentence::RequestFailed {
+                    error,
+                    unknown: false,
+                    ..
+                },
+                _,
+            ) => error.message(),
+            (_, Reply::Refused(text)) if system.is_alternative() => {
+                text.trim_end_matches('.').to_owned()
+            }
+            _ => return None,
         };
         let subject =
             earlier(trace, id).find_map(|(_, event)| match Fact::of_client(system, event) {
@@ -41,10 +47,11 @@ impl RefusedWrite {
                 } if asking == client => Some(subject),
                 _ => None,
             })?;
-        matches!(subject, Subject::Put { .. }).then(|| Self {
-            node,
+        let is_put = subject.value().is_some() && !matches!(subject, Subject::Object(_));
+        is_put.then(|| Self {
+            node: response.node(),
             subject,
-            error: error.message(),
+            error,
         })
     }
 }

@@ -8,6 +8,21 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
+        says: &["The client at {node} cannot write {entry}: {line}."],
+        holds: |moment, args| match &moment.event.kind {
+            EventKind::Program {
+                node,
+                event: ProgramEvent::Printed(output),
+                ..
+            } => {
+                *node == args.node(0)
+                    && output.outcome == Some(Outcome::Refused)
+                    && output.text.starts_with(args.text(2))
+            }
+            _ => false,
+        },
+    },
+    Claim {
         says: &[
             "The client at {node} receives an error, and cannot tell whether its command has taken effect.",
         ],

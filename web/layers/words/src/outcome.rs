@@ -1,6 +1,6 @@
 //! The caption of an outcome.
 
-use glassraft_base::NodeId;
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome, RedisFate};
 use glassraft_world::SystemKind;
@@ -15,6 +15,8 @@ const MAX_NAMED: usize = 3;
 
 /// The most sentences above the picture.
 const MAX_SENTENCES: usize = 2;
+/// If Redis lacks a working primary for less than this, its sentinels have only switched between two that were running.
+const SHORTEST_FAILOVER_US: Micros = 1_000_000;
 
 /// The caption of an outcome, which says what matters most. `names_keys` is whether a value needs its key beside it.
 pub fn caption(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
@@ -110,7 +112,7 @@ fn sentences(text: &Phrase) -> usize {
 pub fn detail(system: SystemKind, found: &Finding) -> Option<Phrase> {
     match found {
         Finding::TookOver { gap_us, .. } if system == SystemKind::Redis => {
-            (*gap_us > 0).then(|| redis::gap(duration(*gap_us)))
+            (*gap_us >= SHORTEST_FAILOVER_US).then(|| redis::gap(duration(*gap_us)))
         }
         Finding::TookOver { gap_us, .. } => Some(outcomes::gap(duration(*gap_us))),
         Finding::Acknowledged(_, RedisFate::Lost) => Some(redis::why_lost().into()),

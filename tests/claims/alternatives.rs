@@ -112,6 +112,19 @@ fn points_of_demo(system: SystemKind) -> [&'static str; 6] {
 }
 
 #[test]
+fn redis_is_only_said_to_give_the_answer_that_it_gives() {
+    let (store, mut findings) = (at_rest(SystemKind::Redis, 3, 7), Findings::default());
+    let mut tell = |line: &str| {
+        store.type_still(leader(&store), line);
+        play(&store, line, &mut findings).0
+    };
+    assert!(tell("SET a 1").contains("answers OK"));
+    assert!(!tell("SETNX b 2").contains("answers OK"));
+    tell("MULTI");
+    assert!(!tell("GET a").contains("reads QUEUED"));
+}
+
+#[test]
 fn the_demo_is_told_in_the_terms_of_each_system() {
     let mut findings = Findings::default();
     for system in SYSTEMS {

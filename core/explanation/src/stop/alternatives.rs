@@ -63,7 +63,17 @@ impl Change<'_> {
             .is
             .entry(self.was.last_index() + 1)
             .filter(|_| self.leads() && self.responds())?;
-        Some(Highlight::Executed(Subject::of_entry(entry)))
+        let answers_ok = self.events.iter().any(|(_, event)| match &event.kind {
+            EventKind::Program {
+                event: ProgramEvent::Printed(output),
+                ..
+            } => output.text == "OK",
+            _ => false,
+        });
+        Some(Highlight::Executed {
+            write: Subject::of_entry(entry),
+            answers_ok,
+        })
     }
 
     /// How a server of ZooKeeper passes on, commits or applies a change.

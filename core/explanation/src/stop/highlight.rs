@@ -22,7 +22,11 @@ pub enum Highlight {
     /// A client of one of these systems asks the node to read or write a key.
     Asked(Subject),
     /// The node, a primary of Redis, executes a write and acknowledges it at once.
-    Executed(Subject),
+    Executed {
+        write: Subject,
+        /// Some commands, such as SETNX, have a result other than OK.
+        answers_ok: bool,
+    },
     /// The node, a server of ZooKeeper, begins to serve clients as a follower of this leader.
     Serves(NodeId),
     /// The decision in the stop's step of Raft, with its reason.

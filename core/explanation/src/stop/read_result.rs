@@ -39,6 +39,10 @@ impl ReadResult {
                 event: ProgramEvent::Printed(output),
                 ..
             } if system != SystemKind::Maelstrom => {
+                // After MULTI, Redis puts the read off until EXEC. It would print a value in quotes.
+                if system == SystemKind::Redis && output.text == "QUEUED" {
+                    return None;
+                }
                 match told_by_program(system, &Asked::Read, output) {
                     Told::Value { value, .. } => (client, value),
                     _ => return None,

@@ -72,10 +72,13 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 stop.names_keys.then(|| subject.clone()).as_slice(),
             )
         }
-        Highlight::Executed(write) if write.value().is_some() => {
+        Highlight::Executed {
+            write,
+            answers_ok: true,
+        } if write.value().is_some() => {
             phrase!(redis::Written, node, entry = named(write))
         }
-        Highlight::Executed(write) => phrase!(redis::Executed, node, entry = named(write)),
+        Highlight::Executed { write, .. } => phrase!(redis::Executed, node, entry = named(write)),
         Highlight::Serves(leader) => phrase!(zookeeper::Serves, node, leader),
         Highlight::Decision => stop
             .step

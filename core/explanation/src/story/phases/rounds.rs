@@ -24,7 +24,7 @@ pub(super) struct Replication {
     /// The last event in which a node has appended or stored the entry.
     pub(super) event: EventId,
     pub(super) has_told_copies: bool,
-    /// Redis does not, so its round ends with the copies.
+    /// Whether the write waits for a majority. If not, as in Redis, the round ends with the copies.
     pub(super) needs_majority: bool,
 }
 

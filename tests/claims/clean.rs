@@ -209,3 +209,12 @@ fn each_of_eight_terms_has_its_own_readable_colour_in_both_themes() {
         }
     }
 }
+
+#[test]
+fn the_client_of_a_lesson_s_preparation_is_not_drawn() {
+    assert_eq!(projected("the-leader-dies", 2, ".client").len(), 1);
+    assert_eq!(
+        projected("one-value-then-five-copies", 4, ".client").len(),
+        2
+    );
+}

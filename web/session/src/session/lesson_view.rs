@@ -35,6 +35,11 @@ impl LessonView {
             .is_some_and(|focus| focus[self.current].hides_roles)
     }
 
+    /// The number of events in the preparation of the shown run, which students do not see.
+    pub fn prepared_events(&self) -> u64 {
+        self.played.start_of(self.pauses[self.current].run).events
+    }
+
     /// Whether the lesson has asked a question, and not yet answered it.
     pub fn waits_for_answer(&self) -> bool {
         let pause = self.pauses[self.current];

@@ -17,6 +17,7 @@ pub struct ClientReply {
     /// The node that replied.
     pub node: NodeId,
     pub at: Micros,
+    pub event: EventId,
     /// Whether the request succeeded.
     pub ok: bool,
     /// Whether the request failed, but may have been executed or may still be.
@@ -54,6 +55,7 @@ impl ClientReply {
         Some(Self {
             node: event.node(),
             at: event.at,
+            event: id,
             ok,
             unknown,
             workload,

@@ -77,14 +77,7 @@ impl Session {
             .phase
             .as_ref()
             .map(|known| told.prolonged_by.as_ref().unwrap_or(&known.phase));
-        // Where the run cannot wait, one client's requests would replace each other faster than they can be read.
-        let is_crowding = told.unread_ms > 0.0
-            && self.follows()
-            && self.playback.is_live()
-            && latest
-                .as_ref()
-                .is_some_and(|next| next.rank <= Rank::Result && next.stage != Stage::Answer);
-        if previous == latest.as_ref() || is_crowding {
+        if previous == latest.as_ref() || told.unread_ms > 0.0 && self.is_crowding(previous) {
             return;
         }
         let next = latest.and_then(|phase| ToldPhase::new(self.run(), phase));
@@ -108,6 +101,22 @@ impl Session {
             };
         }
         told.phase = next.map(Rc::new);
+    }
+
+    /// Whether only routine phases have followed `told` in a live cluster, where they would replace each other faster than they can
+    /// be read. All of them count, because one animation frame can pass over a whole election.
+    fn is_crowding(&mut self, told: Option<&Phase>) -> bool {
+        let shown = self.playback.shown();
+        self.follows() && self.playback.is_live() && {
+            let stories =
+                self.caches
+                    .read_stories(self.branches.active(), self.branches.run(), shown.events);
+            let mut later = stories
+                .phases()
+                .until(shown.events, shown.at)
+                .take_while(|phase| Some(*phase) != told);
+            later.all(|phase| phase.rank <= Rank::Result && phase.stage != Stage::Answer)
+        }
     }
 
     fn turn_to_outcome(&self, told: &mut Told, outcome: &Rc<Outcome>, speed: Speed) {

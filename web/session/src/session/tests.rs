@@ -6,6 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_explanation::narration::Sentence;
 use glassraft_run::{EventFilter, StepKind};
 use glassraft_share::RunStart;
+use glassraft_share::run_log::{self, Mark};
 use glassraft_world::{EventId, Setup};
 
 use crate::model::{Item, QuizQuestion, Speed};
@@ -146,4 +147,27 @@ fn a_click_starts_a_node_from_the_directory_that_has_replaced_its_own() {
     session.toggle_node(node).expect("the node is down");
     let member = session.run().member(node).expect("it runs etcd");
     assert_eq!(member.initial_cluster().0, [node]);
+}
+
+#[test]
+fn a_page_that_joins_a_live_cluster_does_not_stay_at_its_first_caption() {
+    let mut page = Session::follow(&run_log::first_line(&Setup::default(), 7), false).unwrap();
+    let mut told_after_frame = |until| {
+        page.receive(&run_log::mark_line(&Mark {
+            until,
+            checkpoint: None,
+        }))
+        .unwrap();
+        page.advance(16.0, Some(Speed::default()), f64::INFINITY)
+            .unwrap();
+        page.tell(Some(Speed::default()));
+        page.playback
+            .picture()
+            .told
+            .phase
+            .as_ref()
+            .map(|told| told.phase.at)
+    };
+    assert_eq!(told_after_frame(1_000), Some(0));
+    assert_ne!(told_after_frame(5_000_000), Some(0));
 }

@@ -9,7 +9,7 @@ use glassraft_world::{Outcome, SystemKind};
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{View, use_view};
+use crate::session::{LessonView, View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::widgets::px;
 use crate::words::{self, ClientStatus};
@@ -223,7 +223,16 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
     }
     match open.count() {
         0 => {
-            let mut replies = view.replies.iter().rev();
+            let unseen = view
+                .throttled
+                .lesson
+                .as_ref()
+                .map_or(0, LessonView::prepared_events);
+            let mut replies = view
+                .replies
+                .iter()
+                .rev()
+                .take_while(|reply| reply.event.0 >= unseen);
             let reply = replies.find(|reply| reply.node == node && reply.workload == workload);
             let Some(reply) =
                 reply.filter(|own| workload || !own.ok || !has_acted_since_answer(view, node))

@@ -15,7 +15,7 @@ use crate::embedded::Embedded;
 use crate::output::{self, wrapped};
 
 const DESCRIPTION: &str = "\
-Finds the lessons, tasks, experiments, rule changes, terms, sections of the manual and actions of the app that answer a \
+Finds the lessons, tasks, experiments, rule changes, terms, sections of the manual, and actions and marks of the app that answer a \
 question. The results are those of the search in the app, and each has an address there, which you can pass in quotes to \
 `glassraft open'.";
 

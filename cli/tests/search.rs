@@ -105,7 +105,7 @@ fn fragments() -> BTreeSet<String> {
     all
 }
 
-/// The app's own tests compare the actions with their texts.
+/// The app's own tests compare the actions and marks with their texts.
 #[test]
 fn every_address_exists_and_none_is_left_out() {
     let corpus: Value =
@@ -126,7 +126,7 @@ fn every_address_exists_and_none_is_left_out() {
                 fragment.is_empty() || headings.iter().any(|it| it.anchor == fragment),
                 "{address}"
             );
-        } else if entry["kind"] != "action" {
+        } else if entry["kind"] != "action" && entry["kind"] != "mark" {
             assert!(unseen.remove(fragment), "{address}");
         }
     }

@@ -1,4 +1,4 @@
-//! What the app offers besides lessons and tasks: experiments, "What happens if …", rule changes and actions.
+//! What the app offers besides lessons and tasks: experiments, "What happens if …", rule changes, actions and marks.
 
 use anyhow::Result;
 use glassraft_languages::{ENGLISH, Language};
@@ -30,7 +30,8 @@ pub(crate) fn entries(language: &Language) -> Result<Vec<Entry>> {
         experiments(language),
         what_ifs(language)?,
         changes(language)?,
-        actions(language),
+        described(Kind::Action, "search_actions", language),
+        described(Kind::Mark, "legend", language),
     ]
     .concat())
 }
@@ -120,17 +121,18 @@ fn changes(language: &Language) -> Result<Vec<Entry>> {
         .collect())
 }
 
-fn actions(language: &Language) -> Vec<Entry> {
-    let texts = language.plain_messages("search_actions");
+/// Each `ID` of a file that has an `ID-about`. `ID-words` lists further names, and `ID-forms` the words that it explains.
+fn described(kind: Kind, file: &str, language: &Language) -> Vec<Entry> {
+    let texts = language.plain_messages(file);
     let read = |(id, title): (&String, &String)| {
-        let mut found = entry(Kind::Action, id, title, texts.get(&format!("{id}-about"))?);
-        if let Some(words) = texts.get(&format!("{id}-words")) {
-            found.names.extend(
-                words
-                    .split([',', '、', '，'])
-                    .map(|name| name.trim().to_owned()),
-            );
+        let part = |name| texts.get(&format!("{id}-{name}"));
+        let mut found = entry(kind, id, title, part("about")?);
+        if let Some(words) = part("words") {
+            let names = words.split([',', '、', '，']);
+            found.names.extend(names.map(|name| name.trim().to_owned()));
         }
+        // As names, the inflections of one word would count as so many mentions of it.
+        found.paragraphs.extend(part("forms").cloned());
         Some(found)
     };
     texts.iter().filter_map(read).collect()

@@ -92,6 +92,39 @@ fn the_section_that_declares_a_question_comes_before_those_that_mention_its_word
 }
 
 #[test]
+fn a_complaint_finds_its_remedy_before_the_opposite() {
+    for (query, action) in [
+        ("it goes too fast", "slower"),
+        ("ugh this is way too quick", "slower"),
+        ("the animation is too fast", "slower"),
+        ("too slow", "faster"),
+        ("the animation is too slow", "faster"),
+        ("too bright", "dark-theme"),
+        ("too dark", "light-theme"),
+    ] {
+        assert_eq!(
+            search("en", query)[0].address,
+            format!("#action={action}"),
+            "{query}"
+        );
+    }
+}
+
+#[test]
+fn a_mark_is_found_by_its_looks_and_shows_its_meaning() {
+    let first = &search("en", "#2")[0];
+    assert_eq!(first.address, "#mark=source");
+    assert!(first.line.contains("entry 2"), "{first:?}");
+}
+
+#[test]
+fn a_term_and_its_mark_take_only_one_of_the_first_places() {
+    let hits = search("en", "heartbeat");
+    let definitions = hits[..3].iter().filter(|hit| hit.title == "Heartbeat");
+    assert_eq!(definitions.count(), 1, "{hits:?}");
+}
+
+#[test]
 fn a_loose_result_says_so() {
     let is_partial = |query| search("en", query)[0].is_partial;
     assert!(!is_partial("why are election timeouts random?"));

@@ -20,6 +20,8 @@ pub enum Kind {
     Manual,
     /// Something that the app does.
     Action,
+    /// A mark, word or control on the screen, which the app points at and explains.
+    Mark,
 }
 
 impl Kind {
@@ -34,6 +36,7 @@ impl Kind {
             Self::Term => "term",
             Self::Manual => "manual",
             Self::Action => "action",
+            Self::Mark => "mark",
         }
     }
 }
@@ -82,6 +85,11 @@ pub struct Entry {
 }
 
 impl Entry {
+    /// Whether it is a control or a mark. Its questions are then only ways to describe that one thing.
+    pub(crate) fn is_on_screen(&self) -> bool {
+        matches!(self.kind, Kind::Action | Kind::Mark)
+    }
+
     /// Whether it is a pause. The pauses of a lesson directly follow it in a corpus.
     pub(crate) fn is_pause(&self) -> bool {
         self.kind == Kind::Lesson && self.names.is_empty()

@@ -7,6 +7,7 @@ use crate::language::Language;
 use crate::passages::{Field, Passages};
 use crate::query::Reader;
 use crate::rank::{Ranked, rank};
+use crate::rewordings::{Rewording, rewordings};
 use crate::synonyms::{Synonym, phrases};
 use crate::vocabulary::Vocabulary;
 
@@ -25,6 +26,7 @@ pub struct Index {
     passages: Passages,
     vocabulary: Vocabulary,
     synonyms: Vec<Synonym>,
+    rewordings: Vec<Rewording>,
 }
 
 impl Index {
@@ -42,6 +44,7 @@ impl Index {
             passages: Passages::default(),
             vocabulary: Vocabulary::default(),
             synonyms: Vec::new(),
+            rewordings: Vec::new(),
         };
         let language = Language::new(&original.language);
         index.passages.add(
@@ -49,6 +52,7 @@ impl Index {
             &language,
             &mut index.vocabulary,
         );
+        index.rewordings = rewordings(&language, &mut index.vocabulary);
         index.add_language(language, &[]);
         if let Some(json) = translated {
             index.add_translation(read(json)?);
@@ -94,6 +98,7 @@ impl Index {
             languages: &self.languages,
             vocabulary: &self.vocabulary,
             synonyms: &self.synonyms,
+            rewordings: &self.rewordings,
             passages: &self.passages,
         };
         let ranked = rank(
@@ -109,8 +114,21 @@ impl Index {
             *count += 1;
             *count <= most
         });
-        varied
-            .take(MAX_RESULTS)
+        let (mut distinct, mut repeated) = (Vec::<&Ranked>::new(), Vec::new());
+        for found in varied.take(MAX_RESULTS) {
+            let entry = &self.entries[found.entry];
+            if distinct
+                .iter()
+                .any(|earlier| define_the_same(&self.entries[earlier.entry], entry))
+            {
+                repeated.push(found);
+            } else {
+                distinct.push(found);
+            }
+        }
+        distinct
+            .into_iter()
+            .chain(repeated)
             .map(|found| self.hit(found))
             .collect()
     }
@@ -119,8 +137,10 @@ impl Index {
         let translation = self.translations.get(&found.entry);
         let entry = translation.unwrap_or(&self.entries[found.entry]);
         let fitting = match found.field {
-            // A definition is short enough to be the answer itself.
-            Field::Question(at) if entry.kind != Kind::Term => entry.questions.get(at),
+            // A definition or a description is short enough to be the answer itself.
+            Field::Question(at) if entry.kind != Kind::Term && !entry.is_on_screen() => {
+                entry.questions.get(at)
+            }
             // The paragraphs of a lesson lack the names of its nodes until it is played.
             Field::Paragraph(at) if entry.kind == Kind::Manual => entry.paragraphs.get(at),
             _ => None,
@@ -147,6 +167,18 @@ fn group(entry: &Entry) -> (&str, usize) {
         Kind::Manual => (before('#'), 2),
         Kind::WhatIf | Kind::Task => (entry.kind.name(), 2),
         kind => (kind.name(), 4),
+    }
+}
+
+/// Whether they are a term of the glossary and its mark, which repeats the definition.
+fn define_the_same(one: &Entry, other: &Entry) -> bool {
+    match (one.kind, other.kind) {
+        (Kind::Term, Kind::Mark) => one
+            .names
+            .iter()
+            .any(|name| name.trim().eq_ignore_ascii_case(&other.title)),
+        (Kind::Mark, Kind::Term) => define_the_same(other, one),
+        _ => false,
     }
 }
 

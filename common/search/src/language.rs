@@ -29,6 +29,7 @@ pub(crate) struct Language {
     ignored: BTreeSet<String>,
     vague: BTreeSet<String>,
     technical: BTreeSet<String>,
+    visual: BTreeSet<String>,
 }
 
 impl Language {
@@ -55,11 +56,15 @@ impl Language {
                 .collect(),
             vague: BTreeSet::new(),
             technical: BTreeSet::new(),
+            visual: BTreeSet::new(),
         };
         language.vague = own(include_str!("../words/vague.txt"))
             .map(|word| language.stem(word))
             .collect();
         language.technical = own(include_str!("../words/technical.txt"))
+            .map(|word| language.stem(word))
+            .collect();
+        language.visual = own(include_str!("../words/visual.txt"))
             .map(|word| language.stem(word))
             .collect();
         language
@@ -91,7 +96,11 @@ impl Language {
     }
 
     pub(crate) fn is_technical(&self, stem: &str) -> bool {
-        self.technical.contains(stem)
+        self.technical.contains(stem) || self.is_visual(stem)
+    }
+
+    pub(crate) fn is_visual(&self, stem: &str) -> bool {
+        self.visual.contains(stem)
     }
 
     /// A text without the ignored words of several Chinese characters, which are no longer words once it is cut up.

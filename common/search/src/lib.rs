@@ -6,10 +6,10 @@
 //! missing ending (`query.rs`). An entry is a result only if it covers enough of the concepts, where a word that occurs
 //! nowhere weighs most, so a question on another subject finds nothing (`rank.rs`).
 //!
-//! The files in `words/` list the synonyms, the words that say little, and those that belong to our subject.
+//! The files in `words/` list the synonyms and rewordings, the words that say little, and those that belong to our subject.
 //!
 //! A result is an address, so the app and the program share one index. `web/src/ui/search/actions.rs` decides what
-//! `#action=NAME` does at the shown moment.
+//! `#action=NAME` does at the shown moment, and `#mark=ID` points at something that `legend.ftl` explains.
 
 mod entry;
 mod index;
@@ -17,6 +17,7 @@ mod language;
 mod passages;
 mod query;
 mod rank;
+mod rewordings;
 mod synonyms;
 mod vocabulary;
 mod words;

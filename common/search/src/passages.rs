@@ -86,9 +86,7 @@ impl Passages {
                 let mut stems = Vec::new();
                 for word in words(&language.without_ignored_han(text)) {
                     let stem = known.entry(word).or_insert_with_key(|new| {
-                        (!language.ignores(new))
-                            .then(|| language.stem(new))
-                            .inspect(|it| vocabulary.add(new, it))
+                        (!language.ignores(new)).then(|| vocabulary.learn(new, language))
                     });
                     stems.extend(stem.clone());
                 }

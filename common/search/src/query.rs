@@ -6,6 +6,7 @@ use unicode_normalization::UnicodeNormalization as _;
 
 use crate::language::Language;
 use crate::passages::Passages;
+use crate::rewordings::Rewording;
 use crate::synonyms::Synonym;
 use crate::vocabulary::{Vocabulary, is_mistyped};
 use crate::words::{Script, folded, pair, words};
@@ -41,9 +42,20 @@ pub(crate) struct Concept {
 impl Concept {
     /// Whether it shows that the query is about Raft, etcd or teaching them.
     pub(crate) fn is_technical(&self, english: &Language) -> bool {
-        self.terms
+        self.likely_terms().any(|term| english.is_technical(term))
+    }
+
+    /// Whether it shows that the query is about something on the screen.
+    pub(crate) fn is_visual(&self, english: &Language) -> bool {
+        self.likely_terms().any(|term| english.is_visual(term))
+    }
+
+    fn likely_terms(&self) -> impl Iterator<Item = &String> {
+        let likely = self
+            .terms
             .iter()
-            .any(|(term, likelihood)| *likelihood >= SYNONYM && english.is_technical(term))
+            .filter(|(_, likelihood)| **likelihood >= SYNONYM);
+        likely.map(|(term, _)| term)
     }
 }
 
@@ -75,6 +87,7 @@ pub(crate) struct Reader<'a> {
     pub(crate) languages: &'a [Language],
     pub(crate) vocabulary: &'a Vocabulary,
     pub(crate) synonyms: &'a [Synonym],
+    pub(crate) rewordings: &'a [Rewording],
     pub(crate) passages: &'a Passages,
 }
 
@@ -110,6 +123,7 @@ impl Reader<'_> {
             .zip(&typed)
             .map(|(number, word)| self.word(word, language, is_open && number == typed.len()))
             .collect();
+        self.reword(&mut read);
         self.pair_han(&mut read);
         self.join(&mut read);
         self.add_synonyms(&mut read);
@@ -151,6 +165,7 @@ impl Reader<'_> {
                 self.passages.has(stem)
                     || self.is_vague(stem)
                     || self.synonyms.iter().any(|it| it.typed.contains(stem))
+                    || self.rewordings.iter().any(|it| it.typed.contains(stem))
             })
     }
 
@@ -195,7 +210,9 @@ impl Reader<'_> {
             );
             let is_meant =
                 |word: &str| is_mistyped(&bare, word) || is_open && word.starts_with(&bare);
-            is_ignored |= stems.is_empty() && language.ignored().any(is_meant);
+            // The vocabulary also has the ignored words that are part of a listed phrase.
+            is_ignored |=
+                stems.iter().all(|stem| language.ignores(stem)) && language.ignored().any(is_meant);
         }
         let mut vagueness = stems.iter().map(|stem| self.is_vague(stem));
         let is_vague = if is_known {
@@ -249,6 +266,29 @@ impl Reader<'_> {
         for term in terms.into_iter().filter(|term| self.passages.has(term)) {
             let best = concept.terms.entry(term).or_default();
             *best = best.max(likelihood);
+        }
+    }
+
+    fn reword(&self, read: &mut Vec<Word>) {
+        let english = &self.languages[0];
+        // A mistyped or unfinished word is replaced only if it can be nothing else.
+        let fits = |(word, stem): (&Word, &String)| {
+            word.stems.contains(stem)
+                && (word.stems.len() == 1 || english.stem(&word.text) == *stem)
+        };
+        for Rewording { typed, meant } in self.rewordings {
+            for start in (0..read.len()).rev() {
+                let place = start..start + typed.len();
+                if read
+                    .get(place.clone())
+                    .is_some_and(|phrase| phrase.iter().zip(typed).all(fits))
+                {
+                    read.splice(
+                        place,
+                        meant.iter().map(|word| self.word(word, english, false)),
+                    );
+                }
+            }
         }
     }
 

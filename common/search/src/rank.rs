@@ -1,8 +1,9 @@
 //! Decides which entries fit the concepts of a query, and how well.
 //!
 //! Whether an entry fits is judged by three passages: its best name or question, its best paragraph, and its context.
-//! Words that are scattered over a long section therefore do not make it a result. The order also depends on how much
-//! the whole lesson or section dwells on the concepts. The factors were tuned on `corpus/tests/asked.txt`.
+//! Words that are scattered over a long section therefore do not make it a result, whereas all words of a control or a mark count.
+//! The order also depends on how much the whole lesson or section dwells on the concepts.
+//! The factors were tuned on `corpus/tests/asked.txt`.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -57,6 +58,25 @@ pub(crate) fn rank(
     english: &Language,
 ) -> Vec<Ranked> {
     let leeway = leeway(concepts, english);
+    let ranked = rank_with(leeway, concepts, passages, entries, english);
+    let subjects = concepts.iter().filter(|it| it.role == Role::Subject);
+    let unknown = subjects.clone().filter(|it| it.terms.is_empty()).count();
+    // A question about the app needs none of our technical terms. If most of its words are known, a loose result is better than none.
+    if ranked.is_empty() && 3 * unknown < subjects.count() {
+        let mut loose = rank_with(leeway + 0.2, concepts, passages, entries, english);
+        loose.retain(|found| entries[found.entry].is_on_screen());
+        return loose;
+    }
+    ranked
+}
+
+fn rank_with(
+    leeway: f32,
+    concepts: &[Concept],
+    passages: &Passages,
+    entries: &[Entry],
+    english: &Language,
+) -> Vec<Ranked> {
     let weigh = |concept: &Concept| {
         let factor = match (concept.role, concept.is_technical(english)) {
             (Role::Subject, false) if leeway > 0.0 => prominence(concept, passages),
@@ -81,6 +101,7 @@ pub(crate) fn rank(
             .filter(|at| concepts[*at].role == role)
             .collect(),
     };
+    let is_visual = concepts.iter().any(|it| it.is_visual(english));
     let by_entry = occurrences(concepts, passages);
     let whole = |entry: usize| entries[..=entry].iter().rposition(|it| !it.is_pause());
     let mut by_whole = BTreeMap::<_, Vec<_>>::new();
@@ -89,13 +110,13 @@ pub(crate) fn rank(
     }
     let (mut ranked, mut emphases) = (Vec::new(), BTreeMap::new());
     for (&entry, rows) in &by_entry {
-        if let Some(found) = judge.entry(entry, rows) {
+        if let Some(found) = judge.entry(entry, rows, entries[entry].is_on_screen()) {
             let emphasis = emphases
                 .entry(whole(entry))
                 .or_insert_with_key(|it| judge.emphasis(&by_whole[it]));
             let score = found.score + 3.0 * *emphasis;
             ranked.push(Ranked {
-                score: score * preference(&entries[entry]),
+                score: score * preference(&entries[entry], is_visual),
                 ..found
             });
         }
@@ -116,6 +137,7 @@ fn leeway(concepts: &[Concept], english: &Language) -> f32 {
     let unknown = subjects.clone().filter(|it| it.terms.is_empty()).count();
     match (technical, unknown) {
         (0, _) => 0.0,
+        _ if concepts.iter().any(|it| it.is_visual(english)) && unknown <= technical => 0.35,
         (1, 1..) if 2 * unknown >= subjects.count() => 0.0,
         (1, 1..) => 0.14,
         (_, 0) => 0.35,
@@ -124,9 +146,12 @@ fn leeway(concepts: &[Concept], english: &Language) -> f32 {
 }
 
 /// What explains comes before what only poses a problem. A section that declares no question is mostly for reference.
-fn preference(entry: &Entry) -> f32 {
+fn preference(entry: &Entry, is_query_visual: bool) -> f32 {
     match entry.kind {
-        Kind::Lesson | Kind::Experiment | Kind::Term | Kind::Action => 1.0,
+        Kind::Action | Kind::Mark if is_query_visual => 1.5,
+        // Its few words would otherwise lose against all those of a lesson.
+        Kind::Action => 1.1,
+        Kind::Lesson | Kind::Experiment | Kind::Term | Kind::Mark => 1.0,
         Kind::Manual if !entry.questions.is_empty() => 1.0,
         Kind::Manual => 0.8,
         Kind::WhatIf | Kind::Change => 0.95,
@@ -194,7 +219,7 @@ fn occurrences<'a>(concepts: &[Concept], passages: &'a Passages) -> BTreeMap<usi
 
 impl Judge<'_> {
     /// How an entry fits by itself, unless it covers too little of the query.
-    fn entry(&self, entry: usize, rows: &[Row]) -> Option<Ranked> {
+    fn entry(&self, entry: usize, rows: &[Row], is_on_screen: bool) -> Option<Ranked> {
         let best = |is_kind: fn(Field) -> bool| {
             let own = rows.iter().rev().filter(|row| is_kind(row.0.field));
             let scored = own.map(|row| (self.score(row), row));
@@ -206,9 +231,15 @@ impl Judge<'_> {
             .into_iter()
             .flatten()
             .collect();
+        // People combine the descriptions of a control or a mark freely: its colour from one, and its place from another.
+        let covering = if is_on_screen {
+            rows.iter().collect()
+        } else {
+            chosen.clone()
+        };
         let (mut covered, mut all, mut words) = (0.0, 0.0, 0.0);
         for &at in &self.wanted {
-            let likelihood = chosen
+            let likelihood = covering
                 .iter()
                 .map(|row| row.1[at].likelihood)
                 .fold(0.0, f32::max);
@@ -223,15 +254,17 @@ impl Judge<'_> {
             ..6.5 => 0.44,
             _ => 0.36,
         } - self.leeway;
-        let is_repeated = |row| self.is_quoted(row) || self.is_asked(row);
-        if covered <= needed * all && !label.is_some_and(is_repeated) {
+        let is_repeated = |row| self.is_quoted(row) || self.leeway > 0.0 && self.is_asked(row);
+        // A wish such as "go back" may come with any amount of chat.
+        let is_described = is_on_screen && rows.iter().any(|row| self.is_asked(row));
+        if covered <= needed * all && !label.is_some_and(is_repeated) && !is_described {
             return None;
         }
         let sum: f32 = chosen.iter().map(|row| self.score(row)).sum();
         let shown = chosen
             .iter()
             .max_by(|one, other| self.score(one).total_cmp(&self.score(other)))?;
-        let is_found = |at: &usize| chosen.iter().any(|row| row.1[*at].likelihood > 0.0);
+        let is_found = |at: &usize| covering.iter().any(|row| row.1[*at].likelihood > 0.0);
         Some(Ranked {
             entry,
             field: shown.0.field,
@@ -310,10 +343,7 @@ impl Judge<'_> {
 
     /// Whether the query has every word of a question, and only adds details to it.
     fn is_asked(&self, row: &Row) -> bool {
-        self.leeway > 0.0
-            && row.0.asks
-            && self.shared_words(row) > 0.0
-            && self.exact_words(row) >= row.0.words.max(2)
+        row.0.asks && self.shared_words(row) > 0.0 && self.exact_words(row) >= row.0.words.max(2)
     }
 
     /// Whether the query repeats much of a passage word for word, as a pasted line of a log repeats an error message.

@@ -18,11 +18,7 @@ impl Synonym {
         meant: (&str, &Language),
         vocabulary: &mut Vocabulary,
     ) -> Self {
-        let learn = |word: &String| {
-            let stem = typed.1.stem(word);
-            vocabulary.add(word, &stem);
-            stem
-        };
+        let learn = |word: &String| vocabulary.learn(word, typed.1);
         // A translation may list its nouns with their articles.
         let is_article = |word: &&String| typed.1.tag != meant.1.tag && typed.1.ignores(word);
         let kept = words(meant.0)

@@ -2,6 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::language::Language;
 use crate::words::folded;
 
 /// In a shorter word, another letter usually makes another word.
@@ -12,11 +13,11 @@ const MIN_CORRECTED_LETTERS: usize = 5;
 pub(crate) struct Vocabulary(BTreeMap<String, BTreeSet<String>>);
 
 impl Vocabulary {
-    pub(crate) fn add(&mut self, word: &str, stem: &str) {
-        self.0
-            .entry(folded(word))
-            .or_default()
-            .insert(stem.to_owned());
+    /// Adds a word, and returns its stem.
+    pub(crate) fn learn(&mut self, word: &str, language: &Language) -> String {
+        let stem = language.stem(word);
+        self.0.entry(folded(word)).or_default().insert(stem.clone());
+        stem
     }
 
     pub(crate) fn stems(&self, word: &str) -> impl Iterator<Item = &String> {

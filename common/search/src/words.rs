@@ -3,6 +3,16 @@
 use unicode_normalization::UnicodeNormalization as _;
 use unicode_normalization::char::is_combining_mark;
 
+/// What cutting would lose: "won't" would be about winning, and people ask about the signs that they see in the app.
+const SPELLED_OUT: [(&str, &str); 6] = [
+    ("won't", "not"),
+    ("won’t", "not"),
+    ("#", " hashtag "),
+    ("♛", " crown "),
+    ("✓", " tick "),
+    ("✕", " cross "),
+];
+
 #[derive(Clone, Copy, PartialEq)]
 pub(crate) enum Script {
     /// Letters and digits, between which blanks separate the words.
@@ -36,8 +46,9 @@ pub(crate) fn words(text: &str) -> Vec<String> {
     } else {
         text.nfkc().flat_map(char::to_lowercase).collect()
     };
-    // Cut at its apostrophe, this word would be about winning.
-    let plain = lower.replace("won't", "not").replace("won’t", "not");
+    let plain = SPELLED_OUT
+        .iter()
+        .fold(lower, |rest, (signs, word)| rest.replace(signs, word));
     let (mut found, mut before) = (Vec::<String>::new(), None);
     for sign in plain.chars() {
         let script = Script::of_sign(sign);

@@ -107,7 +107,7 @@ fn the_drawer_is_remembered_and_an_old_tab_is_ignored() -> Result<()> {
 }
 
 /// At most two clicks from the first screen, and the controls that a third one can then use.
-const INVENTORY: [(&str, &str); 24] = [
+const INVENTORY: [(&str, &str); 22] = [
     (
         "",
         "present picture-logs picture-sequence enlarge try-put step-write step-back play step timeline start-here",
@@ -138,10 +138,11 @@ const INVENTORY: [(&str, &str); 24] = [
         "drawer-toggle tab-lab",
         "split-minority heal timing-minimum all-options-pre-vote address-of put-file",
     ),
-    ("drawer-toggle tab-tables", "promise"),
-    ("drawer-toggle tab-events", "event-list event-detail"),
-    ("drawer-toggle tab-streams", "watches"),
-    ("drawer-toggle tab-time", "to-start go-to until branches"),
+    ("drawer-toggle tab-tables", "promise watches"),
+    (
+        "drawer-toggle tab-events",
+        "event-list event-detail to-start go-to until branches",
+    ),
     (
         "to-learn",
         "continue scene-an-election task-a-new-leader scene-ok-then-a-crash save-progress load-progress",

@@ -46,7 +46,7 @@ fn focus(page: &Page, name: &str) -> Result<()> {
 fn dialogs_close_with_escape_and_return_the_focus() -> Result<()> {
     with_page("dialogs", START, |page| {
         page.leader_after(0)?;
-        page.show_tab("tab-time")?;
+        page.show_tab("tab-events")?;
         let seen = "[...document.querySelectorAll('dialog')].filter(it => it.getBoundingClientRect().height > 0).map(it => it.dataset.testid).join()";
         for (menu, opener, dialog) in DIALOGS {
             let closed = page.session().eval(seen)?;
@@ -72,7 +72,7 @@ fn a_response_has_a_chain_of_causes_that_can_be_navigated() -> Result<()> {
         pause(page)?;
         type_line(page, leader.id, "etcdctl put /shelf/4 dune")?;
         page.session().run("document.activeElement.blur()", &[])?;
-        page.click_in_tool("tab-time", "until")?;
+        page.click_in_tool("tab-events", "until")?;
         page.session().run(
             "document.querySelector('[data-testid=\"until-line\"]').select()",
             &[],

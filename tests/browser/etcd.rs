@@ -65,7 +65,7 @@ fn a_watch_receives_a_put_and_can_be_stopped() -> Result<()> {
     with_page("watch", START, |page| {
         page.leader_after(0)?;
         start_command(page, 2, "etcdctl watch --prefix /shelf &")?;
-        page.show_tab("tab-streams")?;
+        page.show_tab("tab-tables")?;
         let row = all_with_testid("watch-row");
         page.wait_for(
             "a watch at n2",
@@ -111,7 +111,7 @@ fn an_expired_lease_deletes_its_key() -> Result<()> {
             "!!document.querySelector('.leases .lease-left')",
         )?;
 
-        page.show_tab("tab-streams")?;
+        page.show_tab("tab-tables")?;
         let row = format!("document.querySelector('[data-lease=\"{lease}\"]')");
         page.wait_for(
             "the lease with its key",
@@ -305,7 +305,7 @@ fn an_interactive_watch_receives_changes_of_other_clients() -> Result<()> {
         start_command(page, 2, "etcdctl watch -i")?;
         keys(page, &format!("watch /k/0{ENTER}"))?;
         wait_until_printed(page, "watch /k/0")?;
-        page.show_tab("tab-streams")?;
+        page.show_tab("tab-tables")?;
         let row = all_with_testid("watch-row");
         page.wait_for("a watch", &format!("{row}.length === 1"))?;
 
@@ -321,7 +321,7 @@ fn an_interactive_watch_receives_changes_of_other_clients() -> Result<()> {
         wait_until_printed(page, "PUT")?;
         keys(page, CTRL_C)?;
         wait_for_running(page, 0)?;
-        page.show_tab("tab-streams")?;
+        page.show_tab("tab-tables")?;
         page.wait_for("no watch", &format!("{row}.length === 0"))?;
         // The prompt accepts commands again.
         succeed(page, "etcdctl get /k/0").map(drop)

@@ -148,15 +148,16 @@ fn a_watch_can_be_found_and_stopped_by_keyboard() -> Result<()> {
         let running = "document.querySelectorAll('[data-testid=\"console-running\"]').length";
         page.wait_for("a watch", &format!("{running} === 1"))?;
 
-        press_until(page, "Tab", "tab-streams")?;
+        press_until(page, "Tab", "tab-tables")?;
         press(page, "Enter")?;
         page.wait_for(
             "the row of the watch",
             "document.querySelector('[data-testid=\"watch-row\"]') !== null",
         )?;
-        press_until(page, "Tab", "tab-time")?;
         press(page, "Tab")?;
         wait_for_focus(page, "manual-link")?;
+        // The meanings of the properties come before the list.
+        press(page, "Tab")?;
         press(page, "Tab")?;
         let region = "document.activeElement.querySelector('[data-testid=\"watches\"]') !== null";
         page.wait_for("the focus on the scrollable list", region)?;

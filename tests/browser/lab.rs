@@ -53,7 +53,7 @@ fn stepping_back_shows_the_earlier_states() -> Result<()> {
             "the state differs after stepping back and forth"
         );
 
-        page.click_in_tool("tab-time", "to-start")?;
+        page.click_in_tool("tab-events", "to-start")?;
         wait_until_event(page, &format!("=== {}", first_events(7)))?;
         page.to_live()?;
         wait_until_event(page, &format!(">= {event}"))

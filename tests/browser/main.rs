@@ -32,6 +32,7 @@ mod lab_trace;
 mod languages;
 mod learn;
 mod lecture;
+mod legend;
 mod legibility;
 mod live;
 mod loading;

@@ -91,7 +91,7 @@ fn a_session_opens_with_all_its_branches() -> Result<()> {
         &["open", file.to_str().context("the name is text")?],
         |url| {
             with_page_at(url, "opened-session", |page| {
-                page.click_in_tool("tab-time", "branches")?;
+                page.click_in_tool("tab-events", "branches")?;
                 let rows = "document.querySelectorAll('[data-testid=\"branch-row\"]').length";
                 page.wait_for("all branches", &format!("{rows} === {branches}"))
                     .map(drop)

@@ -105,7 +105,7 @@ fn give(name: &str) -> Result<()> {
     let lecture = Lecture::parse(LectureSource::built_in(name).context("the lecture")?.text())?;
     with_page(name, "", |page| {
         page.click("play")?;
-        page.click_in_tool("tab-time", "full-speed")?;
+        page.click_in_tool("tab-events", "full-speed")?;
         page.go_to("teach")?;
         page.click(&format!("lecture-{name}"))?;
         let mut seen = vec![shown(page)?];

@@ -56,17 +56,17 @@ fn play(topic: &str, name: &str) -> Result<()> {
 
 #[test]
 fn an_election_plays_to_its_end() -> Result<()> {
-    play("elections", "an-election")
+    play("basics", "an-election")
 }
 
 #[test]
 fn a_stale_read_plays_to_its_end() -> Result<()> {
-    play("clients", "a-stale-read")
+    play("basics", "a-stale-read")
 }
 
 #[test]
 fn the_leader_dies_plays_to_its_end() -> Result<()> {
-    play("failures", "the-leader-dies")
+    play("basics", "the-leader-dies")
 }
 
 #[test]

@@ -207,10 +207,10 @@ fn a_run_can_advance_until_a_condition_is_met() -> Result<()> {
     with_page("until", START, |page| {
         page.leader_after(0)?;
         pause(page)?;
-        page.click_in_tool("tab-time", "to-start")?;
+        page.click_in_tool("tab-events", "to-start")?;
         wait_until_event(page, &format!("=== {}", first_events(7)))?;
 
-        page.click_in_tool("tab-time", "until")?;
+        page.click_in_tool("tab-events", "until")?;
         wait_for_dialog(page, "until-dialog", true)?;
         fill(page, "until-line", "commit >= banana")?;
         page.click("until-run")?;
@@ -242,7 +242,7 @@ fn a_run_can_advance_until_a_condition_is_met() -> Result<()> {
         wait_until_event(page, &format!("=== {}", id.0 + 1))?;
 
         // A preset fills in the condition. The search ends at its time limit.
-        page.click_in_tool("tab-time", "until")?;
+        page.click_in_tool("tab-events", "until")?;
         wait_for_dialog(page, "until-dialog", true)?;
         choose(page, "until-preset", 3)?;
         fill(page, "until-number", "99")?;
@@ -257,7 +257,7 @@ fn a_run_can_advance_until_a_condition_is_met() -> Result<()> {
         wait_until_playing(page, false)?;
 
         // Escape cancels the search.
-        page.click_in_tool("tab-time", "until")?;
+        page.click_in_tool("tab-events", "until")?;
         wait_for_dialog(page, "until-dialog", true)?;
         fill(page, "until-line", "term > 99")?;
         page.click("until-run")?;
@@ -269,7 +269,7 @@ fn a_run_can_advance_until_a_condition_is_met() -> Result<()> {
         // Beyond the record, the run stops after the step, as in the console.
         page.to_live()?;
         let newest = page.event()?;
-        page.click_in_tool("tab-time", "until")?;
+        page.click_in_tool("tab-events", "until")?;
         wait_for_dialog(page, "until-dialog", true)?;
         choose(page, "until-preset", 6)?;
         fill(page, "until-number", &(newest + 200).to_string())?;
@@ -287,7 +287,7 @@ fn an_event_or_a_time_can_be_entered() -> Result<()> {
         page.leader_after(0)?;
         pause(page)?;
         let enter = |place: &str| {
-            page.click_in_tool("tab-time", "go-to")?;
+            page.click_in_tool("tab-events", "go-to")?;
             wait_for_dialog(page, "place-dialog", true)?;
             fill(page, "place", place)?;
             page.click("place-go")
@@ -326,7 +326,7 @@ fn an_event_or_a_time_can_be_entered() -> Result<()> {
         wait_until_event(page, "> 130000")?;
 
         // The first events are no longer recorded. The run is repeated to play them.
-        page.click_in_tool("tab-time", "to-start")?;
+        page.click_in_tool("tab-events", "to-start")?;
         wait_until_event(page, &format!("=== {}", first_events(7)))?;
         page.click("play")?;
         wait_until_event(page, &format!("> {}", first_events(7)))?;
@@ -395,7 +395,7 @@ fn branches_can_be_compared_renamed_deleted_and_restored() -> Result<()> {
         page.click(&format!("node-{}", leader.id))?;
         page.wait_until_crashed(leader.id, true)?;
 
-        page.click_in_tool("tab-time", "branches")?;
+        page.click_in_tool("tab-events", "branches")?;
         wait_for_dialog(page, "branches-dialog", true)?;
         let rows = "document.querySelectorAll('[data-testid=\"branch-row\"]')";
         page.wait_for("two branches", &format!("{rows}.length === 2"))?;
@@ -465,7 +465,7 @@ fn branches_can_be_compared_renamed_deleted_and_restored() -> Result<()> {
         wait_until_event(page, &format!("=== {}", first_difference + 1))?;
         page.wait_until_crashed(leader.id, false)?;
 
-        page.click_in_tool("tab-time", "branches")?;
+        page.click_in_tool("tab-events", "branches")?;
         wait_for_dialog(page, "branches-dialog", true)?;
         page.session().click(
             "[data-testid=\"branch-row\"][data-branch=\"2\"] [data-testid=\"branch-delete\"]",

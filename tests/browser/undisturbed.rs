@@ -20,14 +20,14 @@ fn the_run_that_lessons_replace_comes_back() -> Result<()> {
     with_page("set-aside", "#nodes=3&seed=7", |page| {
         page.leader_after(0)?;
         page.click("node-2")?;
-        page.open_scene("elections", "an-election")?;
+        page.open_scene("basics", "an-election")?;
         page.wait_for_attribute("app", "data-scene", "true")?;
         page.click("leave-scene")?;
         page.wait_for_text("notice", "set aside")?;
         page.click("back-to-run")?;
         page.wait_until_crashed(2, true)?;
 
-        page.open_scene("elections", "an-election")?;
+        page.open_scene("basics", "an-election")?;
         page.wait_for_attribute("app", "data-scene", "true")?;
         page.click("leave-scene")?;
         page.open_scene("elections", "a-split-vote")?;

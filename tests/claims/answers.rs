@@ -130,12 +130,9 @@ fn the_steps_after_each_question_are_true_and_make_its_point() {
             if let Some(story) = &store.view().throttled.insight.story {
                 println!(
                     "{:?}",
-                    Vec::from_iter(
-                        story
-                            .lines
-                            .iter()
-                            .map(|each| line(system, &story.topic, each).text())
-                    )
+                    Vec::from_iter(story.lines.iter().map(|each| {
+                        line(crate::texts::Voice::Technical, system, &story.topic, each).text()
+                    }))
                 );
             }
             if let Some(point) = left.first() {

@@ -56,6 +56,10 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
                 .focus
                 .as_ref()
                 .is_some_and(|focus| focus[pause].hides_roles);
+            let hides_terms = scene
+                .focus
+                .as_ref()
+                .is_some_and(|focus| focus[pause].hides_terms);
             // The screens take turns.
             for screen in screens.iter().skip(pause % 3).step_by(3) {
                 let html = cluster_view(&store, pause, *screen);
@@ -76,7 +80,7 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
                         wrong.push(format!("{at}: “{}” is not explained yet", text(node)));
                     } else if !hides_roles
                         && screen.is_projected()
-                        && inside(node, ".detail").len() < details
+                        && inside(node, ".detail").len() < details - usize::from(hides_terms)
                     {
                         wrong.push(format!("{at}: a node says only “{}”", text(node)));
                     }

@@ -44,6 +44,7 @@ mod changes;
 mod claim;
 mod clean;
 mod endings;
+mod first_chapter;
 mod improvised;
 mod in_sight;
 mod keys;

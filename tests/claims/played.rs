@@ -203,6 +203,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         }
         for finding in &outcome.findings {
             let part = words::outcome::finding(
+                view.voice,
                 view.setup.system_kind(),
                 finding,
                 writes_need_keys(&view.frame),
@@ -215,7 +216,9 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
                 _ => outcome.events,
             };
             check_text(store, &part, events, at, findings);
-            if let Some(detail) = words::outcome::detail(view.setup.system_kind(), finding) {
+            if let Some(detail) =
+                words::outcome::detail(view.voice, view.setup.system_kind(), finding)
+            {
                 check_text(store, &detail.text(), events, at, findings);
             }
         }

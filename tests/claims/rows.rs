@@ -203,7 +203,7 @@ fn a_leader_backs_up_in_plain_words_beside_the_rejected_row() {
         current_caption(&store.view()).unwrap_or_default().text()
     });
     let caption = captions
-        .find(|text| text.contains("backs up"))
+        .find(|text| text.contains("goes back"))
         .expect("n5 lacks entries");
     assert!(
         caption.starts_with("n5 reports that its log does not match at index 6")

@@ -18,11 +18,13 @@ use crate::texts::duration;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} now leads the cluster."],
+        says: &["{node} now leads the cluster.",
+            "{node} is now the head librarian."],
         holds: |moment, args| leads(moment, args.node(0)),
     },
     Claim {
-        says: &["The cluster was without a working leader for {text}."],
+        says: &["The cluster was without a working leader for {text}.",
+            "The library was without a working head librarian for {text}."],
         holds: |moment, args| duration(gap_us(moment)) == args.text(0),
     },
     Claim {
@@ -103,6 +105,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{node} still leads and can commit, because {number} of {number} voters are a quorum.",
+            "{node} is still in charge and can make cards final, because {number} of {number} librarians are a majority.",
         ],
         holds: |moment, args| {
             leads(moment, args.node(0))
@@ -110,7 +113,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The committed write, {entry}, survived."],
+        says: &["The committed write, {entry}, survived.",
+            "The final card, {entry}, survived."],
         holds: |moment, args| {
             is_complete(moment)
                 && entries(moment, args.text(0)).any(|entry| is_committed(moment, entry))
@@ -119,12 +123,15 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "Both committed writes survived.",
+            "Both final cards survived.",
             "Every committed write survived.",
+            "Every final card survived.",
         ],
         holds: |moment, _| is_complete(moment),
     },
     Claim {
-        says: &["All {number} committed writes survived."],
+        says: &["All {number} committed writes survived.",
+            "All {number} final cards survived."],
         holds: |moment, args| {
             let writes = committed(moment)
                 .into_iter()
@@ -133,7 +140,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Only the side with {nodes} can commit."],
+        says: &["Only the side with {nodes} can commit.",
+            "Only the side with {nodes} can make cards final."],
         holds: |moment, args| {
             let frame = &moment.shown;
             leader(frame).is_some_and(|own| {
@@ -184,7 +192,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} cannot reach {nodes}, but it still has a quorum and can commit."],
+        says: &["{node} cannot reach {nodes}, but it still has a quorum and can commit.",
+            "{node} cannot reach {nodes}, but it still has a majority and can make cards final."],
         holds: |moment, args| {
             leads(moment, args.node(0))
                 && !args
@@ -206,7 +215,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| leader(&moment.shown).is_some() && has_dropped(moment),
     },
     Claim {
-        says: &["No entry had to be discarded."],
+        says: &["No entry had to be discarded.",
+            "No card had to be thrown away."],
         holds: |moment, _| {
             let heals = |action: &Action| {
                 matches!(
@@ -235,6 +245,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "With {number} of {number} voters running, nothing can be committed, because a quorum needs {number} more.",
+            "With {number} of {number} librarians at work, no card can become final, because a majority needs {number} more.",
         ],
         holds: |moment, args| {
             let mut groups = moment
@@ -258,6 +269,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "No side has a quorum, so no write can be committed until a majority is connected again.",
+            "No side has a majority, so no card can become final until a majority is connected again.",
         ],
         holds: |moment, _| is_stuck(moment),
     },
@@ -329,7 +341,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{entry} is committed, because a majority has stored it.",
+            "{entry} is final, because a majority has stored it.",
             "{entry} are committed, because a majority has stored them.",
+            "{entry} are final, because a majority has stored them.",
         ],
         holds: |moment, args| each(moment, args, |entry| is_committed(moment, entry)),
     },
@@ -347,6 +361,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{entry} is committed, because {node} had it when it was elected and then committed an entry of its own term.",
+            "{entry} is final, because {node} had it when it was elected and then made a card of its own tenure final.",
         ],
         holds: |moment, args| {
             each(moment, args, |entry| {
@@ -361,7 +376,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{entry} is lost, because a conflicting entry was committed instead.",
+            "{entry} is lost, because a conflicting card became final instead.",
             "{entry} is lost: it was never committed, and {nodes} discarded it.",
+            "{entry} is lost: it never became final, and {nodes} threw it away.",
         ],
         holds: |moment, args| {
             each(moment, args, |entry| {
@@ -436,6 +453,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "Its client never got OK, so no promise was broken.",
+            "Its reader was never told OK, so no promise was broken.",
             "Its client cannot know that it succeeded.",
         ],
         holds: |moment, _| past(moment).any(is_failure),
@@ -450,7 +468,8 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That is the latest committed value."],
+        says: &["That is the latest committed value.",
+            "That is the latest final value."],
         holds: |moment, _| {
             leader(&moment.shown)
                 .is_some_and(|own| own.applied_index() >= moment.shown.max_commit())

@@ -163,14 +163,15 @@ fn write_module(code: &mut String, name: &str, messages: &Messages, story: Optio
         items += &file_item("STORY", &format!("library/{name}"));
     }
     for (id, text) in messages {
-        let file = match story {
-            Some(story) if story.contains_key(id) => "voiced(voice, &FILE, &STORY)",
-            Some(_) => "voiced(voice, &FILE, &FILE)",
-            None => "&FILE",
+        let has_voice = story.is_some_and(|told| told.contains_key(id));
+        let file = if has_voice {
+            "voiced(voice, &FILE, &STORY)"
+        } else {
+            "&FILE"
         };
         let item = match text.arguments.len() {
-            0 | 1 => function(id, text, file, story.is_some()),
-            _ => structure(id, text, file, story.is_some()),
+            0 | 1 => function(id, text, file, has_voice),
+            _ => structure(id, text, file, has_voice),
         };
         writeln!(items, "/// `{}`\n{item}", text.source).expect("strings are unlimited");
     }

@@ -24,6 +24,7 @@ use crate::ui::exam::ExamPage;
 use crate::ui::experiment::{ExperimentPage, TrialBar};
 use crate::ui::explore::ExplorePage;
 use crate::ui::learn::{LearnPage, StorageWarning};
+use crate::ui::legend::Explainer;
 use crate::ui::playback::Playback;
 use crate::ui::practice::Practice;
 use crate::ui::questions::QuestionsDialog;
@@ -84,6 +85,7 @@ fn Page() -> Html {
     let dialog = use_state_eq(|| None::<PageDialog>);
     let store = use_store();
     let on_dialog = use_callback(dialog.setter(), |opened, set| set.set(Some(opened)));
+    let set_dialog = use_callback(dialog.setter(), |opened, set| set.set(opened));
     let on_close = use_callback(dialog.setter(), |(), set| set.set(None));
     {
         let (store, on_dialog) = (store.clone(), on_dialog.clone());
@@ -134,6 +136,7 @@ fn Page() -> Html {
         </Dialog>
     });
     let is_full = page == PageView::Full || screen.name().is_some() || is_real;
+    let has_marks = is_full && screen.shows_run() && !is_real;
     let main = match (screen, table) {
         _ if is_real => html! { <Attached /> },
         (Screen::Learn, _) => html! { <LearnPage /> },
@@ -177,6 +180,7 @@ fn Page() -> Html {
             if is_full { { skip_link() }<Header {on_dialog} /> }
             <NoticeBar />
             { main }
+            <div>if has_marks { <Explainer requested={*dialog} on_dialog={set_dialog} /> }</div>
             <QuestionsDialog />
             <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
             if is_full {

@@ -3,6 +3,7 @@
 use glassraft_base::Micros;
 use glassraft_lessons::scene::{Pause, PlayedScene, Text};
 
+use crate::model::{PageView, Screen};
 use crate::session::View;
 use crate::ui::rules;
 use crate::words::{self, Phrase};
@@ -17,6 +18,24 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
     // The sentence above a generated question is part of the question.
     let is_about_run = view.posed_question().is_none();
     is_about_run.then(|| words::video::phrase(heading))
+}
+
+/// The caption beside a lesson's panel: the heading of the step, or the first sentence that explains its answer. Between the pauses the
+/// narrator speaks instead, unless it would use terms that the lesson has yet to introduce.
+pub(crate) fn step_point(view: &View) -> Option<Phrase> {
+    let scene = view.throttled.lesson.as_ref()?;
+    let has_panel = view.page != PageView::Presenting && view.screen == Screen::Run;
+    let is_wanted = has_panel
+        && (scene.arrived || scene.is_plain() || scene.is_in_first_chapter())
+        && view.lesson_chart().is_none();
+    let heading = step_heading(view).filter(|_| is_wanted)?;
+    let pause = scene.pauses[scene.current];
+    let answered = scene.played.steps[pause.step]
+        .question
+        .as_ref()
+        .filter(|_| pause.answered && scene.arrived);
+    let explanation = answered.and_then(|question| question.reveal.text.first());
+    Some(explanation.map_or(heading, |text| words::video::phrase(text).first_sentence()))
 }
 
 /// What the lesson says at the pause that is shown. The projector has no panel, so this replaces the latest event.

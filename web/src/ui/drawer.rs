@@ -1,4 +1,4 @@
-//! The drawer *Console and tools*. A chosen tool rises from it in place of the panel, so the picture keeps its height.
+//! *Console and tools*: the console below the picture, and the tabs above the panel.
 
 use glassraft_world::SystemKind;
 use yew::prelude::*;
@@ -18,26 +18,39 @@ use crate::{texts, words};
 /// It is only hidden while it is closed, so that the console keeps an unfinished line.
 #[component]
 pub(super) fn Drawer() -> Html {
+    let is_open = use_view(|view| view.drawer.is_some());
+    html! { <div class="drawer" data-testid="drawer" hidden={!is_open}><Console /></div> }
+}
+
+/// The row of tabs, and the line that says what the open one is for. The first tab has the panel's usual content.
+#[component]
+pub(super) fn Tabs(props: &ToolProps) -> Html {
     let store = use_store();
-    let (open, system) = use_view(|view| (view.drawer, view.setup.system_kind()));
-    let is_offered =
-        |tab: &Tab| *tab != Tab::Console && (*tab != Tab::Streams || system == SystemKind::Etcd);
-    let buttons = Tab::ALL.into_iter().filter(is_offered).map(|tab| {
-        let is_shown = open == Some(tab);
-        let onclick = store.on_click(SessionCommand::ShowTab(if is_shown { Tab::Console } else { tab }));
+    let (has_lesson, has_task) = use_view(|view| {
+        (
+            view.throttled.lesson.is_some(),
+            view.throttled.task.is_some(),
+        )
+    });
+    let buttons = Tab::ALL.map(|tab| {
+        let label = match tab {
+            Tab::Console if has_lesson => texts::panel::lesson(),
+            Tab::Console if has_task => texts::panel::task(),
+            _ => words::panel::tab(tab),
+        };
         html! {
-            <button type="button" data-testid={tab.test_id()} aria-pressed={is_shown.to_string()} {onclick}>
-                { words::panel::tab(tab) }
-            </button>
+            <button type="button" data-testid={tab.test_id()} aria-pressed={(tab == props.tab).to_string()}
+                onclick={store.on_click(SessionCommand::ShowTab(tab))}>{ label }</button>
         }
     });
+    // A lesson or a task introduces itself.
+    let has_line = props.tab != Tab::Console || !(has_lesson || has_task);
     html! {
-        <div class="drawer" data-testid="drawer" hidden={open.is_none()}>
-            <Console />
-            <div class="card tools" role="group" aria-label={texts::panel::drawer()}>
-                { for buttons }
-                { manual_link(ManualPage::of_tool(open.unwrap_or(Tab::Console))) }
-            </div>
+        <div class="tools">
+            <div role="group" aria-label={texts::panel::drawer()}>{ for buttons }</div>
+            if has_line {
+                <p data-testid="tab-about">{ words::panel::about_tab(props.tab) }{ " " }{ manual_link(ManualPage::of_tool(props.tab)) }</p>
+            }
         </div>
     }
 }
@@ -57,10 +70,8 @@ pub(super) fn Tool(props: &ToolProps) -> Html {
     });
     let content = match (props.tab, system) {
         (Tab::Lab, _) => html! { <Lab /> },
-        (Tab::Events, _) => html! { <Events /> },
-        (Tab::Time, _) => html! { <TimeTools /> },
-        (Tab::Streams, SystemKind::Etcd) => html! { <Streams /> },
-        (_, SystemKind::Etcd) => html! { <Promises /> },
+        (Tab::Events, _) => html! { <><TimeTools /><Events /></> },
+        (_, SystemKind::Etcd) => html! { <><Promises /><Streams /></> },
         (_, SystemKind::Maelstrom) => {
             html! { <><TestFigures /><ContentsTable />if has_logs { <LogTable /> }<ProgramOutput /><Promises /></> }
         }

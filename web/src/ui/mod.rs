@@ -40,6 +40,7 @@ mod keys;
 mod lab;
 mod language;
 mod learn;
+mod legend;
 mod lessons;
 mod menu;
 mod outline;

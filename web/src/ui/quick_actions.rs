@@ -18,7 +18,7 @@ use crate::ui::prompt::Prompted;
 use crate::ui::share::save_as_svg;
 use crate::ui::undo::UndoButtons;
 use crate::ui::views::{Views, is_mesh};
-use crate::ui::widgets::Button;
+use crate::ui::widgets::{Button, terms_html};
 
 const FIRST_NUMBER: u64 = 10_000_000;
 
@@ -121,7 +121,7 @@ fn QuickActions() -> Html {
             // It stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
             <p hidden={is_cut}>
                 <span>
-                    { if is_live { Some(texts::quick_actions::live_note()) } else { may_drag.then(texts::quick_actions::note) } }
+                    if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }
                 </span>
             </p>
             if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }

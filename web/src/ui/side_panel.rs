@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::model::Tab;
 use crate::session::{View, use_view};
-use crate::ui::drawer::Tool;
+use crate::ui::drawer::{Tabs, Tool};
 use crate::ui::explain::{Explain, Noticed};
 use crate::ui::explanation::Explanation;
 use crate::ui::learn::QuizPanel;
@@ -17,7 +17,8 @@ pub(crate) fn Panel() -> Html {
     let scene = use_view(|view| view.throttled.lesson.clone());
     let task = use_view(|view| view.throttled.task.clone());
     let quiz = use_view(|view| view.question().and(view.quiz.clone()));
-    let tool = use_view(|view| view.drawer.filter(|tab| *tab != Tab::Console));
+    let drawer = use_view(|view| view.drawer);
+    let tool = drawer.filter(|tab| *tab != Tab::Console);
     let has_futures = use_view(|view| view.throttled.forecast.is_some());
     let seen_by = use_view(View::seen_by);
     let content = match (tool, quiz, scene, task) {
@@ -31,6 +32,7 @@ pub(crate) fn Panel() -> Html {
     let panel = use_lost_focus();
     html! {
         <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>
+            <div hidden={drawer.is_none()}>if let Some(tab) = drawer { <Tabs {tab} /> }</div>
             { content }
         </section>
     }

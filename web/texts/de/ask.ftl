@@ -38,7 +38,7 @@ down = { $node } läuft nicht und kann daher nicht antworten.
 paused = { $node } ist angehalten und kann erst antworten, wenn er weiterläuft.
 
 # replica = { $node } is a replica, and only a primary accepts writes.
-replica = { $node } ist ein Replikat, und nur ein Primary nimmt Schreibzugriffe an.
+replica = { $node } ist ein Replikat, und nur ein Primary nimmt Writes an.
 
 # form = The client's request
 form = Anfrage des Clients

@@ -42,3 +42,6 @@ help = Präsentation: Kataloge vergrößern / blättern
 #    *[other] { $keys } keys
 # }
 keys = { $keys } Schlüssel
+
+# tap = tap a value to read or change it
+tap = Wert antippen: lesen oder ändern

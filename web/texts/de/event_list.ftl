@@ -87,3 +87,6 @@ more-effects = … und weitere.
 
 # go-there = Go to this event
 go-there = Zu diesem Ereignis
+
+# heartbeats = Include heartbeats
+heartbeats = Mit Heartbeats

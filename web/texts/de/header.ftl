@@ -91,13 +91,13 @@ run-before = Voriger Lauf
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Den Lauf, der vor dem neuen offen war, mit allen Zweigen zurückholen
 
-# voice = Voice
-voice = Stil
+# voice = Wording
+voice = Wortwahl
 
-# technical-voice = Technical
-technical-voice = Fachlich
+# technical-voice = Raft's terms
+technical-voice = Raft-Begriffe
 
-# library-voice = Library
+# library-voice = Library story
 library-voice = Bibliothek
 
 # theme = Theme

@@ -73,83 +73,38 @@ close = Dialog schließen oder Warten beenden
 # show-help = show this help
 show-help = diese Hilfe zeigen
 
-# shapes = Nodes and messages
-shapes = Knoten und Nachrichten
-
-# flags = Message markers
-flags = Zeichen an Nachrichten
-
 # entries = Log entries
 entries = Log-Einträge
-
-# committed = committed
-committed = committet
-
-# uncommitted = not yet committed
-uncommitted = noch nicht committet
-
-# unsynced = not yet on disk
-unsynced = noch nicht auf Platte
-
-# doomed = about to be overwritten
-doomed = wird gleich überschrieben
 
 # network = Between the nodes
 network = Zwischen den Knoten
 
-# commit-notice = message with a new commit index
-commit-notice = Nachricht mit neuem Commit-Index
+# nodes = Nodes
+nodes = Knoten
 
-# lost = message that was just lost
-lost = gerade verlorene Nachricht
+# catalogs = Catalogs
+catalogs = Kataloge
 
-# cut-link = cut link
-cut-link = getrennte Verbindung
+# time = Time
+time = Zeit
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = Verbindung mit eigenen Einstellungen, etwa höherer Latenz
+# words = Other words
+words = Weitere Begriffe
 
-# queue = messages waiting at a paused node
-queue = Nachrichten, die an einem pausierten Knoten warten
+# explain = Explain the picture
+explain = Das Bild erklären
 
-# waiting-client = client waiting for a response
-waiting-client = Client, der auf eine Antwort wartet
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = Zeige auf etwas, um zu erfahren, was es bedeutet, oder nutze das Fragezeichen.
 
-# columns = In a node's column
-columns = In der Spalte eines Knotens
+# legend = Legend
+legend = Legende
 
-# timer = elapsed part of the election timeout
-timer = verstrichener Teil des Election-Timeouts
+# lesson = Lesson: { $title }
+lesson = Lektion: { $title }
 
-# outdated = leader of an outdated term
-outdated = Leader eines veralteten Terms
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = Das ist gerade nicht zu sehen.
 
-# votes = votes received; the bar marks a majority
-votes = erhaltene Stimmen; der Strich markiert die Mehrheit
-
-# term = entry from term 4, in that term's colour
-term = Eintrag aus Term 4, in dessen Farbe
-
-# missing = entry that this node lacks
-missing = Eintrag, der diesem Knoten fehlt
-
-# older = six folded entries, striped if their terms differ
-older = sechs zusammengefasste Einträge, mit einem Streifen je Term
-
-# subject-row = the row that the caption is about
-subject-row = die Zeile, von der der Satz handelt
-
-# compacted = entry replaced by a snapshot
-compacted = durch einen Snapshot ersetzter Eintrag
-
-# applied = last applied entry
-applied = zuletzt angewendeter Eintrag
-
-# newest-value = newest value, which some nodes still lack
-newest-value = neuester Wert, der manchen Knoten noch fehlt
-
-# stale-value = stale value
-stale-value = veralteter Wert
-
-# source = the entry that wrote a value
-source = der Eintrag, der einen Wert geschrieben hat
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = Enter lässt diesen Knoten abstürzen oder neu starten, ↓ liest oder schreibt bei ihm, und Umschalt+Enter öffnet sein Menü.

@@ -63,3 +63,6 @@ node-settings = Knoteneinstellungen
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = Wie die Kommandozeilenoptionen von etcd gelten diese Einstellungen ab dem nächsten Start eines Knotens.
+
+# more-on-members = Member lists and addresses
+more-on-members = Mitgliederlisten und Adressen

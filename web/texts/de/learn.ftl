@@ -103,8 +103,8 @@ progress-loaded = Der Fortschritt aus der Datei wurde zu deinem hinzugefügt.
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Der Fortschritt in dieser Datei lässt sich nicht laden: { $reason }.
 
-# start-here = New to Raft? Start here
-start-here = Neu bei Raft? Hier starten
+# start-here = New to this? Start here
+start-here = Neu dabei? Hier starten
 
 # resume-course = Continue the course
 resume-course = Kurs fortsetzen
@@ -112,8 +112,8 @@ resume-course = Kurs fortsetzen
 # headline = Start with a single node and add one idea at a time.
 headline = Beginne mit einem einzigen Knoten und nimm eine Idee nach der anderen hinzu.
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = Log-Replikation, Commit, Zustandsmaschine, Snapshot
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = Log-Replikation, Aufholen, Snapshot
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = Quorum, Term, Heartbeat, Split Vote, PreVote
@@ -132,3 +132,12 @@ operations-terms = Mitgliedschaft, Latenz, Quorumverlust, Backup
 
 # introduction = Read “Raft in ten minutes”
 introduction = „Raft in zehn Minuten“ lesen (englisch)
+
+# basics = The whole idea
+basics = Die Grundidee
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = Kopien, Wahlen, Writes, Reads und Abstürze in etwa 25 Minuten
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = „etcd für Einsteiger“ lesen (englisch)

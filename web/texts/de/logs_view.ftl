@@ -43,21 +43,6 @@ unsynced = noch nicht auf Platte
 # entry-term = the entry's term
 entry-term = Term des Eintrags
 
-# deleted = deleted in this step
-deleted = in diesem Schritt gelöscht
-
-# ringed = being compared, or named in the text
-ringed = wird verglichen oder im Text genannt
-
-# folded = several entries
-folded = mehrere Einträge
-
-# side = side of a partition
-side = Seite einer Partition
-
-# arrival = message just received
-arrival = soeben empfangene Nachricht
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = nextIndex und matchIndex aus Sicht von { $leader } zeigen
 

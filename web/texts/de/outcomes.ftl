@@ -14,16 +14,16 @@ leads-all = { $leader } führt weiter und erreicht alle Voter.
 leads-most = { $leader } führt weiter und kann committen, denn { $count } von { $of } Votern sind ein Quorum.
 
 # survived-one = The committed write, { $entry }, survived.
-survived-one = Der committete Schreibzugriff, { $entry }, ist erhalten.
+survived-one = Der committete Write, { $entry }, ist erhalten.
 
 # survived-two = Both committed writes survived.
-survived-two = Beide committeten Schreibzugriffe sind erhalten.
+survived-two = Beide committeten Writes sind erhalten.
 
 # survived-many = All { SPELL($count) } committed writes survived.
-survived-many = Alle { $count } committeten Schreibzugriffe sind erhalten.
+survived-many = Alle { $count } committeten Writes sind erhalten.
 
 # survived-all = Every committed write survived.
-survived-all = Alle committeten Schreibzugriffe sind erhalten.
+survived-all = Alle committeten Writes sind erhalten.
 
 # unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
 unreached = { $leader } erreicht { $nodes } nicht, hat aber ein Quorum und kann committen.

@@ -1,9 +1,6 @@
 # details = Details
 details = Details
 
-# watches = Watches
-watches = Watches
-
 # events = Events
 events = Ereignisse
 
@@ -137,5 +134,59 @@ printed-times-hint = mehrmals hintereinander ausgegeben, zuletzt zur angezeigten
 # drawer = Console and tools
 drawer = Konsole und Tools
 
-# time = Time travel
-time = Zeitreise
+# story = Story
+story = Ablauf
+
+# lesson = Lesson
+lesson = Lektion
+
+# task = Task
+task = Aufgabe
+
+# story-about = See what your commands do.
+story-about = Sieh, was deine Befehle tun.
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = Ergänze Knoten, teile oder bremse das Netz.
+
+# events-about = See what has happened, and go to any moment.
+events-about = Sieh, was geschah, und spring dorthin.
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = Untersuche Daten und geprüfte Garantien.
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [one] Dieser Rechner führt mit { $system } einen Katalog darüber, welches Buch in welchem Regal steht.
+   *[other] Auf diesen { SPELL($nodes) } Rechnern läuft { $system }, und jeder hat eine Kopie eines Katalogs, der sagt, welches Buch in welchem Regal steht.
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [one] Dieser Rechner führt einen Katalog darüber, welches Buch in welchem Regal steht.
+   *[other] Jeder dieser { SPELL($nodes) } Rechner hat eine Kopie eines Katalogs, der sagt, welches Buch in welchem Regal steht.
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = Damit die Kopien gleich bleiben, wählen sie nach den Regeln von Raft einen Leader und folgen seinen Änderungen.
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = Damit die Kopien gleich bleiben, wählen sie nach den Regeln von Zab einen Leader und folgen seinen Änderungen.
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = Einer, der Primary, führt jede Änderung aus und gibt sie danach an die anderen weiter.
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = Nur er hat die Daten, also kann niemand übernehmen, wenn er ausfällt.
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = etcd kopiert einen Katalog auf jeden Rechner. Raft hält diese Kopien gleich.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Jeder Server führt dein Programm in einem simulierten Netz aus.

@@ -128,7 +128,7 @@ refused = Das geht im jetzigen Zustand des Clusters nicht: { $reason }
 new-size = Einen neuen Cluster mit so vielen Knoten starten:
 
 # primary-mid-write = the primary crashes in the middle of a write?
-primary-mid-write = der Primary mitten in einem Schreibvorgang abstürzt?
+primary-mid-write = der Primary mitten in einem Write abstürzt?
 
 # links-lost = The primary loses its links as it crashes. Had a copy got through, the write could have survived.
 links-lost = Der Primary verliert beim Absturz seine Verbindungen. Mit einer angekommenen Kopie hätte der Wert überleben können.

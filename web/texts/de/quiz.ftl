@@ -7,8 +7,8 @@ number = Frage { $number } von { $questions }
 # before = The story so far
 before = Was bisher geschah
 
-# comes-back = saved for review
-comes-back = zur Wiederholung gemerkt
+# comes-back = review it tomorrow under Learn
+comes-back = morgen unter „Lernen“ üben
 
 # to-question = Back to question
 to-question = Zurück zur Frage

@@ -179,8 +179,8 @@ read-index = Anders als etcd committet das raft-Crate bis zum Index einer ReadIn
 # read-index-short = The raft crate commits up to a read index
 read-index-short = Das raft-Crate committet bis zum Read-Index
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = Ignoriere Kandidaten, solange noch Kontakt zum aktuellen Leader besteht.
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = Ignoriere Kandidaten eine Weile, nachdem sich der Leader gemeldet hat.
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = Mit Leader: Kandidaten ignorieren
@@ -719,7 +719,7 @@ no-longer-asks = { $node } ignoriert die Antwort von { $from }, weil er nicht me
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } hat prevLogIndex { $index } abgelehnt, daher senkt { $node } dessen nextIndex auf { $next }.
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from } meldet, dass sein Log bei Index { $index } nicht passt, also geht { $node } auf Eintrag { $next } zurück.
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

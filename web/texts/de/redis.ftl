@@ -47,7 +47,7 @@ promoted = { $node } wird zum Primary befördert, mit den Daten, die es gerade h
 demoted = { $node } soll kein Primary mehr sein und wird ein Replikat von { $primary }.
 
 # continues = { $node } now replicates { $primary }, and needs only the writes that it has missed.
-continues = { $node } repliziert jetzt { $primary } und braucht nur die verpassten Schreibvorgänge.
+continues = { $node } repliziert jetzt { $primary } und braucht nur die verpassten Writes.
 
 # needs-all = { $node } cannot continue from where { $replica } left off, so it prepares a copy of all its data.
 needs-all = { $node } kann nicht dort fortfahren, wo { $replica } steht, und bereitet eine Kopie aller Daten vor.

@@ -35,7 +35,7 @@ show-answer = Auflösen
 choose-answer = Wähle aus
 
 # no-guess = Not sure
-no-guess = Kein Tipp
+no-guess = Weiß nicht
 
 # no-guess-hint = See what happens without choosing an answer
 no-guess-hint = Ohne Antwort ansehen, was passiert
@@ -55,3 +55,6 @@ leave = Lektion beenden
 
 # space-key = Space
 space-key = Leer
+
+# wrong = ✕ Not quite
+wrong = ✕ Nicht ganz

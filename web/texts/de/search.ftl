@@ -111,3 +111,6 @@ full = Der Cluster hat keinen Platz für einen weiteren Knoten.
 
 # needless = This would change nothing at the moment.
 needless = Das würde im Moment nichts ändern.
+
+# mark = On the screen
+mark = Im Bild

@@ -62,7 +62,7 @@ write-about = Ein Client schreibt einen neuen Wert unter einen Schlüssel.
 step-through = Schrittweise schreiben
 
 # step-through-about = Follow one write with the arrow keys, message by message.
-step-through-about = Verfolge einen Schreibvorgang mit den Pfeiltasten, Nachricht für Nachricht.
+step-through-about = Verfolge einen Write mit den Pfeiltasten, Nachricht für Nachricht.
 
 # play = Play or pause
 play = Abspielen oder anhalten
@@ -306,3 +306,39 @@ view-node = Sehen, was ein Knoten weiß
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = Zeigt seine Perspektive und verbirgt alles andere.
+
+# explain-marks = Explain the picture
+explain-marks = Das Bild erklären
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = Geh alles auf dem Bildschirm durch und lies, was es bedeutet.
+
+# start-course = Start the course
+start-course = Kurs beginnen
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = Öffne die erste Lektion oder die, bei der du aufgehört hast.
+
+# step = Next step
+step = Nächster Schritt
+
+# step-about = Pause, and go forward by one step.
+step-about = Halte an und geh einen Schritt vor.
+
+# step-back = Step back
+step-back = Schritt zurück
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = Halte an und geh einen Schritt zurück, um ihn erneut zu sehen.
+
+# enlarge = Enlarge the catalogs
+enlarge = Kataloge vergrößern
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = Sieh alle Schlüssel und Werte jedes Knotens.
+
+# library-story = Use the words of the library
+library-story = Wortwahl der Bibliothek verwenden
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = Lass dir alles mit Leiter, Assistenten und Karten erzählen.

@@ -94,29 +94,8 @@ response = Antwort
 # lost = lost
 lost = verloren
 
-# asks-for-vote = vote request
-asks-for-vote = Stimmanfrage
-
-# replicates = replication
-replicates = Replikation
-
-# other-message = other message
-other-message = andere Nachricht
-
-# exchange = client request or response
-exchange = Client-Anfrage oder Antwort
-
-# under-way = still in transit
-under-way = noch unterwegs
-
 # new-term = the node's term
 new-term = Term des Knotens
-
-# current-step = current step
-current-step = aktueller Schritt
-
-# wait = long wait, shortened
-wait = lange Wartezeit, gekürzt
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

@@ -33,6 +33,3 @@ slow-clock = Uhr zu langsam
 
 # clock = clock
 clock = Uhr
-
-# compared = the entries that a voter has compared
-compared = die Einträge, die ein Voter verglichen hat

@@ -10,8 +10,8 @@ first-rows = die ersten { GROUPED($count) } von { GROUPED($total) }
 # leases = Leases
 leases = Leases
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = Es gibt keine Leases. So legst du in der Konsole eine an:
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = Eine Lease löscht ihre Schlüssel, wenn kein Client sie rechtzeitig verlängert. So legst du in der Konsole eine an:
 
 # lease = lease
 lease = Lease
@@ -49,8 +49,8 @@ no-leader = Solange es keinen Leader gibt, kann keine Lease ablaufen.
 # watches = Watches
 watches = Watches
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = Es gibt keine Watches. So startest du in der Konsole einen:
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = Ein Watch meldet einem Client jede Änderung eines Schlüssels. So startest du in der Konsole einen:
 
 # node = node
 node = Knoten

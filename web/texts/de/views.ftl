@@ -91,8 +91,8 @@ crash = Absturz
 # restart = restart it
 restart = Neustart
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = Klick für Absturz, Umschalt+Enter für mehr
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = Klick für Absturz, Pfeil ab zum Lesen oder Schreiben, Umschalt+Enter für mehr
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = Klick für Neustart, Umschalt+Enter für mehr
@@ -315,12 +315,6 @@ pre-votes = { $count } von { $of } PreVotes
 
 # elected = elected
 elected = gewählt
-
-# legend-meter = voters known to have stored the entry
-legend-meter = Voter, die den Eintrag nachweislich gespeichert haben
-
-# legend-committed = the leader has committed the entry
-legend-committed = der Leader hat den Eintrag committet
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = { $node } von den anderen wegziehen, um ihn zu isolieren.

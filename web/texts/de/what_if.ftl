@@ -40,7 +40,7 @@ variants = Varianten
 # no-op = A new leader appends a no-op entry
 no-op = Ein neuer Leader hängt einen No-op-Eintrag an
 
-# fast-back-up = The leader backs up by whole terms
+# fast-back-up = The leader goes back by whole terms
 fast-back-up = Der Leader geht um ganze Terms zurück
 
 # append = Append an entry to the log of { $node }

@@ -1,32 +1,10 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = { $count ->
-    [one] Ein einzelner Server
-   *[other] { SPELL($count, case: "upper") } Server
-}
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = Der Leader repliziert jeden Write an die anderen. Fällt er aus, wählen sie einen neuen.
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = Der Primary repliziert jeden Write an die anderen. Fällt er aus, befördern die Sentinels ein Replikat.
+# change = Making a change
+change = Etwas ändern
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = Nur er hat die Daten, also kann niemand übernehmen, wenn er ausfällt.
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = Einer repliziert jeden Write an den anderen. Allein kann keiner übernehmen, denn dazu braucht es eine Mehrheit.
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = Jeder Server führt das eigene Programm in einem simulierten Netz aus.
-
-# change = The change
-change = Die Änderung
-
-# write = The write { $value }
-write = Der Schreibvorgang { $value }
+# write = Writing { $value }
+write = { $value } schreiben
 
 # election = The election
 election = Die Wahl
@@ -325,7 +303,7 @@ lagged = Sein Katalog hinkt hinterher, denn er weiß nicht, was committet ist
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes } hat keinen passenden Eintrag { $index }
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes } geht auf Eintrag { $index } zurück
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -405,3 +383,6 @@ newer = { $value } statt { $newer }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = Der Timer von { $nodes } läuft zuerst ab
+
+# deletion = Deleting { $key }
+deletion = { $key } löschen

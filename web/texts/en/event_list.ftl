@@ -18,6 +18,7 @@ all-nodes = all nodes
 kind-filter = Show only events of this kind
 all-kinds = all kinds
 type-filter = Show only messages of this type
+heartbeats = Include heartbeats
 all-types = all messages
 
 # Kinds

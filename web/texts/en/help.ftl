@@ -28,33 +28,18 @@ stop-command = console: interrupt a command / end its input
 close = close a dialog or stop waiting
 show-help = show this help
 
-# The legend
-shapes = Nodes and messages
-flags = Message markers
-entries = Log entries
-committed = committed
-uncommitted = not yet committed
-unsynced = not yet on disk
-doomed = about to be overwritten
-
-# The marks of the Cluster view.
+# The sections of the legend, whose texts are in legend.ftl.
+nodes = Nodes
 network = Between the nodes
-commit-notice = message with a new commit index
-lost = message that was just lost
-cut-link = cut link
-changed-link = link with its own settings, such as a longer latency
-queue = messages waiting at a paused node
-waiting-client = client waiting for a response
-columns = In a node's column
-timer = elapsed part of the election timeout
-outdated = leader of an outdated term
-votes = votes received; the bar marks a majority
-term = entry from term 4, in that term's colour
-missing = entry that this node lacks
-older = six folded entries, striped if their terms differ
-subject-row = the row that the caption is about
-compacted = entry replaced by a snapshot
-applied = last applied entry
-newest-value = newest value, which some nodes still lack
-stale-value = stale value
-source = the entry that wrote a value
+entries = Log entries
+catalogs = Catalogs
+time = Time
+words = Other words
+
+# The card that explains a mark where it stands.
+explain = Explain the picture
+hint = Point at anything to learn what it means, or use the question mark.
+legend = Legend
+lesson = Lesson: { $title }
+not-on-screen = It is not on the screen at the moment.
+node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.

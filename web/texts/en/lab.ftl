@@ -16,6 +16,7 @@ clients = Clients
 clients-note = Each client sends a request, waits for the response, and pauses before sending the next one. Clients retry just as real ones do.
 
 members = Members
+more-on-members = Member lists and addresses
 members-note = Membership changes go through etcd's own checks, so each button waits until etcd accepts its change.
 add-member = Add { $node }
 add-learner = Add { $node } as learner

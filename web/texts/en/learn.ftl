@@ -2,7 +2,7 @@
 
 # What to do next
 headline = Start with a single node and add one idea at a time.
-start-here = New to Raft? Start here
+start-here = New to this? Start here
 resume-course = Continue the course
 new-here = New here?
 go-on = Pick up where you left off
@@ -20,6 +20,7 @@ again = { $count ->
 test = Quiz on your lessons
 
 # Topics
+basics = The whole idea
 writes = Writes
 elections = Elections
 failures = When nodes fail
@@ -49,12 +50,14 @@ progress-loaded = The progress in the file has been added to yours.
 bad-progress = The progress in this file cannot be loaded: { $reason }.
 
 # What each topic covers, in the words that people look for
-writes-terms = Log replication, commit, state machine, snapshot
+basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+writes-terms = Log replication, catching up, snapshot
 elections-terms = Quorum, term, heartbeat, split vote, PreVote
 failures-terms = Failover, network partition, split brain, data loss
 figures-terms = Safety, joint consensus, log compaction
 clients-terms = Linearizability, retry, watch, lease, lock
 operations-terms = Membership, latency, quorum loss, backup
 
-# The link to the introduction in the manual, which is in English
+# The links to the introductions in the manual, which is in English
+etcd-basics = Read “etcd for beginners”
 introduction = Read “Raft in ten minutes”

@@ -23,11 +23,6 @@ committed = up to commitIndex
 contradicted = conflicts with the leader
 unsynced = not yet on disk
 entry-term = the entry's term
-deleted = deleted in this step
-ringed = being compared, or named in the text
-folded = several entries
-side = side of a partition
-arrival = message just received
 
 # The button in the row of each of several leaders.
 select = Show the nextIndex and matchIndex that { $leader } keeps

@@ -2,11 +2,34 @@
 
 # The drawer and its tools
 drawer = Console and tools
-time = Time travel
 details = Details
-watches = Watches
 events = Events
 lab = Faults
+story = Story
+lesson = Lesson
+task = Task
+
+# What each tab is for, in a line.
+story-about = See what your commands do.
+lab-about = Add nodes, split the network or slow it down.
+events-about = See what has happened, and go to any moment.
+details-about = Inspect the data and the checked guarantees.
+
+# What the first screen shows. One of the first two messages is followed by one of the next four.
+welcome = { $nodes ->
+    [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+   *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+}
+welcome-paper = { $nodes ->
+    [one] This computer holds a catalog of which book is on which shelf.
+   *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+}
+welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-program = Each server runs your program on a simulated network.
 
 next-step = Next step
 

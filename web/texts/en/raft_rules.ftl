@@ -81,7 +81,7 @@ take-heartbeat-short = Adopt a heartbeat's commit index
 read-index = The raft crate, unlike etcd, commits up to the index in a ReadIndex reply if the log has that entry with the leader's term.
 read-index-short = The raft crate commits up to a read index
 
-lease = Ignore candidates while the current leader is still in contact.
+lease = Ignore candidates for a while after hearing from the leader.
 lease-short = Ignore candidates while there is a leader
 vote-term = Refuse a candidate from an earlier term.
 vote-term-short = Refuse a candidate from an earlier term
@@ -288,7 +288,7 @@ already-leads = { $node } already leads *term { $term }*, so { $from }'s reply n
 no-longer-asks = { $node } ignores { $from }'s reply because it is no longer waiting for it.
 
 backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
-backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.
 backs-up-to-snapshot = { $from } has rejected prevLogIndex { $index } and needs entries that { $node } has compacted, so { $node } sends its snapshot.
 backs-up-to-snapshot-plain = { $from } needs entries that { $node } has compacted, so { $node } falls back on its snapshot.

@@ -7,6 +7,7 @@ commands = { $count ->
    *[other] { $count } commands
 }
 right = ✓
+wrong = ✕ Not quite
 guess = your answer
 # Stands in for the output of a command that is still waiting.
 no-answer = no response yet

@@ -31,6 +31,7 @@ task = Task
 experiment = Experiment
 what-if = Try it
 change = Rule change
+mark = On the screen
 term = Glossary
 manual = Manual
 action = Action

@@ -44,14 +44,7 @@ acknowledged = acknowledged
 rejected = rejected
 response = response
 lost = lost
-asks-for-vote = vote request
-replicates = replication
-other-message = other message
-exchange = client request or response
-under-way = still in transit
 new-term = the node's term
-current-step = current step
-wait = long wait, shortened
 left-out = { $messages ->
     [one] 1 earlier message is not drawn
    *[other] { $messages } earlier messages are not drawn

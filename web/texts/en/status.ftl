@@ -12,4 +12,3 @@ slow = slow
 fast-clock = fast clock
 slow-clock = slow clock
 clock = clock
-compared = the entries that a voter has compared

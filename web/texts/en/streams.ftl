@@ -5,7 +5,7 @@ all-rows = { GROUPED($count) }
 first-rows = the first { GROUPED($count) } of { GROUPED($total) }
 
 leases = Leases
-no-leases = There are no leases. To create one, type in the console:
+no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
 lease = lease
 time-left = time left
 time-left-hint = The time until the lease expires unless a client renews it, by the leader's clock
@@ -19,7 +19,7 @@ leader-counts = The leader, { $leader }, counts down each lease. A new leader st
 no-leader = No lease can expire while there is no leader.
 
 watches = Watches
-no-watches = There are no watches. To start one, type in the console:
+no-watches = A watch tells a client of every change to a key. To start one, type in the console:
 node = node
 watched-keys = watching
 every-key = all keys

@@ -65,7 +65,7 @@ no-keys = The catalogs are empty.
 click = click:
 crash = crash it
 restart = restart it
-crash-hint = click to crash it, Shift+Enter for more
+crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
 restart-hint = click to restart it, Shift+Enter for more
 
 # The log of a node, for screen readers. A primary of Redis waits for no majority, and commits nothing.
@@ -173,10 +173,6 @@ committed = committed
 votes = { $count } of { $of } votes
 pre-votes = { $count } of { $of } pre-votes
 elected = elected
-
-# In the legend.
-legend-meter = voters known to have stored the entry
-legend-committed = the leader has committed the entry
 
 # While a node is being dragged.
 drag-away = Drag { $node } away from the others to cut it off.

@@ -1,18 +1,9 @@
 # The panel that explains a run, with the story of a write, a read, an election, a recovery or a membership change.
 
-servers = { $count ->
-    [one] A single server
-   *[other] { SPELL($count, case: "upper") } servers
-}
-welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-program = Each server runs your program on a simulated network.
-
 # The parts of the panel.
-change = The change
-write = The write { $value }
+change = Making a change
+write = Writing { $value }
+deletion = Deleting { $key }
 election = The election
 read = Reading { $key }
 recovery = { $node }'s recovery
@@ -139,7 +130,7 @@ restarted = { $nodes } starts with its log up to entry { $index }
 started-empty = { $nodes } starts with an empty log
 lagged = Its catalog lags, because it does not know what is committed
 rejected = { $nodes } has no matching entry at index { $index }
-backed-up = { $nodes } backs up to entry { $index }
+backed-up = { $nodes } goes back to entry { $index }
 truncated = { $nodes } deletes its log from entry { $index } on
 received = { $nodes } appends { $entries }
 applied-up-to = { $nodes } applies its log up to entry { $index }

@@ -45,3 +45,6 @@ keys = { $keys ->
     [one] 1 clave
    *[other] { $keys } claves
 }
+
+# tap = tap a value to read or change it
+tap = toca un valor para leer o cambiar

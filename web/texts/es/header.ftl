@@ -94,13 +94,13 @@ run-before = La anterior
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Recuperar, con todas sus ramas, la ejecución que estaba abierta antes de empezar otra
 
-# voice = Voice
-voice = Narración
+# voice = Wording
+voice = Lenguaje
 
-# technical-voice = Technical
-technical-voice = Técnica
+# technical-voice = Raft's terms
+technical-voice = Términos de Raft
 
-# library-voice = Library
+# library-voice = Library story
 library-voice = Biblioteca
 
 # theme = Theme

@@ -73,83 +73,38 @@ close = cerrar un diálogo o dejar de esperar
 # show-help = show this help
 show-help = mostrar esta ayuda
 
-# shapes = Nodes and messages
-shapes = Nodos y mensajes
-
-# flags = Message markers
-flags = Marcas de los mensajes
-
 # entries = Log entries
 entries = Entradas del log
-
-# committed = committed
-committed = confirmada
-
-# uncommitted = not yet committed
-uncommitted = aún sin confirmar
-
-# unsynced = not yet on disk
-unsynced = aún no está en disco
-
-# doomed = about to be overwritten
-doomed = se sobrescribirá
 
 # network = Between the nodes
 network = Entre los nodos
 
-# commit-notice = message with a new commit index
-commit-notice = mensaje con un nuevo índice de commit
+# nodes = Nodes
+nodes = Nodos
 
-# lost = message that was just lost
-lost = mensaje que acaba de perderse
+# catalogs = Catalogs
+catalogs = Catálogos
 
-# cut-link = cut link
-cut-link = enlace cortado
+# time = Time
+time = Tiempo
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = enlace con ajustes propios, como una latencia mayor
+# words = Other words
+words = Otros términos
 
-# queue = messages waiting at a paused node
-queue = mensajes que esperan en un nodo en pausa
+# explain = Explain the picture
+explain = Explicar la imagen
 
-# waiting-client = client waiting for a response
-waiting-client = cliente que espera una respuesta
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = Señala algo para saber qué significa, o usa el signo de interrogación.
 
-# columns = In a node's column
-columns = En la columna de un nodo
+# legend = Legend
+legend = Leyenda
 
-# timer = elapsed part of the election timeout
-timer = parte transcurrida del timeout de elección
+# lesson = Lesson: { $title }
+lesson = Lección: { $title }
 
-# outdated = leader of an outdated term
-outdated = líder de un mandato ya superado
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = Ahora no está en pantalla.
 
-# votes = votes received; the bar marks a majority
-votes = votos recibidos; la barra marca la mayoría
-
-# term = entry from term 4, in that term's colour
-term = entrada del mandato 4, con su color
-
-# missing = entry that this node lacks
-missing = entrada que le falta a este nodo
-
-# older = six folded entries, striped if their terms differ
-older = seis entradas plegadas, con una franja por mandato
-
-# subject-row = the row that the caption is about
-subject-row = la fila de la que habla el texto
-
-# compacted = entry replaced by a snapshot
-compacted = entrada sustituida por un snapshot
-
-# applied = last applied entry
-applied = última entrada aplicada
-
-# newest-value = newest value, which some nodes still lack
-newest-value = valor más reciente, que aún falta en algunos nodos
-
-# stale-value = stale value
-stale-value = valor obsoleto
-
-# source = the entry that wrote a value
-source = la entrada que escribió un valor
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = Enter tumba o reinicia este nodo, ↓ lee o escribe en él y Mayús+Enter abre su menú.

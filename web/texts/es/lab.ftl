@@ -63,3 +63,6 @@ node-settings = Ajustes de nodos
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = Como las opciones de línea de comandos de etcd, estos ajustes surten efecto en el próximo arranque del nodo.
+
+# more-on-members = Member lists and addresses
+more-on-members = Listas de miembros y direcciones

@@ -103,8 +103,8 @@ progress-loaded = El progreso del archivo se ha añadido al tuyo.
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = No se puede cargar el progreso de este archivo: { $reason }.
 
-# start-here = New to Raft? Start here
-start-here = ¿No conoces Raft? Empieza aquí
+# start-here = New to this? Start here
+start-here = ¿Primera vez? Empieza aquí
 
 # resume-course = Continue the course
 resume-course = Continuar el curso
@@ -112,8 +112,8 @@ resume-course = Continuar el curso
 # headline = Start with a single node and add one idea at a time.
 headline = Empieza con un solo nodo y añade las ideas de una en una.
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = Replicación, commit, máquina de estados, snapshot
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = Replicación, ponerse al día, snapshot
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = Quórum, mandato, latido, votación dividida, PreVote
@@ -132,3 +132,12 @@ operations-terms = Miembros, latencia, pérdida de quórum, copia de seguridad
 
 # introduction = Read “Raft in ten minutes”
 introduction = Leer «Raft en diez minutos» (en inglés)
+
+# basics = The whole idea
+basics = La idea general
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = Copias, elecciones, escrituras, lecturas y caídas, en unos 25 minutos
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = Leer «etcd para principiantes» (en inglés)

@@ -43,21 +43,6 @@ unsynced = aún no en disco
 # entry-term = the entry's term
 entry-term = mandato de la entrada
 
-# deleted = deleted in this step
-deleted = eliminada en este paso
-
-# ringed = being compared, or named in the text
-ringed = se compara o se menciona en el texto
-
-# folded = several entries
-folded = varias entradas
-
-# side = side of a partition
-side = lado de una partición
-
-# arrival = message just received
-arrival = mensaje recién recibido
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = Mostrar los nextIndex y matchIndex que mantiene { $leader }
 

@@ -1,9 +1,6 @@
 # details = Details
 details = Detalles
 
-# watches = Watches
-watches = Watches
-
 # events = Events
 events = Eventos
 
@@ -137,5 +134,59 @@ printed-times-hint = se imprimió varias veces seguidas, la última en el moment
 # drawer = Console and tools
 drawer = Consola y herramientas
 
-# time = Time travel
-time = Tiempo y ramas
+# story = Story
+story = Relato
+
+# lesson = Lesson
+lesson = Lección
+
+# task = Task
+task = Tarea
+
+# story-about = See what your commands do.
+story-about = Mira qué hacen tus comandos.
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = Añade nodos, divide la red o hazla lenta.
+
+# events-about = See what has happened, and go to any moment.
+events-about = Mira qué pasó y ve a cualquier momento.
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = Examina los datos y las garantías verificadas.
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [one] Esta máquina ejecuta { $system } y guarda un catálogo que dice qué libro hay en cada estante.
+   *[other] Estas { SPELL($nodes) } máquinas ejecutan { $system }, y cada una guarda una copia de un catálogo que dice qué libro hay en cada estante.
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [one] Esta máquina guarda un catálogo que dice qué libro hay en cada estante.
+   *[other] Cada una de estas { SPELL($nodes) } máquinas guarda una copia de un catálogo que dice qué libro hay en cada estante.
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = Mantienen iguales las copias con Raft, unas reglas para elegir un líder y seguir sus cambios.
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = Mantienen iguales las copias con Zab, unas reglas para elegir un líder y seguir sus cambios.
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = Una de ellas, el primario, hace cada cambio y después lo pasa a las demás.
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = Tiene la única copia, así que nadie puede relevarla si falla.
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = etcd guarda una copia de un catálogo en cada máquina. Raft las mantiene iguales.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Cada servidor ejecuta tu programa en una red simulada.

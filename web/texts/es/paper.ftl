@@ -36,7 +36,7 @@ set-no-op = { $is-on ->
 
 # set-fast-back-up = { $is-on ->
 #     [yes] From now on, a leader can back up by a whole term after a rejection.
-#    *[no] From now on, a leader backs up by one entry after a rejection.
+#    *[no] From now on, a leader goes back by one entry after a rejection.
 # }
 set-fast-back-up = { $is-on ->
     [yes] Desde ahora, un líder puede retroceder un mandato entero tras un rechazo.

@@ -179,8 +179,8 @@ read-index = El crate raft, a diferencia de etcd, confirma hasta el índice de u
 # read-index-short = The raft crate commits up to a read index
 read-index-short = El crate raft confirma hasta el ReadIndex
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = Ignora a los candidatos mientras siga habiendo contacto con el líder actual.
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = Ignora a los candidatos durante un tiempo tras tener noticias del líder.
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = Ignora a los candidatos mientras haya líder
@@ -719,7 +719,7 @@ no-longer-asks = { $node } ignora la respuesta de { $from } porque ya no la espe
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } ha rechazado prevLogIndex { $index }, así que { $node } baja el nextIndex de { $from } a { $next }.
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from } indica que su log no coincide en el índice { $index }, así que { $node } retrocede a la entrada { $next }.
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

@@ -55,3 +55,6 @@ leave = Dejar la lección
 
 # space-key = Space
 space-key = Espacio
+
+# wrong = ✕ Not quite
+wrong = ✕ No es eso

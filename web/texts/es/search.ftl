@@ -111,3 +111,6 @@ full = En el clúster no cabe otro nodo.
 
 # needless = This would change nothing at the moment.
 needless = Ahora mismo esto no cambiaría nada.
+
+# mark = On the screen
+mark = En pantalla

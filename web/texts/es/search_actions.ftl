@@ -306,3 +306,39 @@ view-node = Ver lo que sabe un nodo
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = Adopta su perspectiva y oculta todo lo demás.
+
+# explain-marks = Explain the picture
+explain-marks = Explicar la imagen
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = Recorre todo lo que hay en pantalla y lee qué significa.
+
+# start-course = Start the course
+start-course = Empezar el curso
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = Abre la primera lección, o aquella en la que te quedaste.
+
+# step = Next step
+step = Avanzar un paso
+
+# step-about = Pause, and go forward by one step.
+step-about = Pausa y ve al paso siguiente.
+
+# step-back = Step back
+step-back = Retroceder un paso
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = Pausa y vuelve un paso atrás para verlo de nuevo.
+
+# enlarge = Enlarge the catalogs
+enlarge = Ampliar los catálogos
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = Mira todas las claves y los valores de cada nodo.
+
+# library-story = Use the words of the library
+library-story = Usar las palabras de la biblioteca
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = Cuenta la historia con un bibliotecario jefe, ayudantes y fichas.

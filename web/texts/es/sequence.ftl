@@ -94,29 +94,8 @@ response = respuesta
 # lost = lost
 lost = perdido
 
-# asks-for-vote = vote request
-asks-for-vote = solicitud de voto
-
-# replicates = replication
-replicates = replicación
-
-# other-message = other message
-other-message = otro mensaje
-
-# exchange = client request or response
-exchange = solicitud de un cliente o respuesta
-
-# under-way = still in transit
-under-way = aún en tránsito
-
 # new-term = the node's term
 new-term = mandato del nodo
-
-# current-step = current step
-current-step = paso actual
-
-# wait = long wait, shortened
-wait = espera larga, acortada
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

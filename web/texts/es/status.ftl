@@ -33,6 +33,3 @@ slow-clock = reloj lento
 
 # clock = clock
 clock = reloj
-
-# compared = the entries that a voter has compared
-compared = las entradas que ha comparado un votante

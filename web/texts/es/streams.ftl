@@ -10,8 +10,8 @@ first-rows = los primeros { GROUPED($count) } de { GROUPED($total) }
 # leases = Leases
 leases = Leases
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = No hay leases. Para crear uno, escribe en la consola:
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = Un lease borra sus claves si ningún cliente lo renueva a tiempo. Para crear uno, escribe en la consola:
 
 # lease = lease
 lease = lease
@@ -49,8 +49,8 @@ no-leader = Ningún lease puede expirar mientras no haya líder.
 # watches = Watches
 watches = Watches
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = No hay watches. Para iniciar uno, escribe en la consola:
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = Un watch avisa a un cliente de cada cambio en una clave. Para iniciar uno, escribe en la consola:
 
 # node = node
 node = nodo

@@ -94,8 +94,8 @@ crash = tumbar
 # restart = restart it
 restart = reiniciar
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = clic: tumbar, Mayús+Enter: más
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = clic: tumbar, flecha abajo: leer o escribir, Mayús+Enter: más
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = clic: reiniciar, Mayús+Enter: más
@@ -318,12 +318,6 @@ pre-votes = { $count } de { $of } prevotos
 
 # elected = elected
 elected = elegido
-
-# legend-meter = voters known to have stored the entry
-legend-meter = votantes de los que se sabe que guardaron la entrada
-
-# legend-committed = the leader has committed the entry
-legend-committed = el líder ha confirmado la entrada
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Aleja { $node } de los demás para aislarlo.

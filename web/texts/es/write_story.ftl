@@ -1,32 +1,10 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = { $count ->
-    [one] Un solo servidor
-   *[other] { SPELL($count, case: "upper") } servidores
-}
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = El líder replica cada escritura en los demás. Si falla, eligen a otro.
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = El primario replica cada escritura en los demás. Si falla, los centinelas promueven una réplica.
+# change = Making a change
+change = Un cambio
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = Tiene la única réplica de los datos, así que nadie puede relevarlo si falla.
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = Uno replica cada escritura en el otro. Ninguno puede tomar el relevo solo, porque hace falta una mayoría.
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = Cada servidor ejecuta tu programa en una red simulada.
-
-# change = The change
-change = El cambio
-
-# write = The write { $value }
-write = La escritura { $value }
+# write = Writing { $value }
+write = Escritura de { $value }
 
 # election = The election
 election = La elección
@@ -325,7 +303,7 @@ lagged = Su catálogo va atrasado, porque no sabe qué está confirmado
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes } no tiene una entrada { $index } que coincida
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes } retrocede a la entrada { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -405,3 +383,6 @@ newer = { $value }, no { $newer }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = El temporizador de { $nodes } vence primero
+
+# deletion = Deleting { $key }
+deletion = Borrado de { $key }

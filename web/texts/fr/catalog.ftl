@@ -45,3 +45,6 @@ keys = { $keys ->
     [one] { $keys } clé
    *[other] { $keys } clés
 }
+
+# tap = tap a value to read or change it
+tap = touchez une valeur : lire ou modifier

@@ -87,3 +87,6 @@ more-effects = …et d’autres.
 
 # go-there = Go to this event
 go-there = Aller à cet événement
+
+# heartbeats = Include heartbeats
+heartbeats = Avec les heartbeats

@@ -94,13 +94,13 @@ run-before = Exécution d’avant
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Retrouver l’exécution précédente, avec toutes ses branches
 
-# voice = Voice
-voice = Récit
+# voice = Wording
+voice = Vocabulaire
 
-# technical-voice = Technical
-technical-voice = Technique
+# technical-voice = Raft's terms
+technical-voice = Termes de Raft
 
-# library-voice = Library
+# library-voice = Library story
 library-voice = Bibliothèque
 
 # theme = Theme

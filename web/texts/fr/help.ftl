@@ -73,83 +73,38 @@ close = fermer une fenêtre ou cesser d’attendre
 # show-help = show this help
 show-help = afficher cette aide
 
-# shapes = Nodes and messages
-shapes = Nœuds et messages
-
-# flags = Message markers
-flags = Marques des messages
-
 # entries = Log entries
 entries = Entrées du journal
-
-# committed = committed
-committed = validée
-
-# uncommitted = not yet committed
-uncommitted = pas encore validée
-
-# unsynced = not yet on disk
-unsynced = pas encore sur disque
-
-# doomed = about to be overwritten
-doomed = bientôt écrasée
 
 # network = Between the nodes
 network = Entre les nœuds
 
-# commit-notice = message with a new commit index
-commit-notice = message portant un nouvel index de commit
+# nodes = Nodes
+nodes = Nœuds
 
-# lost = message that was just lost
-lost = message qui vient d’être perdu
+# catalogs = Catalogs
+catalogs = Catalogues
 
-# cut-link = cut link
-cut-link = lien coupé
+# time = Time
+time = Temps
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = lien ayant ses propres réglages, comme une latence plus longue
+# words = Other words
+words = Autres termes
 
-# queue = messages waiting at a paused node
-queue = messages en attente sur un nœud en pause
+# explain = Explain the picture
+explain = Expliquer l’image
 
-# waiting-client = client waiting for a response
-waiting-client = client qui attend une réponse
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = Pointez un élément pour connaître son sens, ou utilisez le point d’interrogation.
 
-# columns = In a node's column
-columns = Dans la colonne d’un nœud
+# legend = Legend
+legend = Légende
 
-# timer = elapsed part of the election timeout
-timer = part écoulée du délai d’élection
+# lesson = Lesson: { $title }
+lesson = Leçon : { $title }
 
-# outdated = leader of an outdated term
-outdated = leader d’un mandat dépassé
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = Cet élément n’est pas à l’écran pour le moment.
 
-# votes = votes received; the bar marks a majority
-votes = votes reçus ; le trait marque la majorité
-
-# term = entry from term 4, in that term's colour
-term = entrée du mandat 4, dans sa couleur
-
-# missing = entry that this node lacks
-missing = entrée qui manque à ce nœud
-
-# older = six folded entries, striped if their terms differ
-older = six entrées repliées, avec une bande par mandat
-
-# subject-row = the row that the caption is about
-subject-row = la ligne dont parle le commentaire
-
-# compacted = entry replaced by a snapshot
-compacted = entrée remplacée par un snapshot
-
-# applied = last applied entry
-applied = dernière entrée appliquée
-
-# newest-value = newest value, which some nodes still lack
-newest-value = valeur la plus récente, qui manque encore à certains nœuds
-
-# stale-value = stale value
-stale-value = valeur périmée
-
-# source = the entry that wrote a value
-source = l’entrée qui a écrit une valeur
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = Entrée met ce nœud en panne ou le redémarre, ↓ permet d’y lire ou d’y écrire, et Maj+Entrée ouvre son menu.

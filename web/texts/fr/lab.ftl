@@ -63,3 +63,6 @@ node-settings = Réglages des nœuds
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = Comme les options de ligne de commande d’etcd, ces réglages prennent effet au prochain démarrage du nœud.
+
+# more-on-members = Member lists and addresses
+more-on-members = Listes des membres et adresses

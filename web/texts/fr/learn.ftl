@@ -103,8 +103,8 @@ progress-loaded = La progression du fichier a été ajoutée à la vôtre.
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Impossible de charger la progression de ce fichier : { $reason }.
 
-# start-here = New to Raft? Start here
-start-here = Découvrir Raft pas à pas
+# start-here = New to this? Start here
+start-here = Débuter pas à pas
 
 # resume-course = Continue the course
 resume-course = Reprendre le cours
@@ -112,8 +112,8 @@ resume-course = Reprendre le cours
 # headline = Start with a single node and add one idea at a time.
 headline = Commencez par un seul nœud, puis ajoutez une idée à la fois.
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = Réplication, commit, machine à états, snapshot
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = Réplication, rattrapage, snapshot
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = Quorum, mandat, heartbeat, partage des voix, PreVote
@@ -132,3 +132,12 @@ operations-terms = Membres, latence, perte du quorum, sauvegarde
 
 # introduction = Read “Raft in ten minutes”
 introduction = Lire « Raft en dix minutes » (en anglais)
+
+# basics = The whole idea
+basics = L’idée générale
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = Copies, élections, écritures, lectures et pannes, en 25 min environ
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = Lire « etcd pour débutants » (en anglais)

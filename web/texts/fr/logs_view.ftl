@@ -43,21 +43,6 @@ unsynced = pas encore sur disque
 # entry-term = the entry's term
 entry-term = mandat de l’entrée
 
-# deleted = deleted in this step
-deleted = supprimée à cette étape
-
-# ringed = being compared, or named in the text
-ringed = comparée ou citée dans le texte
-
-# folded = several entries
-folded = plusieurs entrées
-
-# side = side of a partition
-side = côté d’une partition
-
-# arrival = message just received
-arrival = message tout juste reçu
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = Afficher les nextIndex et matchIndex que tient { $leader }
 

@@ -1,9 +1,6 @@
 # details = Details
 details = Détails
 
-# watches = Watches
-watches = Watches
-
 # events = Events
 events = Événements
 
@@ -137,5 +134,59 @@ printed-times-hint = affichée plusieurs fois de suite, la dernière à l’inst
 # drawer = Console and tools
 drawer = Console et outils
 
-# time = Time travel
-time = Temps et branches
+# story = Story
+story = Récit
+
+# lesson = Lesson
+lesson = Leçon
+
+# task = Task
+task = Exercice
+
+# story-about = See what your commands do.
+story-about = Voyez l’effet de vos commandes.
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = Ajoutez des nœuds, coupez ou freinez le réseau.
+
+# events-about = See what has happened, and go to any moment.
+events-about = Revoyez les faits et allez à l’instant voulu.
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = Examinez données et garanties vérifiées.
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [one] Cet ordinateur exécute { $system } et tient un catalogue qui dit quel livre est sur quelle étagère.
+   *[other] Ces { SPELL($nodes) } ordinateurs exécutent { $system }, et chacun a une copie d’un catalogue qui dit quel livre est sur quelle étagère.
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [one] Cet ordinateur tient un catalogue qui dit quel livre est sur quelle étagère.
+   *[other] Ces { SPELL($nodes) } ordinateurs ont chacun une copie d’un catalogue qui dit quel livre est sur quelle étagère.
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = Les copies restent identiques grâce à Raft, des règles pour élire un leader et suivre ses modifications.
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = Les copies restent identiques grâce à Zab, des règles pour élire un leader et suivre ses modifications.
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = L’un d’eux, le primaire, fait chaque modification, puis la transmet aux autres.
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = Lui seul détient les données, donc rien ne peut prendre le relais s’il tombe.
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = etcd copie un catalogue sur chaque ordinateur. Raft garde ces copies identiques.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.

@@ -7,8 +7,8 @@ number = Question { $number } sur { $questions }
 # before = The story so far
 before = Ce qui précède
 
-# comes-back = saved for review
-comes-back = à réviser
+# comes-back = review it tomorrow under Learn
+comes-back = à revoir demain dans Apprendre
 
 # to-question = Back to question
 to-question = Retour à la question

@@ -179,8 +179,8 @@ read-index = La crate raft, contrairement à etcd, valide jusqu’à l’index d
 # read-index-short = The raft crate commits up to a read index
 read-index-short = La crate raft valide jusqu’au ReadIndex
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = Ignorer les candidats tant que le leader actuel reste en contact.
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = Ignorer les candidats un moment après un message du leader.
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = Ignorer les candidats s’il y a un leader
@@ -719,7 +719,7 @@ no-longer-asks = { $node } ignore la réponse de { $from }, car il ne l’attend
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } a rejeté prevLogIndex { $index } : { $node } abaisse donc le nextIndex de { $from } à { $next }.
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from } signale que son journal ne concorde pas à l’index { $index }, donc { $node } recule jusqu’à l’entrée { $next }.
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

@@ -55,3 +55,6 @@ leave = Quitter
 
 # space-key = Space
 space-key = Espace
+
+# wrong = ✕ Not quite
+wrong = ✕ Pas tout à fait

@@ -111,3 +111,6 @@ full = Le cluster n’a plus de place pour un autre nœud.
 
 # needless = This would change nothing at the moment.
 needless = Cela ne changerait rien pour le moment.
+
+# mark = On the screen
+mark = À l’écran

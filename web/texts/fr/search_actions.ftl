@@ -306,3 +306,39 @@ view-node = Voir ce que sait un nœud
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = Adopte son point de vue et masque tout le reste.
+
+# explain-marks = Explain the picture
+explain-marks = Expliquer l’image
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = Parcourez les éléments à l’écran et lisez ce qu’ils signifient.
+
+# start-course = Start the course
+start-course = Commencer le cours
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = Ouvrez la première leçon, ou celle où vous en étiez.
+
+# step = Next step
+step = Étape suivante
+
+# step-about = Pause, and go forward by one step.
+step-about = Mettez en pause et avancez d’une étape.
+
+# step-back = Step back
+step-back = Reculer d’une étape
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = Mettez en pause et reculez d’une étape pour la revoir.
+
+# enlarge = Enlarge the catalogs
+enlarge = Agrandir les catalogues
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = Voyez toutes les clés et valeurs de chaque nœud.
+
+# library-story = Use the words of the library
+library-story = Employer les mots de la bibliothèque
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = Suivez le récit avec un chef, des adjoints et des fiches.

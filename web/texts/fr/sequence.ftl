@@ -94,29 +94,8 @@ response = réponse
 # lost = lost
 lost = perdu
 
-# asks-for-vote = vote request
-asks-for-vote = demande de vote
-
-# replicates = replication
-replicates = réplication
-
-# other-message = other message
-other-message = autre message
-
-# exchange = client request or response
-exchange = requête d’un client ou réponse
-
-# under-way = still in transit
-under-way = encore en transit
-
 # new-term = the node's term
 new-term = mandat du nœud
-
-# current-step = current step
-current-step = étape actuelle
-
-# wait = long wait, shortened
-wait = longue attente, raccourcie
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

@@ -33,6 +33,3 @@ slow-clock = horloge lente
 
 # clock = clock
 clock = horloge
-
-# compared = the entries that a voter has compared
-compared = les entrées qu’un votant a comparées

@@ -10,8 +10,8 @@ first-rows = les { GROUPED($count) } premiers sur { GROUPED($total) }
 # leases = Leases
 leases = Baux
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = Il n’y a aucun bail. Pour en créer un, tapez dans la console :
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = Un bail supprime ses clés si aucun client ne le renouvelle à temps. Pour en créer un, tapez dans la console :
 
 # lease = lease
 lease = bail
@@ -49,8 +49,8 @@ no-leader = Aucun bail ne peut expirer tant qu’il n’y a pas de leader.
 # watches = Watches
 watches = Watches
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = Il n’y a aucun watch. Pour en lancer un, tapez dans la console :
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = Un watch signale à un client chaque modification d’une clé. Pour en lancer un, tapez dans la console :
 
 # node = node
 node = nœud

@@ -94,8 +94,8 @@ crash = le tuer
 # restart = restart it
 restart = redémarrer
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = clic pour le tuer, Maj+Entrée pour le menu
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = clic pour le tuer, flèche bas pour lire ou écrire, Maj+Entrée pour le menu
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = clic pour le redémarrer, Maj+Entrée pour le menu
@@ -321,12 +321,6 @@ pre-votes = { $count }/{ $of } pré-votes
 
 # elected = elected
 elected = élu
-
-# legend-meter = voters known to have stored the entry
-legend-meter = votants dont on sait qu’ils ont stocké l’entrée
-
-# legend-committed = the leader has committed the entry
-legend-committed = le leader a validé l’entrée
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Éloignez { $node } des autres pour l’isoler.

@@ -40,7 +40,7 @@ variants = Variantes
 # no-op = A new leader appends a no-op entry
 no-op = Un nouveau leader ajoute une entrée no-op
 
-# fast-back-up = The leader backs up by whole terms
+# fast-back-up = The leader goes back by whole terms
 fast-back-up = Le leader recule par mandats entiers
 
 # append = Append an entry to the log of { $node }

@@ -1,32 +1,10 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = { $count ->
-    [one] Un seul serveur
-   *[other] { SPELL($count, case: "upper") } serveurs
-}
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = Le leader réplique chaque écriture vers les autres. S’il tombe, ils en élisent un nouveau.
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = Le primaire réplique chaque écriture vers les autres. S’il tombe, les sentinelles promeuvent un réplica.
+# change = Making a change
+change = Faire une modification
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = Lui seul détient les données, donc rien ne peut prendre le relais s’il tombe.
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = L’un réplique chaque écriture vers l’autre. Aucun ne peut prendre le relais seul, car il faut une majorité.
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.
-
-# change = The change
-change = La modification
-
-# write = The write { $value }
-write = L’écriture { $value }
+# write = Writing { $value }
+write = Écrire { $value }
 
 # election = The election
 election = L’élection
@@ -325,7 +303,7 @@ lagged = Son catalogue est en retard, car il ignore ce qui est validé
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes } n’a pas d’entrée { $index } concordante
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes } recule jusqu’à l’entrée { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -405,3 +383,6 @@ newer = { $value }, et non { $newer }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = Le délai de { $nodes } expire en premier
+
+# deletion = Deleting { $key }
+deletion = Supprimer { $key }

@@ -42,3 +42,6 @@ help = 発表中：カタログを拡大 / スクロール
 #    *[other] { $keys } keys
 # }
 keys = { $keys }キー
+
+# tap = tap a value to read or change it
+tap = 値をタップして読み書き

@@ -87,3 +87,6 @@ more-effects = …ほか
 
 # go-there = Go to this event
 go-there = このイベントへ移動
+
+# heartbeats = Include heartbeats
+heartbeats = ハートビートを含める

@@ -88,14 +88,14 @@ run-before = 前の実行
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = 新規実行の前に開いていた実行を、すべての分岐ごと復元します
 
-# voice = Voice
-voice = 語り口
+# voice = Wording
+voice = 言葉づかい
 
-# technical-voice = Technical
-technical-voice = 技術用語
+# technical-voice = Raft's terms
+technical-voice = Raftの用語
 
-# library-voice = Library
-library-voice = 図書館
+# library-voice = Library story
+library-voice = 図書館の物語
 
 # theme = Theme
 theme = テーマ

@@ -73,83 +73,38 @@ close = ダイアログを閉じる、または待機をやめる
 # show-help = show this help
 show-help = このヘルプを表示
 
-# shapes = Nodes and messages
-shapes = ノードとメッセージ
-
-# flags = Message markers
-flags = メッセージの印
-
 # entries = Log entries
 entries = ログエントリ
-
-# committed = committed
-committed = コミット済み
-
-# uncommitted = not yet committed
-uncommitted = 未コミット
-
-# unsynced = not yet on disk
-unsynced = ディスク未保存
-
-# doomed = about to be overwritten
-doomed = まもなく上書き
 
 # network = Between the nodes
 network = ノードの間
 
-# commit-notice = message with a new commit index
-commit-notice = 新しいコミットインデックスを伝えるメッセージ
+# nodes = Nodes
+nodes = ノード
 
-# lost = message that was just lost
-lost = 直前に失われたメッセージ
+# catalogs = Catalogs
+catalogs = カタログ
 
-# cut-link = cut link
-cut-link = 切断されたリンク
+# time = Time
+time = 時間
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = 遅延が長いなど、個別の設定があるリンク
+# words = Other words
+words = その他の用語
 
-# queue = messages waiting at a paused node
-queue = 一時停止中のノードで待つメッセージ
+# explain = Explain the picture
+explain = 図の見方
 
-# waiting-client = client waiting for a response
-waiting-client = 応答を待つクライアント
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = ポインターを合わせるか「？」を押すと、意味が分かります。
 
-# columns = In a node's column
-columns = ノードの列の中
+# legend = Legend
+legend = 凡例
 
-# timer = elapsed part of the election timeout
-timer = 選挙タイムアウトの経過分
+# lesson = Lesson: { $title }
+lesson = レッスン：{ $title }
 
-# outdated = leader of an outdated term
-outdated = 古い任期のリーダー
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = 今は画面に表示されていません。
 
-# votes = votes received; the bar marks a majority
-votes = 得票（縦線は過半数）
-
-# term = entry from term 4, in that term's colour
-term = 任期4のエントリ（色は任期を表す）
-
-# missing = entry that this node lacks
-missing = このノードにないエントリ
-
-# older = six folded entries, striped if their terms differ
-older = 折りたたまれた6件のエントリ（任期ごとに色分け）
-
-# subject-row = the row that the caption is about
-subject-row = 説明文が指している行
-
-# compacted = entry replaced by a snapshot
-compacted = スナップショットに置き換えられたエントリ
-
-# applied = last applied entry
-applied = 最後に適用したエントリ
-
-# newest-value = newest value, which some nodes still lack
-newest-value = 一部のノードにはまだない最新の値
-
-# stale-value = stale value
-stale-value = 古い値
-
-# source = the entry that wrote a value
-source = 値を書き込んだエントリ
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = Enterでこのノードをクラッシュまたは再起動、↓で読み書き、Shift+Enterでメニューを開きます。

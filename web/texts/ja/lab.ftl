@@ -63,3 +63,6 @@ node-settings = ノード設定
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = etcdのコマンドラインフラグと同じく、これらの設定はノードの次回起動時に反映されます。
+
+# more-on-members = Member lists and addresses
+more-on-members = メンバー一覧とアドレス

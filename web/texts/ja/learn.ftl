@@ -100,8 +100,8 @@ progress-loaded = ファイルの進捗を追加しました。
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = このファイルの進捗は読み込めません：{ $reason }。
 
-# start-here = New to Raft? Start here
-start-here = Raftが初めての方はこちら
+# start-here = New to this? Start here
+start-here = 初めての方はこちら
 
 # resume-course = Continue the course
 resume-course = コースを続ける
@@ -109,8 +109,8 @@ resume-course = コースを続ける
 # headline = Start with a single node and add one idea at a time.
 headline = 1台のノードから始めて、考え方を1つずつ積み上げます。
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = ログの複製、コミット、ステートマシン、スナップショット
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = ログの複製、遅れの回復、スナップショット
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = クォーラム、任期、ハートビート、票割れ、PreVote
@@ -129,3 +129,12 @@ operations-terms = メンバーシップ、遅延、クォーラムの喪失、�
 
 # introduction = Read “Raft in ten minutes”
 introduction = 「10分でわかるRaft」を読む（英語）
+
+# basics = The whole idea
+basics = 全体像
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = コピー、選挙、読み書き、クラッシュを約25分で
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = 「etcd入門」を読む（英語）

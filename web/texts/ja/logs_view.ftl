@@ -43,21 +43,6 @@ unsynced = ディスクに未保存
 # entry-term = the entry's term
 entry-term = エントリの任期
 
-# deleted = deleted in this step
-deleted = このステップで削除
-
-# ringed = being compared, or named in the text
-ringed = 比較中、または本文で言及
-
-# folded = several entries
-folded = 複数のエントリ
-
-# side = side of a partition
-side = ネットワーク分断の一方の側
-
-# arrival = message just received
-arrival = 受信したばかりのメッセージ
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = { $leader }が持つnextIndexとmatchIndexを表示
 

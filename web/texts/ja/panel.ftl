@@ -1,9 +1,6 @@
 # details = Details
 details = 詳細
 
-# watches = Watches
-watches = ウォッチ
-
 # events = Events
 events = イベント
 
@@ -137,5 +134,59 @@ printed-times-hint = 続けて複数回出力されました（時刻は最後�
 # drawer = Console and tools
 drawer = コンソールとツール
 
-# time = Time travel
-time = 時間の移動
+# story = Story
+story = 経過
+
+# lesson = Lesson
+lesson = レッスン
+
+# task = Task
+task = 課題
+
+# story-about = See what your commands do.
+story-about = コマンドの働きを確認できます。
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = ノードの追加、分断、遅延を試せます。
+
+# events-about = See what has happened, and go to any moment.
+events-about = 出来事を見て、その時点へ移動できます。
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = データと保証の検査結果を確認できます。
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [1] このコンピューターは{ $system }を動かし、どの本がどの棚にあるかのカタログを持っています。
+   *[other] この{ $nodes }台のコンピューターは{ $system }を動かし、どの本がどの棚にあるかを記したカタログのコピーをそれぞれ持っています。
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [1] このコンピューターは、どの本がどの棚にあるかのカタログを持っています。
+   *[other] この{ $nodes }台のコンピューターは、どの本がどの棚にあるかを記したカタログのコピーをそれぞれ持っています。
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = リーダーを選んでその変更に従う、Raftというルールでコピーを揃えます。
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = リーダーを選んでその変更に従う、Zabというルールでコピーを揃えます。
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = そのうち1台のプライマリが変更を行い、後から他に伝えます。
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = 他にコピーがないので、故障しても代わりはいません。
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = etcdは各コンピューターにカタログのコピーを置き、Raftで内容を揃えます。
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = 各サーバーは、模擬ネットワーク上であなたのプログラムを実行します。

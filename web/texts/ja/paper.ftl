@@ -33,7 +33,7 @@ set-no-op = { $is-on ->
 
 # set-fast-back-up = { $is-on ->
 #     [yes] From now on, a leader can back up by a whole term after a rejection.
-#    *[no] From now on, a leader backs up by one entry after a rejection.
+#    *[no] From now on, a leader goes back by one entry after a rejection.
 # }
 set-fast-back-up = { $is-on ->
     [yes] 今後、リーダーは拒否されると任期1つ分をまとめて戻れます。

@@ -7,8 +7,8 @@ number = 問題{ $number }/{ $questions }
 # before = The story so far
 before = ここまでの経緯
 
-# comes-back = saved for review
-comes-back = 後で再出題
+# comes-back = review it tomorrow under Learn
+comes-back = 明日「学ぶ」で復習
 
 # to-question = Back to question
 to-question = 問題に戻る

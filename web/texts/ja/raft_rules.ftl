@@ -179,8 +179,8 @@ read-index = etcdと異なり、raftクレートは、ReadIndexの応答が示�
 # read-index-short = The raft crate commits up to a read index
 read-index-short = raftクレートはReadIndexまでコミットする
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = 現在のリーダーと通信できている間は、候補者を無視します。
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = リーダーから連絡を受けた後しばらくは、候補者を無視します。
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = リーダーがいる間は候補者を無視する
@@ -719,7 +719,7 @@ no-longer-asks = { $node }はもう{ $from }の応答を待っていないので
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from }がprevLogIndex { $index }を拒否したので、{ $node }は{ $from }のnextIndexを{ $next }に下げます。
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from }のログがインデックス{ $index }で一致しないと分かったため、{ $node }はエントリ{ $next }まで戻ります。
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

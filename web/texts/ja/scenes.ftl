@@ -52,3 +52,6 @@ leave = レッスン終了
 
 # space-key = Space
 space-key = Space
+
+# wrong = ✕ Not quite
+wrong = ✕ 残念

@@ -108,3 +108,6 @@ full = クラスターにこれ以上ノードを追加できません。
 
 # needless = This would change nothing at the moment.
 needless = 今は実行しても何も変わりません。
+
+# mark = On the screen
+mark = 画面の要素

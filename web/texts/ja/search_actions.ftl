@@ -306,3 +306,39 @@ view-node = 1台のノードが知っていることを見る
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = その視点に立ち、ほかはすべて隠します。
+
+# explain-marks = Explain the picture
+explain-marks = 図の見方
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = 画面の要素を順にたどり、意味を確認します。
+
+# start-course = Start the course
+start-course = コースを始める
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = 最初のレッスン、または前回の続きを開きます。
+
+# step = Next step
+step = 次のステップ
+
+# step-about = Pause, and go forward by one step.
+step-about = 一時停止して、1ステップ進みます。
+
+# step-back = Step back
+step-back = 1ステップ戻る
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = 一時停止して、1ステップ前をもう一度見ます。
+
+# enlarge = Enlarge the catalogs
+enlarge = カタログを拡大
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = 各ノードのキーと値をすべて表示します。
+
+# library-story = Use the words of the library
+library-story = 図書館の言葉を使う
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = 館長、司書、カードの物語として説明します。

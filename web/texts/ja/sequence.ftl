@@ -94,29 +94,8 @@ response = 応答
 # lost = lost
 lost = 消失
 
-# asks-for-vote = vote request
-asks-for-vote = 投票リクエスト
-
-# replicates = replication
-replicates = 複製
-
-# other-message = other message
-other-message = その他のメッセージ
-
-# exchange = client request or response
-exchange = クライアントのリクエストまたは応答
-
-# under-way = still in transit
-under-way = 転送中
-
 # new-term = the node's term
 new-term = ノードの任期
-
-# current-step = current step
-current-step = 現在のステップ
-
-# wait = long wait, shortened
-wait = 長い待ち時間（短縮表示）
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

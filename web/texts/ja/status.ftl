@@ -33,6 +33,3 @@ slow-clock = 時計が遅い
 
 # clock = clock
 clock = 時計
-
-# compared = the entries that a voter has compared
-compared = 投票ノードが比較したエントリ

@@ -10,8 +10,8 @@ first-rows = { GROUPED($total) }件中、最初の{ GROUPED($count) }件
 # leases = Leases
 leases = リース
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = リースはありません。作成するには、コンソールに次を入力します：
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = リースは、クライアントが期限内に更新しないとキーを削除します。作成するには、コンソールに次を入力します：
 
 # lease = lease
 lease = リース
@@ -49,8 +49,8 @@ no-leader = リーダーが不在の間、リースは失効しません。
 # watches = Watches
 watches = ウォッチ
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = ウォッチはありません。始めるには、コンソールに次を入力します：
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = ウォッチは、キーの変更をすべてクライアントに知らせます。始めるには、コンソールに次を入力します：
 
 # node = node
 node = ノード

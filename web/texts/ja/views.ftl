@@ -91,8 +91,8 @@ crash = クラッシュ
 # restart = restart it
 restart = 再起動
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = クリックでクラッシュ、Shift+Enterでその他の操作
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = クリックでクラッシュ、下矢印キーで読み書き、Shift+Enterでその他の操作
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = クリックで再起動、Shift+Enterでその他の操作
@@ -294,12 +294,6 @@ pre-votes = PreVote { $count }/{ $of }
 
 # elected = elected
 elected = 当選
-
-# legend-meter = voters known to have stored the entry
-legend-meter = エントリを保存したと分かっている投票ノード
-
-# legend-committed = the leader has committed the entry
-legend-committed = リーダーがエントリをコミット済み
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = { $node }を他のノードから離すと孤立します。

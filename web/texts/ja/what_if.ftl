@@ -40,7 +40,7 @@ variants = バリエーション
 # no-op = A new leader appends a no-op entry
 no-op = 新しいリーダーはno-opエントリを追加する
 
-# fast-back-up = The leader backs up by whole terms
+# fast-back-up = The leader goes back by whole terms
 fast-back-up = リーダーは任期単位で戻る
 
 # append = Append an entry to the log of { $node }

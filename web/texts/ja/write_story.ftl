@@ -1,28 +1,9 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = サーバー{ $count }台のクラスタ
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = リーダーは書き込みをほかのサーバーに複製します。リーダーが落ちると、新しいリーダーが選ばれます。
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = プライマリは書き込みをほかのサーバーに複製します。プライマリが落ちると、センチネルがレプリカを昇格させます。
+# change = Making a change
+change = 変更の実行
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = データはこの1台にしかないため、落ちても引き継げるサーバーがありません。
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = 一方が書き込みをもう一方に複製します。引き継ぎには過半数が必要なため、1台だけでは引き継げません。
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = 各サーバーが、シミュレートされたネットワーク上であなたのプログラムを実行します。
-
-# change = The change
-change = 変更
-
-# write = The write { $value }
+# write = Writing { $value }
 write = { $value }の書き込み
 
 # election = The election
@@ -277,7 +258,7 @@ lagged = コミット済みの範囲を知らないため、カタログが遅�
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes }には一致するエントリ{ $index }がない
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes }がエントリ{ $index }まで戻る
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -357,3 +338,6 @@ newer = { $newer }ではなく{ $value }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = { $nodes }のタイマーが最初に切れる
+
+# deletion = Deleting { $key }
+deletion = { $key }の削除

@@ -45,3 +45,6 @@ keys = { $keys ->
     [one] { $keys } chave
    *[other] { $keys } chaves
 }
+
+# tap = tap a value to read or change it
+tap = toque num valor para ler ou mudar

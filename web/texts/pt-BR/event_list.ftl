@@ -87,3 +87,6 @@ more-effects = …e outros.
 
 # go-there = Go to this event
 go-there = Ir a este evento
+
+# heartbeats = Include heartbeats
+heartbeats = Incluir heartbeats

@@ -94,13 +94,13 @@ run-before = Execução anterior
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = Recuperar a execução que estava aberta antes da nova, com todos os ramos
 
-# voice = Voice
-voice = Narração
+# voice = Wording
+voice = Linguagem
 
-# technical-voice = Technical
-technical-voice = Técnica
+# technical-voice = Raft's terms
+technical-voice = Termos do Raft
 
-# library-voice = Library
+# library-voice = Library story
 library-voice = Biblioteca
 
 # theme = Theme

@@ -73,83 +73,38 @@ close = fechar uma janela ou parar de esperar
 # show-help = show this help
 show-help = mostrar esta ajuda
 
-# shapes = Nodes and messages
-shapes = Nós e mensagens
-
-# flags = Message markers
-flags = Marcas das mensagens
-
 # entries = Log entries
 entries = Entradas do log
-
-# committed = committed
-committed = efetivada
-
-# uncommitted = not yet committed
-uncommitted = ainda não efetivada
-
-# unsynced = not yet on disk
-unsynced = ainda não gravada em disco
-
-# doomed = about to be overwritten
-doomed = prestes a ser sobrescrita
 
 # network = Between the nodes
 network = Entre os nós
 
-# commit-notice = message with a new commit index
-commit-notice = mensagem com um novo índice de commit
+# nodes = Nodes
+nodes = Nós
 
-# lost = message that was just lost
-lost = mensagem que acabou de se perder
+# catalogs = Catalogs
+catalogs = Catálogos
 
-# cut-link = cut link
-cut-link = enlace cortado
+# time = Time
+time = Tempo
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = enlace com ajustes próprios, como uma latência maior
+# words = Other words
+words = Outros termos
 
-# queue = messages waiting at a paused node
-queue = mensagens à espera em um nó pausado
+# explain = Explain the picture
+explain = Explicar a figura
 
-# waiting-client = client waiting for a response
-waiting-client = cliente à espera de uma resposta
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = Aponte para algo para saber o que significa, ou use o ponto de interrogação.
 
-# columns = In a node's column
-columns = Na coluna de um nó
+# legend = Legend
+legend = Legenda
 
-# timer = elapsed part of the election timeout
-timer = parte decorrida do timeout de eleição
+# lesson = Lesson: { $title }
+lesson = Lição: { $title }
 
-# outdated = leader of an outdated term
-outdated = líder de um mandato já superado
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = Não está na tela no momento.
 
-# votes = votes received; the bar marks a majority
-votes = votos recebidos; a barra marca a maioria
-
-# term = entry from term 4, in that term's colour
-term = entrada do mandato 4, na cor dele
-
-# missing = entry that this node lacks
-missing = entrada que falta a este nó
-
-# older = six folded entries, striped if their terms differ
-older = seis entradas recolhidas, com uma faixa por mandato
-
-# subject-row = the row that the caption is about
-subject-row = a linha de que fala a legenda
-
-# compacted = entry replaced by a snapshot
-compacted = entrada substituída por um snapshot
-
-# applied = last applied entry
-applied = última entrada aplicada
-
-# newest-value = newest value, which some nodes still lack
-newest-value = valor mais recente, que ainda falta a alguns nós
-
-# stale-value = stale value
-stale-value = valor obsoleto
-
-# source = the entry that wrote a value
-source = a entrada que escreveu um valor
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = Enter derruba ou reinicia este nó, ↓ lê ou escreve nele e Shift+Enter abre seu menu.

@@ -63,3 +63,6 @@ node-settings = Ajustes dos nós
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = Assim como as flags de linha de comando do etcd, estes ajustes passam a valer na próxima vez que o nó iniciar.
+
+# more-on-members = Member lists and addresses
+more-on-members = Listas de membros e endereços

@@ -103,8 +103,8 @@ progress-loaded = O progresso do arquivo foi somado ao seu.
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = Não é possível carregar o progresso deste arquivo: { $reason }.
 
-# start-here = New to Raft? Start here
-start-here = Não conhece o Raft? Comece aqui
+# start-here = New to this? Start here
+start-here = Primeira vez? Comece aqui
 
 # resume-course = Continue the course
 resume-course = Continuar o curso
@@ -112,8 +112,8 @@ resume-course = Continuar o curso
 # headline = Start with a single node and add one idea at a time.
 headline = Comece com um único nó e acrescente uma ideia por vez.
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = Replicação, commit, máquina de estados, snapshot
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = Replicação, ficar em dia, snapshot
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = Quórum, mandato, heartbeat, votação dividida, PreVote
@@ -132,3 +132,12 @@ operations-terms = Membros, latência, perda de quórum, backup
 
 # introduction = Read “Raft in ten minutes”
 introduction = Ler “Raft em dez minutos” (em inglês)
+
+# basics = The whole idea
+basics = A ideia geral
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = Cópias, eleições, escritas, leituras e quedas, em uns 25 minutos
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = Ler “etcd para iniciantes” (em inglês)

@@ -43,21 +43,6 @@ unsynced = ainda não gravada
 # entry-term = the entry's term
 entry-term = mandato da entrada
 
-# deleted = deleted in this step
-deleted = excluída neste passo
-
-# ringed = being compared, or named in the text
-ringed = comparada ou citada no texto
-
-# folded = several entries
-folded = várias entradas
-
-# side = side of a partition
-side = lado de uma partição
-
-# arrival = message just received
-arrival = mensagem recém-recebida
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = Mostrar os nextIndex e matchIndex que { $leader } mantém
 

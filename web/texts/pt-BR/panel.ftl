@@ -1,9 +1,6 @@
 # details = Details
 details = Detalhes
 
-# watches = Watches
-watches = Watches
-
 # events = Events
 events = Eventos
 
@@ -137,5 +134,59 @@ printed-times-hint = impressa várias vezes seguidas, a última no instante indi
 # drawer = Console and tools
 drawer = Console e ferramentas
 
-# time = Time travel
-time = Tempo e ramos
+# story = Story
+story = História
+
+# lesson = Lesson
+lesson = Lição
+
+# task = Task
+task = Tarefa
+
+# story-about = See what your commands do.
+story-about = Veja o que seus comandos fazem.
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = Adicione nós, divida a rede ou deixe-a lenta.
+
+# events-about = See what has happened, and go to any moment.
+events-about = Veja o que houve e vá a qualquer momento.
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = Examine os dados e as garantias verificadas.
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [1] Este computador executa o { $system } e guarda um catálogo que diz qual livro está em cada estante.
+   *[other] Estes { SPELL($nodes) } computadores executam o { $system }, e cada um guarda uma cópia de um catálogo que diz qual livro está em cada estante.
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [1] Este computador guarda um catálogo que diz qual livro está em cada estante.
+   *[other] Cada um destes { SPELL($nodes) } computadores guarda uma cópia de um catálogo que diz qual livro está em cada estante.
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = Eles mantêm as cópias iguais com o Raft, um conjunto de regras para eleger um líder e seguir suas mudanças.
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = Eles mantêm as cópias iguais com o Zab, um conjunto de regras para eleger um líder e seguir suas mudanças.
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = Um deles, o primário, faz cada mudança e depois a repassa aos outros.
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = Ele tem a única cópia, então ninguém pode assumir se ele cair.
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = O etcd guarda uma cópia do catálogo em cada computador. O Raft as mantém iguais.
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = Cada servidor executa o seu programa em uma rede simulada.

@@ -7,8 +7,8 @@ number = Pergunta { $number } de { $questions }
 # before = The story so far
 before = O que aconteceu até aqui
 
-# comes-back = saved for review
-comes-back = guardada para revisão
+# comes-back = review it tomorrow under Learn
+comes-back = revise amanhã em Aprender
 
 # to-question = Back to question
 to-question = Voltar à pergunta

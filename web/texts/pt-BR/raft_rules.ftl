@@ -179,8 +179,8 @@ read-index = O crate raft, ao contrário do etcd, efetiva até o índice de uma 
 # read-index-short = The raft crate commits up to a read index
 read-index-short = O crate raft efetiva até o ReadIndex
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = Ignore os candidatos enquanto ainda houver contato com o líder atual.
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = Ignore os candidatos por um tempo após ter notícias do líder.
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = Ignore candidatos enquanto houver líder
@@ -719,7 +719,7 @@ no-longer-asks = { $node } ignora a resposta de { $from } porque não espera mai
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } rejeitou prevLogIndex { $index }, então { $node } diminui o nextIndex de { $from } para { $next }.
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from } informa que seu log não coincide no índice { $index }, então { $node } recua para a entrada { $next }.
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

@@ -55,3 +55,6 @@ leave = Sair da lição
 
 # space-key = Space
 space-key = Espaço
+
+# wrong = ✕ Not quite
+wrong = ✕ Não é isso

@@ -111,3 +111,6 @@ full = Não cabe mais um nó no cluster.
 
 # needless = This would change nothing at the moment.
 needless = No momento, isso não mudaria nada.
+
+# mark = On the screen
+mark = Na tela

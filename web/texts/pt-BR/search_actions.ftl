@@ -306,3 +306,39 @@ view-node = Ver o que um nó sabe
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = Adota a perspectiva dele e oculta todo o resto.
+
+# explain-marks = Explain the picture
+explain-marks = Explicar a figura
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = Percorra tudo o que há na tela e leia o que significa.
+
+# start-course = Start the course
+start-course = Começar o curso
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = Abra a primeira lição, ou aquela em que você parou.
+
+# step = Next step
+step = Avançar um passo
+
+# step-about = Pause, and go forward by one step.
+step-about = Pause e vá ao próximo passo.
+
+# step-back = Step back
+step-back = Voltar um passo
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = Pause e volte um passo para revê-lo.
+
+# enlarge = Enlarge the catalogs
+enlarge = Ampliar os catálogos
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = Veja todas as chaves e os valores de cada nó.
+
+# library-story = Use the words of the library
+library-story = Usar as palavras da biblioteca
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = Conte a história com um bibliotecário-chefe, auxiliares e fichas.

@@ -94,29 +94,8 @@ response = resposta
 # lost = lost
 lost = perdido
 
-# asks-for-vote = vote request
-asks-for-vote = pedido de voto
-
-# replicates = replication
-replicates = replicação
-
-# other-message = other message
-other-message = outra mensagem
-
-# exchange = client request or response
-exchange = requisição de cliente ou resposta
-
-# under-way = still in transit
-under-way = ainda em trânsito
-
 # new-term = the node's term
 new-term = mandato do nó
-
-# current-step = current step
-current-step = passo atual
-
-# wait = long wait, shortened
-wait = espera longa, encurtada
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

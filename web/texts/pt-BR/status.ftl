@@ -33,6 +33,3 @@ slow-clock = relógio lento
 
 # clock = clock
 clock = relógio
-
-# compared = the entries that a voter has compared
-compared = as entradas que um votante comparou

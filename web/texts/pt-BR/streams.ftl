@@ -10,8 +10,8 @@ first-rows = os primeiros { GROUPED($count) } de { GROUPED($total) }
 # leases = Leases
 leases = Leases
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = Não há leases. Para criar um, digite no console:
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = Um lease exclui suas chaves se nenhum cliente o renovar a tempo. Para criar um, digite no console:
 
 # lease = lease
 lease = lease
@@ -49,8 +49,8 @@ no-leader = Enquanto não houver líder, nenhum lease pode expirar.
 # watches = Watches
 watches = Watches
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = Não há watches. Para iniciar um, digite no console:
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = Um watch avisa um cliente de cada mudança em uma chave. Para iniciar um, digite no console:
 
 # node = node
 node = nó

@@ -94,8 +94,8 @@ crash = derrubar
 # restart = restart it
 restart = reiniciar
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = clique: derrubar, Shift+Enter: mais
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = clique: derrubar, seta para baixo: ler ou escrever, Shift+Enter: mais
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = clique: reiniciar, Shift+Enter: mais
@@ -318,12 +318,6 @@ pre-votes = { $count } de { $of } pré-votos
 
 # elected = elected
 elected = eleito
-
-# legend-meter = voters known to have stored the entry
-legend-meter = votantes que sabidamente gravaram a entrada
-
-# legend-committed = the leader has committed the entry
-legend-committed = o líder efetivou a entrada
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = Afaste { $node } dos outros para isolá-lo.

@@ -40,7 +40,7 @@ variants = Variantes
 # no-op = A new leader appends a no-op entry
 no-op = Um novo líder anexa uma entrada no-op
 
-# fast-back-up = The leader backs up by whole terms
+# fast-back-up = The leader goes back by whole terms
 fast-back-up = O líder recua mandatos inteiros
 
 # append = Append an entry to the log of { $node }

@@ -1,32 +1,10 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = { $count ->
-    [one] Um único servidor
-   *[other] { SPELL($count, case: "upper") } servidores
-}
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = O líder replica cada escrita para os outros. Se ele cair, eles elegem um novo.
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = O primário replica cada escrita para os outros. Se ele cair, os sentinelas promovem uma réplica.
+# change = Making a change
+change = Uma alteração
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = Só ele tem os dados, então ninguém pode assumir se ele cair.
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = Um replica cada escrita para o outro. Nenhum pode assumir sozinho, pois isso exige maioria.
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = Cada servidor executa o seu programa em uma rede simulada.
-
-# change = The change
-change = A alteração
-
-# write = The write { $value }
-write = A escrita { $value }
+# write = Writing { $value }
+write = Escrita de { $value }
 
 # election = The election
 election = A eleição
@@ -325,7 +303,7 @@ lagged = Seu catálogo está atrasado, pois ele não sabe o que foi efetivado
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes } não tem uma entrada { $index } que coincida
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes } recua para a entrada { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -405,3 +383,6 @@ newer = { $value }, não { $newer }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = O temporizador de { $nodes } expira primeiro
+
+# deletion = Deleting { $key }
+deletion = Exclusão de { $key }

@@ -42,3 +42,6 @@ help = 演示时：放大目录 / 滚动
 #    *[other] { $keys } keys
 # }
 keys = { $keys } 个键
+
+# tap = tap a value to read or change it
+tap = 点按值即可读取或修改

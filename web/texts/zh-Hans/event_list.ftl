@@ -87,3 +87,6 @@ more-effects = ……还有更多。
 
 # go-there = Go to this event
 go-there = 跳到此事件
+
+# heartbeats = Include heartbeats
+heartbeats = 包含心跳

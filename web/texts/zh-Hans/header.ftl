@@ -88,14 +88,14 @@ run-before = 上一次运行
 # run-before-hint = Bring back the run that was open before you started a new one, with all its branches
 run-before-hint = 找回新建运行之前打开的那次运行及其所有分支
 
-# voice = Voice
-voice = 讲述方式
+# voice = Wording
+voice = 用语
 
-# technical-voice = Technical
-technical-voice = 专业术语
+# technical-voice = Raft's terms
+technical-voice = Raft 术语
 
-# library-voice = Library
-library-voice = 图书馆
+# library-voice = Library story
+library-voice = 图书馆故事
 
 # theme = Theme
 theme = 主题

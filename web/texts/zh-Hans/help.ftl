@@ -73,83 +73,38 @@ close = 关闭对话框或停止等待
 # show-help = show this help
 show-help = 显示本帮助
 
-# shapes = Nodes and messages
-shapes = 节点与消息
-
-# flags = Message markers
-flags = 消息标记
-
 # entries = Log entries
 entries = 日志条目
-
-# committed = committed
-committed = 已提交
-
-# uncommitted = not yet committed
-uncommitted = 尚未提交
-
-# unsynced = not yet on disk
-unsynced = 尚未落盘
-
-# doomed = about to be overwritten
-doomed = 即将被覆盖
 
 # network = Between the nodes
 network = 节点之间
 
-# commit-notice = message with a new commit index
-commit-notice = 带有新提交索引的消息
+# nodes = Nodes
+nodes = 节点
 
-# lost = message that was just lost
-lost = 刚刚丢失的消息
+# catalogs = Catalogs
+catalogs = 目录
 
-# cut-link = cut link
-cut-link = 已切断的链路
+# time = Time
+time = 时间
 
-# changed-link = link with its own settings, such as a longer latency
-changed-link = 有单独设置（如延迟更长）的链路
+# words = Other words
+words = 其他术语
 
-# queue = messages waiting at a paused node
-queue = 在暂停的节点处等待的消息
+# explain = Explain the picture
+explain = 讲解画面
 
-# waiting-client = client waiting for a response
-waiting-client = 等待响应的客户端
+# hint = Point at anything to learn what it means, or use the question mark.
+hint = 指向任意内容即可了解其含义，也可以点击问号。
 
-# columns = In a node's column
-columns = 节点所在的列
+# legend = Legend
+legend = 图例
 
-# timer = elapsed part of the election timeout
-timer = 选举超时已过去的部分
+# lesson = Lesson: { $title }
+lesson = 课程：{ $title }
 
-# outdated = leader of an outdated term
-outdated = 旧任期的领导者
+# not-on-screen = It is not on the screen at the moment.
+not-on-screen = 它目前不在画面上。
 
-# votes = votes received; the bar marks a majority
-votes = 已获得的选票，竖线表示过半
-
-# term = entry from term 4, in that term's colour
-term = 任期 4 的条目，颜色表示任期
-
-# missing = entry that this node lacks
-missing = 该节点缺少的条目
-
-# older = six folded entries, striped if their terms differ
-older = 六个折叠的条目，每个任期一道色带
-
-# subject-row = the row that the caption is about
-subject-row = 说明文字所指的行
-
-# compacted = entry replaced by a snapshot
-compacted = 已被快照取代的条目
-
-# applied = last applied entry
-applied = 最后应用的条目
-
-# newest-value = newest value, which some nodes still lack
-newest-value = 部分节点还没有的最新值
-
-# stale-value = stale value
-stale-value = 陈旧的值
-
-# source = the entry that wrote a value
-source = 写入该值的条目
+# node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+node-keys = 按 Enter 使此节点崩溃或重启，按 ↓ 在此读写，按 Shift+Enter 打开菜单。

@@ -63,3 +63,6 @@ node-settings = 节点设置
 
 # node-settings-note = Like etcd's command-line flags, these settings take effect the next time a node starts.
 node-settings-note = 和 etcd 的命令行参数一样，这些设置在节点下次启动时生效。
+
+# more-on-members = Member lists and addresses
+more-on-members = 成员列表和地址

@@ -100,8 +100,8 @@ progress-loaded = 文件中的进度已合并。
 # bad-progress = The progress in this file cannot be loaded: { $reason }.
 bad-progress = 无法载入此文件中的进度：{ $reason }。
 
-# start-here = New to Raft? Start here
-start-here = 初识 Raft？从这里开始
+# start-here = New to this? Start here
+start-here = 初次接触？从这里开始
 
 # resume-course = Continue the course
 resume-course = 继续学习
@@ -109,8 +109,8 @@ resume-course = 继续学习
 # headline = Start with a single node and add one idea at a time.
 headline = 从单个节点讲起，每次只引入一个新概念。
 
-# writes-terms = Log replication, commit, state machine, snapshot
-writes-terms = 日志复制、提交、状态机、快照
+# writes-terms = Log replication, catching up, snapshot
+writes-terms = 日志复制、追赶进度、快照
 
 # elections-terms = Quorum, term, heartbeat, split vote, PreVote
 elections-terms = 法定人数、任期、心跳、选票瓜分、PreVote
@@ -129,3 +129,12 @@ operations-terms = 成员变更、延迟、失去法定人数、备份
 
 # introduction = Read “Raft in ten minutes”
 introduction = 阅读《十分钟了解 Raft》（英文）
+
+# basics = The whole idea
+basics = 整体思路
+
+# basics-terms = Copies, elections, writes, reads and crashes, in about 25 minutes
+basics-terms = 副本、选举、读写和崩溃，约 25 分钟
+
+# etcd-basics = Read “etcd for beginners”
+etcd-basics = 阅读《etcd 入门》（英文）

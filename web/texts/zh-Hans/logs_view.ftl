@@ -43,21 +43,6 @@ unsynced = 尚未落盘
 # entry-term = the entry's term
 entry-term = 条目的任期
 
-# deleted = deleted in this step
-deleted = 在此步骤中删除
-
-# ringed = being compared, or named in the text
-ringed = 正在比较，或在文中提到
-
-# folded = several entries
-folded = 多个条目
-
-# side = side of a partition
-side = 网络分区的一侧
-
-# arrival = message just received
-arrival = 刚收到的消息
-
 # select = Show the nextIndex and matchIndex that { $leader } keeps
 select = 显示 { $leader } 维护的 nextIndex 和 matchIndex
 

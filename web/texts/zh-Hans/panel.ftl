@@ -1,9 +1,6 @@
 # details = Details
 details = 详情
 
-# watches = Watches
-watches = 监听
-
 # events = Events
 events = 事件
 
@@ -137,5 +134,59 @@ printed-times-hint = 连续输出了多次，显示的是最近一次的时间
 # drawer = Console and tools
 drawer = 控制台和工具
 
-# time = Time travel
-time = 时间旅行
+# story = Story
+story = 经过
+
+# lesson = Lesson
+lesson = 课程
+
+# task = Task
+task = 任务
+
+# story-about = See what your commands do.
+story-about = 看看你的命令做了什么。
+
+# lab-about = Add nodes, split the network or slow it down.
+lab-about = 添加节点，让网络分区或变慢。
+
+# events-about = See what has happened, and go to any moment.
+events-about = 查看发生过的事，跳到任意时刻。
+
+# details-about = Inspect the data and the checked guarantees.
+details-about = 查看数据和所检查的保证。
+
+# welcome = { $nodes ->
+#     [one] This computer runs { $system }, and holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers run { $system }, and each keeps a copy of a catalog that says which book is on which shelf.
+# }
+welcome = { $nodes ->
+    [1] 这台电脑运行 { $system }，存有一份目录，记录哪本书在哪个书架上。
+   *[other] 这 { $nodes } 台电脑运行 { $system }，各存有一份目录副本，记录哪本书在哪个书架上。
+}
+
+# welcome-paper = { $nodes ->
+#     [one] This computer holds a catalog of which book is on which shelf.
+#    *[other] These { SPELL($nodes) } computers each keep a copy of a catalog that says which book is on which shelf.
+# }
+welcome-paper = { $nodes ->
+    [1] 这台电脑存有一份目录，记录哪本书在哪个书架上。
+   *[other] 这 { $nodes } 台电脑各存有一份目录副本，记录哪本书在哪个书架上。
+}
+
+# welcome-raft = They keep the copies alike with Raft, a set of rules by which they elect a leader and follow its changes.
+welcome-raft = 它们靠 Raft 这套规则保持副本一致：选出领导者，并跟随它的变更。
+
+# welcome-zab = They keep the copies alike with Zab, a set of rules by which they elect a leader and follow its changes.
+welcome-zab = 它们靠 Zab 这套规则保持副本一致：选出领导者，并跟随它的变更。
+
+# welcome-redis = One of them, the primary, makes each change and passes it on to the others afterwards.
+welcome-redis = 其中一台是主节点，它先执行变更，再传给其他电脑。
+
+# welcome-one = It has the only copy, so nothing can take over if it fails.
+welcome-one = 目录仅此一份，一旦它出故障，谁也无法接替。
+
+# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
+welcome-briefly = etcd 在每台电脑上存一份目录副本，Raft 让它们保持一致。
+
+# welcome-program = Each server runs your program on a simulated network.
+welcome-program = 每台服务器都在模拟网络上运行你的程序。

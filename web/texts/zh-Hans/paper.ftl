@@ -33,7 +33,7 @@ set-no-op = { $is-on ->
 
 # set-fast-back-up = { $is-on ->
 #     [yes] From now on, a leader can back up by a whole term after a rejection.
-#    *[no] From now on, a leader backs up by one entry after a rejection.
+#    *[no] From now on, a leader goes back by one entry after a rejection.
 # }
 set-fast-back-up = { $is-on ->
     [yes] 从现在起，领导者被拒绝后可以一次回退整个任期。

@@ -179,8 +179,8 @@ read-index = 与 etcd 不同，如果日志中有 ReadIndex 回复所指的条�
 # read-index-short = The raft crate commits up to a read index
 read-index-short = raft crate 会提交到读索引
 
-# lease = Ignore candidates while the current leader is still in contact.
-lease = 只要与现任领导者仍有联系，就忽略候选者。
+# lease = Ignore candidates for a while after hearing from the leader.
+lease = 收到领导者消息后的一段时间内，忽略候选者。
 
 # lease-short = Ignore candidates while there is a leader
 lease-short = 有领导者时忽略候选者
@@ -719,7 +719,7 @@ no-longer-asks = { $node } 忽略 { $from } 的回复，因为它已不再等待
 # backs-up = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next }.
 backs-up = { $from } 拒绝了 prevLogIndex { $index }，于是 { $node } 把 { $from } 的 nextIndex 调低到 { $next }。
 
-# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } backs up to entry { $next }.
+# backs-up-plain = { $from } reports that its log does not match at index { $index }, so { $node } goes back to entry { $next }.
 backs-up-plain = { $from } 报告其日志在索引 { $index } 处不匹配，因此 { $node } 回退到条目 { $next }。
 
 # retries = { $from } has rejected prevLogIndex { $index }, so { $node } lowers { $from }'s nextIndex to { $next } and tries again from there.

@@ -52,3 +52,6 @@ leave = 退出本课
 
 # space-key = Space
 space-key = 空格
+
+# wrong = ✕ Not quite
+wrong = ✕ 不太对

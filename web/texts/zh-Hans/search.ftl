@@ -108,3 +108,6 @@ full = 集群无法再容纳更多节点。
 
 # needless = This would change nothing at the moment.
 needless = 目前这样做不会有任何变化。
+
+# mark = On the screen
+mark = 画面元素

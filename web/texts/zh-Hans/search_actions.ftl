@@ -306,3 +306,39 @@ view-node = 查看单个节点知道什么
 
 # view-node-about = Take its perspective, and hide everything else.
 view-node-about = 采用它的视角，隐藏其余一切。
+
+# explain-marks = Explain the picture
+explain-marks = 讲解画面
+
+# explain-marks-about = Go through everything on the screen, and read what it means.
+explain-marks-about = 逐一了解画面上各项内容的含义。
+
+# start-course = Start the course
+start-course = 开始课程
+
+# start-course-about = Open the first lesson, or the one at which you left off.
+start-course-about = 打开第一课，或上次学到的那一课。
+
+# step = Next step
+step = 下一步
+
+# step-about = Pause, and go forward by one step.
+step-about = 暂停，并前进一步。
+
+# step-back = Step back
+step-back = 后退一步
+
+# step-back-about = Pause, and go back by one step to see it again.
+step-back-about = 暂停，并后退一步再看一遍。
+
+# enlarge = Enlarge the catalogs
+enlarge = 放大目录
+
+# enlarge-about = See all keys and values of every node.
+enlarge-about = 查看每个节点的所有键和值。
+
+# library-story = Use the words of the library
+library-story = 使用图书馆用语
+
+# library-story-about = Tell the story with a head librarian, assistants and cards.
+library-story-about = 用馆长、助理和卡片来讲述。

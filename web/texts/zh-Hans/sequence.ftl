@@ -94,29 +94,8 @@ response = 响应
 # lost = lost
 lost = 丢失
 
-# asks-for-vote = vote request
-asks-for-vote = 投票请求
-
-# replicates = replication
-replicates = 复制
-
-# other-message = other message
-other-message = 其他消息
-
-# exchange = client request or response
-exchange = 客户端请求或响应
-
-# under-way = still in transit
-under-way = 仍在传输中
-
 # new-term = the node's term
 new-term = 节点的任期
-
-# current-step = current step
-current-step = 当前步骤
-
-# wait = long wait, shortened
-wait = 长时间等待（已缩短）
 
 # left-out = { $messages ->
 #     [one] 1 earlier message is not drawn

@@ -33,6 +33,3 @@ slow-clock = 时钟偏慢
 
 # clock = clock
 clock = 时钟
-
-# compared = the entries that a voter has compared
-compared = 投票节点比较过的条目

@@ -10,8 +10,8 @@ first-rows = 前 { GROUPED($count) } 个，共 { GROUPED($total) } 个
 # leases = Leases
 leases = 租约
 
-# no-leases = There are no leases. To create one, type in the console:
-no-leases = 还没有租约。要创建一个，请在控制台输入：
+# no-leases = A lease deletes its keys unless a client renews it in time. To create one, type in the console:
+no-leases = 客户端若不按时续约，租约就会删除它的键。要创建一个，请在控制台输入：
 
 # lease = lease
 lease = 租约
@@ -49,8 +49,8 @@ no-leader = 没有领导者时，租约不会过期。
 # watches = Watches
 watches = 监听
 
-# no-watches = There are no watches. To start one, type in the console:
-no-watches = 还没有监听。要开始监听，请在控制台输入：
+# no-watches = A watch tells a client of every change to a key. To start one, type in the console:
+no-watches = 监听会把键的每次变更告知客户端。要开始监听，请在控制台输入：
 
 # node = node
 node = 节点

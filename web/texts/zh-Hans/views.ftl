@@ -91,8 +91,8 @@ crash = 使其崩溃
 # restart = restart it
 restart = 使其重启
 
-# crash-hint = click to crash it, Shift+Enter for more
-crash-hint = 点击使其崩溃，按 Shift+Enter 查看更多
+# crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
+crash-hint = 点击使其崩溃，按下方向键读写，按 Shift+Enter 查看更多
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = 点击使其重启，按 Shift+Enter 查看更多
@@ -300,12 +300,6 @@ pre-votes = { $count }/{ $of } 预投票
 
 # elected = elected
 elected = 已当选
-
-# legend-meter = voters known to have stored the entry
-legend-meter = 已知保存了该条目的投票成员
-
-# legend-committed = the leader has committed the entry
-legend-committed = 领导者已提交该条目
 
 # drag-away = Drag { $node } away from the others to cut it off.
 drag-away = 把 { $node } 拖离其他节点即可将其隔离。

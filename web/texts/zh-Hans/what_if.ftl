@@ -40,7 +40,7 @@ variants = 变体
 # no-op = A new leader appends a no-op entry
 no-op = 新领导者追加空操作条目
 
-# fast-back-up = The leader backs up by whole terms
+# fast-back-up = The leader goes back by whole terms
 fast-back-up = 领导者按整个任期回退
 
 # append = Append an entry to the log of { $node }

@@ -1,28 +1,9 @@
-# servers = { $count ->
-#     [one] A single server
-#    *[other] { SPELL($count, case: "upper") } servers
-# }
-servers = { $count } 台服务器的集群
 
-# welcome = The leader replicates each write. If it fails, the others elect a successor.
-welcome = 领导者把每次写入复制给其他服务器。如果它宕机，它们会选出新的领导者。
 
-# welcome-redis = The primary replicates each write. If it fails, the sentinels promote a replica.
-welcome-redis = 主节点把每次写入复制给其他服务器。如果它宕机，哨兵会提升一个从节点。
+# change = Making a change
+change = 执行变更
 
-# welcome-one = It holds the only replica of the data, so nothing can take over if it fails.
-welcome-one = 数据只有这一份，所以它宕机后无人接替。
-
-# welcome-two = One replicates each write to the other. Neither can take over alone, because that needs a majority.
-welcome-two = 一台把每次写入复制给另一台。接替需要多数派，所以谁都无法独自接替。
-
-# welcome-program = Each server runs your program on a simulated network.
-welcome-program = 每台服务器都在模拟网络中运行你的程序。
-
-# change = The change
-change = 变更
-
-# write = The write { $value }
+# write = Writing { $value }
 write = 写入 { $value }
 
 # election = The election
@@ -277,7 +258,7 @@ lagged = 它不知道哪些条目已提交，所以目录落后
 # rejected = { $nodes } has no matching entry at index { $index }
 rejected = { $nodes } 没有匹配的条目 { $index }
 
-# backed-up = { $nodes } backs up to entry { $index }
+# backed-up = { $nodes } goes back to entry { $index }
 backed-up = { $nodes } 回退到条目 { $index }
 
 # truncated = { $nodes } deletes its log from entry { $index } on
@@ -357,3 +338,6 @@ newer = { $value }，而非 { $newer }
 
 # timed-out = { $nodes }'s timer runs out first
 timed-out = { $nodes } 的计时器最先到期
+
+# deletion = Deleting { $key }
+deletion = 删除 { $key }

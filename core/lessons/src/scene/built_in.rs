@@ -31,19 +31,22 @@ macro_rules! scenes {
     };
 }
 
-/// The scenes of etcd, and of Raft as in the paper.
-const RAFT: &[BuiltInScene] = scenes!["scenes":
+/// The lessons, in the order of the course.
+const LESSONS: &[BuiltInScene] = scenes!["scenes":
     "one-value-then-five-copies",
     "parts-of-a-cluster",
     "an-election",
+    "a-write-becomes-durable",
+    "a-stale-read",
+    "the-leader-dies",
+    "a-slow-follower",
     "a-split-vote",
     "what-a-node-knows",
-    "a-write-becomes-durable",
-    "the-leader-dies",
-    "minority-cannot-write",
     "why-a-majority",
     "three-four-five-nodes",
     "which-log-is-newer",
+    "a-node-asks-first",
+    "minority-cannot-write",
     "what-is-lost-when-a-leader-dies",
     "an-entry-is-overwritten",
     "a-log-is-repaired",
@@ -57,11 +60,7 @@ const RAFT: &[BuiltInScene] = scenes!["scenes":
     "figure-12",
     "figure-16",
     "etcd-and-the-paper",
-    "a-stale-read",
     "read-only-queries",
-    "a-node-asks-first",
-    "a-slow-follower",
-    "a-node-joins",
     "a-timeout-is-not-a-no",
     "a-read-settles-nothing",
     "revisions-and-versions",
@@ -69,6 +68,7 @@ const RAFT: &[BuiltInScene] = scenes!["scenes":
     "a-lock-outlives-its-holder",
     "a-fencing-token",
     "two-transactions-race",
+    "a-node-joins",
     "the-cost-of-a-write",
     "one-two-three-sites",
     "a-rolling-upgrade",
@@ -78,20 +78,6 @@ const RAFT: &[BuiltInScene] = scenes!["scenes":
     "backup-and-restore",
     "what-kubernetes-keeps",
     "kubernetes-without-a-majority",
-    "break-forget-vote",
-    "break-acknowledge-unsynced",
-    "break-answer-early",
-    "break-commit-by-counting",
-    "break-read-locally",
-    "break-read-by-lease",
-    "break-change-at-once",
-    "break-apply-twice",
-    "break-drop-watch-event",
-    "break-forget-leases",
-];
-
-/// The scenes of other systems, and those that compare all four.
-const OTHERS: &[BuiltInScene] = scenes!["scenes":
     "ok-then-a-crash",
     "cut-off-with-a-client",
     "a-leader-returns",
@@ -105,6 +91,16 @@ const OTHERS: &[BuiltInScene] = scenes!["scenes":
     "zookeeper-an-old-read",
     "consul-a-service-fails",
     "consul-three-kinds-of-reads",
+    "break-forget-vote",
+    "break-acknowledge-unsynced",
+    "break-answer-early",
+    "break-commit-by-counting",
+    "break-read-locally",
+    "break-read-by-lease",
+    "break-change-at-once",
+    "break-apply-twice",
+    "break-drop-watch-event",
+    "break-forget-leases",
 ];
 
 const EXERCISES: &[BuiltInScene] = scenes!["exercises":
@@ -140,5 +136,5 @@ pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
 
 /// The built-in scenes, in the order in which a course would show them.
 pub fn built_in_scenes() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
-    RAFT.iter().chain(OTHERS)
+    LESSONS.iter()
 }

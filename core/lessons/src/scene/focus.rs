@@ -34,8 +34,10 @@ pub struct Named {
     pub has_catalogs: bool,
     /// Whether roles and terms are left out, because the lesson has yet to explain them.
     pub hides_roles: bool,
-    /// The same for the logs.
+    /// Whether the logs are left out, because the lesson has yet to explain them.
     pub hides_logs: bool,
+    /// Whether nodes and entries leave out their terms, because the lesson has yet to explain them.
+    pub hides_terms: bool,
     /// The node whose knowledge is all that the app shows.
     pub seen_by: Option<NodeId>,
 }
@@ -115,7 +117,8 @@ impl Named {
                 match item {
                     "roles" => self.hides_roles = true,
                     "logs" => self.hides_logs = true,
-                    _ => return Err(format!("`{item}' is not one of roles, logs")),
+                    "terms" => self.hides_terms = true,
+                    _ => return Err(format!("`{item}' is not one of roles, logs, terms")),
                 }
                 Ok(())
             }

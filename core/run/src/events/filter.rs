@@ -4,7 +4,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeSet, VecDeque};
 
 use crate::systems::{is_of_program, message_name};
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, TimerKind};
 use glassraft_maelstrom::line::MessageLine;
 use glassraft_raft::Order;
 use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent};
@@ -171,8 +171,9 @@ impl EventFilter {
 #[derive(Clone, Debug, Default)]
 pub struct FilteredEvents {
     filter: EventFilter,
-    /// The matching events that the trace still holds. Always empty if the filter is
-    /// unrestricted: then they are those from `dropped` to `seen`.
+    hides_heartbeats: bool,
+    /// The matching events that the trace still holds. Always empty if all events
+    /// match: then they are those from `dropped` to `seen`.
     ids: VecDeque<u64>,
     /// [`Trace::dropped`] at the last update.
     dropped: u64,
@@ -191,6 +192,20 @@ impl FilteredEvents {
         }
     }
 
+    /// Leaves out heartbeats, their responses and the resets of timers, which are most of a run's events.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn without_heartbeats(filter: EventFilter) -> Self {
+        Self {
+            hides_heartbeats: true,
+            ..Self::new(filter)
+        }
+    }
+
+    fn is_unrestricted(&self) -> bool {
+        self.filter.is_unrestricted() && !self.hides_heartbeats
+    }
+
     /// The filter that the events match.
     #[must_use]
     pub fn filter(&self) -> &EventFilter {
@@ -207,12 +222,25 @@ impl FilteredEvents {
     /// run each time.
     pub fn update(&mut self, trace: &Trace) {
         self.dropped = trace.dropped();
-        let is_restricted = !self.filter.is_unrestricted();
+        let is_restricted = !self.is_unrestricted();
         for (id, event) in trace.since(EventId(self.seen)) {
             if matches!(event.kind, EventKind::Sent { .. }) && self.types.len() < MAX_TYPES {
                 self.types.extend(trace.message_type(id));
             }
-            if is_restricted && self.filter.matches(trace, id) {
+            let is_routine = match &event.kind {
+                EventKind::Sent { packet, .. } | EventKind::Delivered { packet, .. } => {
+                    trace.system_kind().is_heartbeat(packet)
+                }
+                EventKind::Node {
+                    event: NodeEvent::TimedOut(TimerKind::Heartbeat) | NodeEvent::TimerReset { .. },
+                    ..
+                } => true,
+                _ => false,
+            };
+            if is_restricted
+                && !(self.hides_heartbeats && is_routine)
+                && self.filter.matches(trace, id)
+            {
                 self.ids.push_back(id.0);
             }
         }
@@ -237,7 +265,7 @@ impl FilteredEvents {
     /// The matching event at `index`, from 0 for the oldest.
     #[must_use]
     pub fn get(&self, index: usize) -> Option<EventId> {
-        if self.filter.is_unrestricted() {
+        if self.is_unrestricted() {
             return (index < self.len()).then(|| EventId(self.dropped + index as u64));
         }
         self.ids.get(index).copied().map(EventId)
@@ -246,7 +274,7 @@ impl FilteredEvents {
     /// The number of matching events among the first `events` events of the run.
     #[must_use]
     pub fn count_until(&self, events: u64) -> usize {
-        if self.filter.is_unrestricted() {
+        if self.is_unrestricted() {
             let count = events.min(self.seen).saturating_sub(self.dropped);
             return usize::try_from(count).unwrap_or(usize::MAX);
         }

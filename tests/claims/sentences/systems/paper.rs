@@ -79,7 +79,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| settings(moment).fast_back_up(),
     },
     Claim {
-        says: &["From now on, a leader backs up by one entry after a rejection."],
+        says: &["From now on, a leader goes back by one entry after a rejection."],
         holds: |moment, _| !settings(moment).fast_back_up(),
     },
     Claim {

@@ -28,6 +28,7 @@ macro_rules! pages {
 
 pages! {
     Start => "index.html",
+    EtcdBasics => "etcd-basics.html",
     Raft => "raft.html",
     App => "page.html",
     Keys => "page.html#keyboard-shortcuts",
@@ -99,9 +100,9 @@ impl ManualPage {
     pub fn of_tool(tab: Tab) -> Self {
         match tab {
             Tab::Console => Self::Console,
-            Tab::Time => Self::Time,
+            Tab::Events => Self::Time,
             Tab::Tables => Self::Properties,
-            Tab::Lab | Tab::Streams | Tab::Events => Self::Tools,
+            Tab::Lab => Self::Tools,
         }
     }
 }

@@ -50,6 +50,10 @@ impl PageView {
 pub enum PageDialog {
     /// Keys and legend.
     Help,
+    /// The explanation of the legend's mark with this id.
+    Mark(&'static str),
+    /// The explanations of all marks on the screen, one after the other.
+    Tour,
     /// The parts of the open lecture.
     Outline,
     /// Saved sessions.
@@ -63,13 +67,9 @@ pub enum PageDialog {
 pub enum Tab {
     /// Only the console, which stays beside every other tool.
     Console,
-    /// Branches, and ways to reach a moment.
-    Time,
-    /// The logs and catalogs of all nodes.
+    /// The data of all nodes, the watches and leases, and the checked properties.
     Tables,
-    /// Watches and leases.
-    Streams,
-    /// The event inspector.
+    /// The list of events, the ways to reach a moment, and the branches.
     Events,
     /// Faults, clients, members and settings.
     Lab,
@@ -77,22 +77,22 @@ pub enum Tab {
 
 impl Tab {
     /// In the order of the page.
-    pub const ALL: [Self; 6] = [
-        Self::Console,
-        Self::Lab,
-        Self::Tables,
-        Self::Events,
-        Self::Streams,
-        Self::Time,
-    ];
+    pub const ALL: [Self; 4] = [Self::Console, Self::Lab, Self::Events, Self::Tables];
+
+    /// Reads a name from local storage, which may be that of a tab that is now a part of another.
+    pub fn from_stored(name: &str) -> Option<Self> {
+        match name {
+            "tab-time" => Some(Self::Events),
+            "tab-streams" => Some(Self::Tables),
+            _ => Self::ALL.into_iter().find(|tab| tab.test_id() == name),
+        }
+    }
 
     /// The name for tests and in local storage.
     pub fn test_id(self) -> &'static str {
         match self {
             Self::Console => "tab-console",
-            Self::Time => "tab-time",
             Self::Tables => "tab-tables",
-            Self::Streams => "tab-streams",
             Self::Events => "tab-events",
             Self::Lab => "tab-lab",
         }

@@ -7,6 +7,8 @@ use glassraft_lessons::task::{BuiltInTask, Task, TaskSource, built_in_tasks};
 /// Lessons and tasks that belong together.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Topic {
+    /// The first chapter, which tells the whole idea to a reader who has never heard of Raft.
+    Basics,
     Writes,
     Elections,
     Failures,
@@ -22,7 +24,8 @@ pub enum Topic {
 
 impl Topic {
     /// The topics of the path, in their order.
-    pub const PATH: [Self; 6] = [
+    pub const PATH: [Self; 7] = [
+        Self::Basics,
         Self::Writes,
         Self::Elections,
         Self::Failures,
@@ -37,6 +40,7 @@ impl Topic {
     /// The name in texts and tests.
     pub fn id(self) -> &'static str {
         match self {
+            Self::Basics => "basics",
             Self::Writes => "writes",
             Self::Elections => "elections",
             Self::Failures => "failures",
@@ -56,14 +60,16 @@ impl Topic {
 
     fn lessons(self) -> &'static [&'static str] {
         match self {
-            Self::Writes => &[
+            Self::Basics => &[
                 "one-value-then-five-copies",
                 "parts-of-a-cluster",
-                "a-write-becomes-durable",
-                "a-slow-follower",
-            ],
-            Self::Elections => &[
                 "an-election",
+                "a-write-becomes-durable",
+                "a-stale-read",
+                "the-leader-dies",
+            ],
+            Self::Writes => &["a-slow-follower"],
+            Self::Elections => &[
                 "a-split-vote",
                 "what-a-node-knows",
                 "why-a-majority",
@@ -72,7 +78,6 @@ impl Topic {
                 "a-node-asks-first",
             ],
             Self::Failures => &[
-                "the-leader-dies",
                 "minority-cannot-write",
                 "what-is-lost-when-a-leader-dies",
                 "an-entry-is-overwritten",
@@ -91,7 +96,6 @@ impl Topic {
                 "etcd-and-the-paper",
             ],
             Self::Clients => &[
-                "a-stale-read",
                 "read-only-queries",
                 "a-timeout-is-not-a-no",
                 "a-read-settles-nothing",
@@ -186,7 +190,7 @@ impl Topic {
                 "zookeeper-takes-a-lock-away",
                 "consul-trusts-an-old-leader",
             ],
-            Self::Rules => &[],
+            Self::Basics | Self::Rules => &[],
         }
     }
 }
@@ -250,6 +254,10 @@ impl Item {
         title.expect("what comes with the page is valid")
     }
 
+    pub fn is_in_first_chapter(self) -> bool {
+        Topic::Basics.lessons().contains(&self.name())
+    }
+
     pub fn is_task(self) -> bool {
         matches!(self, Self::Task(_))
     }
@@ -299,15 +307,15 @@ mod tests {
     use super::*;
 
     #[test]
-    fn each_lesson_and_each_task_is_in_one_topic() {
+    fn the_topics_have_each_task_once_and_the_lessons_in_the_order_of_the_command_line() {
         let topics = || Topic::PATH.into_iter().chain(Topic::ASIDE);
         let sorted = |mut names: Vec<&'static str>| {
             names.sort_unstable();
             names
         };
         assert_eq!(
-            sorted(topics().flat_map(Topic::lessons).copied().collect()),
-            sorted(built_in_scenes().map(|scene| scene.name).collect()),
+            Vec::from_iter(topics().flat_map(Topic::lessons).copied()),
+            Vec::from_iter(built_in_scenes().map(|scene| scene.name)),
         );
         assert_eq!(
             sorted(topics().flat_map(Topic::tasks).copied().collect()),

@@ -360,7 +360,7 @@ mod tests {
         progress.record(&Advance::Finished(election), Day(0));
         // Going back in a finished lesson does not open it again.
         progress.record(&Advance::Reached(election, place), Day(0));
-        assert_eq!(progress.next(), Item::lesson("a-split-vote"));
+        assert_eq!(progress.next(), Item::lesson("a-write-becomes-durable"));
         assert_eq!(progress.place(Item::Lesson(election)), None);
     }
 

@@ -14,6 +14,8 @@ pub enum SearchRequest {
     Action(String),
     /// `#what-if=NAME` arranges a question of the class.
     WhatIf(String),
+    /// `#mark=ID` points at a mark or a control, and explains it.
+    Mark(String),
 }
 
 impl SearchRequest {
@@ -32,6 +34,7 @@ impl SearchRequest {
                 &percent_decode_str(&words.replace('+', " ")).decode_utf8_lossy(),
             )),
             ("action", name) => Some(Self::Action(name.to_owned())),
+            ("mark", id) => Some(Self::Mark(id.to_owned())),
             ("what-if", name) => Some(Self::WhatIf(name.to_owned())),
             _ => None,
         }

@@ -9,7 +9,7 @@
 //! `phrase!(views::Side, voters = up.count, of = up.of)`.
 //!
 //! A file in `web/texts/en/library/` tells the same as the file with its name, as the story of a library. What it lacks is
-//! told in the terms of Raft. The messages of such a pair take the arguments of both files, and the [`Voice`]: as the
+//! told in the terms of Raft. A message that is in both files takes the arguments of both, and the [`Voice`]: as the
 //! first parameter of a function, or as the field `voice` of a struct.
 //!
 //! The program has the English files inside. The page loads any other language when it is chosen (`language.rs`).

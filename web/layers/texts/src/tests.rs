@@ -351,13 +351,7 @@ fn numbers_follow_the_language() {
 #[test]
 fn each_vote_of_a_cluster_has_an_ordinal() {
     for next in 1..=MAX_NODES {
-        let text = phrase!(
-            elections::UnderWay,
-            voice = Voice::Technical,
-            next,
-            missing = 1_u8
-        )
-        .text();
+        let text = phrase!(elections::UnderWay, next, missing = 1_u8).text();
         assert!(!text.contains(char::is_numeric), "{text}");
     }
 }

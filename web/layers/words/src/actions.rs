@@ -16,40 +16,37 @@ use crate::texts::{
 pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
     match action {
         Action::WithToken { action, .. } | Action::External { action, .. } => acted(voice, action),
-        Action::Request { node, .. } => actions::request(voice, *node),
-        Action::CancelRequest { request } => actions::cancel_request(voice, request.0),
-        Action::OpenStream { node, .. } => actions::open_stream(voice, *node),
-        Action::SendOnStream { stream, .. } => actions::send_on_stream(voice, stream.0),
-        Action::CloseStream { stream } => actions::close_stream(voice, stream.0),
+        Action::Request { node, .. } => actions::request(*node),
+        Action::CancelRequest { request } => actions::cancel_request(request.0),
+        Action::OpenStream { node, .. } => actions::open_stream(*node),
+        Action::SendOnStream { stream, .. } => actions::send_on_stream(stream.0),
+        Action::CloseStream { stream } => actions::close_stream(stream.0),
         _ if Reseed::of(action).is_some() => futures::reseeded().into(),
         _ if let Some(order) = TimeoutRange::of(action) => timeouts(order),
         Action::StartProgram { node, .. } if let Some(order) = NewCluster::of(action) => {
             match order {
-                NewCluster::Forced { .. } => actions::force_new_cluster(voice, *node),
+                NewCluster::Forced { .. } => actions::force_new_cluster(*node),
                 NewCluster::Empty { members, .. } => {
-                    phrase!(actions::NewCluster, voice, node, members = names(&members))
+                    phrase!(actions::NewCluster, node, members = names(&members))
                 }
             }
         }
-        Action::StartProgram { node, words } => phrase!(
-            actions::StartProgram,
-            voice,
-            node,
-            command = words.join(" ")
-        ),
-        Action::Program { program, .. } => actions::program(voice, program.0),
-        Action::Output { node, line, .. } => phrase!(actions::Output, voice, node, line),
+        Action::StartProgram { node, words } => {
+            phrase!(actions::StartProgram, node, command = words.join(" "))
+        }
+        Action::Program { program, .. } => actions::program(program.0),
+        Action::Output { node, line, .. } => phrase!(actions::Output, node, line),
         Action::Workload { workload } => actions::workload(voice, workload.clients),
-        Action::Crash { node } => actions::crash(voice, *node),
-        Action::Restart { node } => actions::restart(voice, *node),
+        Action::Crash { node } => actions::crash(*node),
+        Action::Restart { node } => actions::restart(*node),
         Action::Pause { node } => actions::pause(voice, *node),
         Action::Resume { node } => actions::resume(voice, *node),
         Action::Campaign { node } => actions::campaign(voice, *node),
         Action::ElectionTimeout { node, ticks } => {
-            phrase!(actions::ElectionTimeout, voice, node, heartbeats = ticks)
+            phrase!(actions::ElectionTimeout, node, heartbeats = ticks)
         }
         Action::TransferLeader { node, to } => phrase!(actions::TransferLeader, voice, node, to),
-        Action::Options { node, .. } => actions::options(voice, *node),
+        Action::Options { node, .. } => actions::options(*node),
         Action::Join { node } => actions::join(voice, *node),
         Action::Restore { node, config } => phrase!(
             actions::Restore,
@@ -62,10 +59,9 @@ pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
             voters,
             learners,
         } => match &learners[..] {
-            [] => phrase!(actions::Reconfigure, voice, node, voters = names(voters)),
+            [] => phrase!(actions::Reconfigure, node, voters = names(voters)),
             learners => phrase!(
                 actions::ReconfigureWithLearners,
-                voice,
                 node,
                 voters = names(voters),
                 learners = names(learners)
@@ -73,10 +69,10 @@ pub(super) fn acted(voice: Voice, action: &Action) -> Phrase {
         },
         Action::Disk { node, change } => disk(voice, *node, *change),
         Action::Wipe { node } => actions::wipe(voice, *node),
-        Action::Clock { node, change } => clock(voice, *node, *change),
-        Action::Link { from, to, change } => link(voice, *from, *to, *change),
-        Action::Partition { groups } => partition(voice, groups),
-        Action::Heal => actions::heal(voice).into(),
+        Action::Clock { node, change } => clock(*node, *change),
+        Action::Link { from, to, change } => link(*from, *to, *change),
+        Action::Partition { groups } => partition(groups),
+        Action::Heal => actions::heal().into(),
         Action::Message { fault, .. } => match fault {
             MessageFault::Deliver => actions::deliver(voice).into(),
             MessageFault::Drop => actions::drop(voice).into(),
@@ -114,55 +110,53 @@ fn disk(voice: Voice, node: NodeId, change: DiskChange) -> Phrase {
     match change {
         DiskChange::Sync(sync) => phrase!(
             actions::DiskSync,
-            voice,
             node,
-            time = span(voice, sync.min_us, sync.max_us)
+            time = span(sync.min_us, sync.max_us)
         ),
         DiskChange::Full(true) => actions::disk_full(voice, node),
-        DiskChange::Full(false) => actions::disk_free(voice, node),
+        DiskChange::Full(false) => actions::disk_free(node),
         DiskChange::Lies(true) => actions::disk_lies(voice, node),
-        DiskChange::Lies(false) => actions::disk_is_honest(voice, node),
+        DiskChange::Lies(false) => actions::disk_is_honest(node),
     }
 }
 
-fn clock(voice: Voice, node: NodeId, change: ClockChange) -> Phrase {
+fn clock(node: NodeId, change: ClockChange) -> Phrase {
     match change {
-        ClockChange::Rate(0) => actions::clock_correct(voice, node),
+        ClockChange::Rate(0) => actions::clock_correct(node),
         ClockChange::Rate(ppm) => {
             let share = share(ppm.unsigned_abs());
             if ppm > 0 {
-                phrase!(actions::ClockFast, voice, node, share)
+                phrase!(actions::ClockFast, node, share)
             } else {
-                phrase!(actions::ClockSlow, voice, node, share)
+                phrase!(actions::ClockSlow, node, share)
             }
         }
-        ClockChange::Jump(us) => phrase!(actions::ClockJump, voice, node, time = duration(us)),
+        ClockChange::Jump(us) => phrase!(actions::ClockJump, node, time = duration(us)),
     }
 }
 
-fn link(voice: Voice, from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
+fn link(from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
     match change {
-        LinkChange::Cut(true) => phrase!(actions::LinkCut, voice, from, to),
-        LinkChange::Cut(false) => phrase!(actions::LinkHealed, voice, from, to),
+        LinkChange::Cut(true) => phrase!(actions::LinkCut, from, to),
+        LinkChange::Cut(false) => phrase!(actions::LinkHealed, from, to),
         LinkChange::Latency(latency) => {
             let shape = Argument::Choice(notation::shape(latency.shape));
-            let time = span(voice, latency.min_us, latency.max_us);
-            phrase!(actions::Latency, voice, from, to, time, shape)
+            let time = span(latency.min_us, latency.max_us);
+            phrase!(actions::Latency, from, to, time, shape)
         }
-        LinkChange::Loss(0) => phrase!(actions::NoLoss, voice, from, to),
-        LinkChange::Loss(ppm) => phrase!(actions::Loss, voice, from, to, share = share(ppm)),
-        LinkChange::Duplicate(0) => phrase!(actions::NoDuplicates, voice, from, to),
+        LinkChange::Loss(0) => phrase!(actions::NoLoss, from, to),
+        LinkChange::Loss(ppm) => phrase!(actions::Loss, from, to, share = share(ppm)),
+        LinkChange::Duplicate(0) => phrase!(actions::NoDuplicates, from, to),
         LinkChange::Duplicate(ppm) => {
-            phrase!(actions::Duplicates, voice, from, to, share = share(ppm))
+            phrase!(actions::Duplicates, from, to, share = share(ppm))
         }
-        LinkChange::Reorder(0) => phrase!(actions::NoReordering, voice, from, to),
+        LinkChange::Reorder(0) => phrase!(actions::NoReordering, from, to),
         LinkChange::Reorder(ppm) => {
-            phrase!(actions::Reordering, voice, from, to, share = share(ppm))
+            phrase!(actions::Reordering, from, to, share = share(ppm))
         }
-        LinkChange::Bandwidth(0) => phrase!(actions::UnlimitedBandwidth, voice, from, to),
+        LinkChange::Bandwidth(0) => phrase!(actions::UnlimitedBandwidth, from, to),
         LinkChange::Bandwidth(bytes) => phrase!(
             actions::Bandwidth,
-            voice,
             from,
             to,
             kilobytes = bytes.div_ceil(1_000)
@@ -170,18 +164,18 @@ fn link(voice: Voice, from: NodeId, to: NodeId, change: LinkChange) -> Phrase {
     }
 }
 
-fn partition(voice: Voice, groups: &[Vec<NodeId>]) -> Phrase {
+fn partition(groups: &[Vec<NodeId>]) -> Phrase {
     let side = |group: &Vec<NodeId>| match &group[..] {
-        [] => actions::no_node(voice).into(),
+        [] => actions::no_node().into(),
         nodes => names(nodes),
     };
     let sides: Vec<Phrase> = groups.iter().map(side).collect();
     match &sides[..] {
-        [] => actions::isolated(voice).into(),
-        [connected] => actions::one_side(voice, connected.clone()),
+        [] => actions::isolated().into(),
+        [connected] => actions::one_side(connected.clone()),
         [first, others @ ..] => {
             let add = |all: Phrase, other: &Phrase| all.and(" | ").and(other.clone());
-            actions::split(voice, others.iter().fold(first.clone(), add))
+            actions::split(others.iter().fold(first.clone(), add))
         }
     }
 }
@@ -192,16 +186,15 @@ fn share(ppm: u32) -> String {
     notation::share(if percent > 0 { percent * 10_000 } else { ppm })
 }
 
-fn span(voice: Voice, min_us: Micros, max_us: Micros) -> Phrase {
+fn span(min_us: Micros, max_us: Micros) -> Phrase {
     match (duration(min_us), duration(max_us)) {
         (min, max) if min == max => min.into(),
-        (min, max) => phrase!(actions::Span, voice, min, max),
+        (min, max) => phrase!(actions::Span, min, max),
     }
 }
 
 /// The same change in several places of a cluster with this many nodes. `single` has the sentence about one of them.
 pub(super) fn several(
-    voice: Voice,
     all: &[Rc<Action>],
     nodes: usize,
     single: impl Fn(Rc<Action>) -> Phrase,
@@ -218,30 +211,24 @@ pub(super) fn several(
         Action::Link {
             change: LinkChange::Latency(latency),
             ..
-        } if is_everywhere => {
-            stops::all_latency(voice, span(voice, latency.min_us, latency.max_us))
-        }
+        } if is_everywhere => stops::all_latency(span(latency.min_us, latency.max_us)),
         Action::Link {
             change: LinkChange::Loss(ppm),
             ..
-        } if is_everywhere => stops::all_loss(voice, share(ppm)),
+        } if is_everywhere => stops::all_loss(share(ppm)),
         Action::Link { from, to, change } if links.len() == 2 && links.contains(&(to, from)) => {
             match change {
-                LinkChange::Cut(true) => phrase!(stops::BothCut, voice, from, to),
-                _ => first.then(stops::both_ways(voice)),
+                LinkChange::Cut(true) => phrase!(stops::BothCut, from, to),
+                _ => first.then(stops::both_ways()),
             }
         }
         Action::Link {
             from,
             to,
             change: LinkChange::Cut(true),
-        } if let Some(told) =
-            cuts_at(voice, from, &links).or_else(|| cuts_at(voice, to, &links)) =>
-        {
-            told
-        }
-        Action::Link { .. } if links.len() > 1 => first.then(stops::many_links(voice, links.len())),
-        Action::Message { .. } => stops::dropped(voice, all.len()),
+        } if let Some(told) = cuts_at(from, &links).or_else(|| cuts_at(to, &links)) => told,
+        Action::Link { .. } if links.len() > 1 => first.then(stops::many_links(links.len())),
+        Action::Message { .. } => stops::dropped(all.len()),
         _ => {
             let others = BTreeSet::from_iter(
                 all.iter()
@@ -251,14 +238,14 @@ pub(super) fn several(
             if others.is_empty() {
                 first
             } else {
-                first.then(stops::other_nodes(voice, list(others)))
+                first.then(stops::other_nodes(list(others)))
             }
         }
     }
 }
 
 /// Several cut links in one sentence, if they all lead from one node, to it, or both ways.
-fn cuts_at(voice: Voice, node: NodeId, links: &BTreeSet<(NodeId, NodeId)>) -> Option<Phrase> {
+fn cuts_at(node: NodeId, links: &BTreeSet<(NodeId, NodeId)>) -> Option<Phrase> {
     let receivers = Vec::from_iter(
         links
             .iter()
@@ -272,21 +259,11 @@ fn cuts_at(voice: Voice, node: NodeId, links: &BTreeSet<(NodeId, NodeId)>) -> Op
             .map(|(from, _)| *from),
     );
     if receivers.len() == links.len() {
-        Some(phrase!(
-            stops::CannotSend,
-            voice,
-            node,
-            nodes = list(receivers)
-        ))
+        Some(phrase!(stops::CannotSend, node, nodes = list(receivers)))
     } else if senders.len() == links.len() {
-        Some(phrase!(
-            stops::CannotHear,
-            voice,
-            node,
-            nodes = list(senders)
-        ))
+        Some(phrase!(stops::CannotHear, node, nodes = list(senders)))
     } else {
         (senders == receivers && 2 * senders.len() == links.len())
-            .then(|| phrase!(stops::CutFrom, voice, node, nodes = list(senders)))
+            .then(|| phrase!(stops::CutFrom, node, nodes = list(senders)))
     }
 }

@@ -34,7 +34,7 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             node,
             error,
             unknown,
-        } => failed(voice, *node, error, *unknown),
+        } => failed(*node, error, *unknown),
         Sentence::LeaseExpired { node, lease } => {
             phrase!(clients::LeaseExpired, voice, lease = lease_id(*lease), node)
         }
@@ -48,7 +48,7 @@ pub(super) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
         } => match (lock_name(watched), from) {
             // Readers of the library do not queue.
             (Some(lock), _) if voice == Voice::Technical => {
-                phrase!(clients::Queues, voice, node, lock = key(lock))
+                phrase!(clients::Queues, node, lock = key(lock))
             }
             (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node),
             (_, from) => phrase!(
@@ -98,13 +98,13 @@ fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phras
     }
 }
 
-fn failed(voice: Voice, node: NodeId, error: &Error, is_unknown: bool) -> Phrase {
+fn failed(node: NodeId, error: &Error, is_unknown: bool) -> Phrase {
     let message = Piece::Code(error.message());
     match error {
-        _ if !is_unknown => phrase!(clients::Failed, voice, node, error = message),
+        _ if !is_unknown => phrase!(clients::Failed, node, error = message),
         Error::Timeout | Error::TimeoutDueToLeaderFail | Error::TimeoutDueToConnectionLost => {
-            phrase!(clients::NodeGivesUp, voice, node, error = message)
+            phrase!(clients::NodeGivesUp, node, error = message)
         }
-        _ => clients::gives_up(voice, node),
+        _ => clients::gives_up(node),
     }
 }

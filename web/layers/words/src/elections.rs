@@ -71,7 +71,7 @@ fn got_votes(voice: Voice, node: NodeId, votes: Tally, under_way: usize) -> Phra
     let missing = needed.saturating_sub(votes.count);
     if (1..=under_way).contains(&missing) {
         let next = votes.count + 1;
-        phrase.then(phrase!(elections::UnderWay, voice, next, missing))
+        phrase.then(phrase!(elections::UnderWay, next, missing))
     } else {
         phrase
     }

@@ -13,7 +13,7 @@ use crate::texts::{Phrase, Voice, events, list, messages, phrase};
 pub(super) fn sent(voice: Voice, packet: &Packet, to: &[NodeId]) -> Phrase {
     let (from, to) = (packet.from, list(to.iter().copied()));
     let message = with_article(voice, packet);
-    phrase!(events::Sent, voice, from, to, message)
+    phrase!(events::Sent, from, to, message)
 }
 
 /// An event that happens all the time.
@@ -21,7 +21,7 @@ pub(super) fn routine(voice: Voice, event: &EventKind) -> Phrase {
     match event {
         EventKind::Delivered { packet, .. } => {
             let (from, to, message) = (packet.from, packet.to, with_article(voice, packet));
-            phrase!(events::Received, voice, from, to, message)
+            phrase!(events::Received, from, to, message)
         }
         EventKind::Rerouted { to, arrives_at, .. } => match arrives_at {
             Some(at) => phrase!(events::Rerouted, voice, to, time = seconds(*at, 3)),
@@ -91,8 +91,8 @@ fn with_article(voice: Voice, packet: &Packet) -> Phrase {
 fn node_event(voice: Voice, node: NodeId, event: &NodeEvent) -> Phrase {
     match event {
         NodeEvent::Started { term, .. } => phrase!(events::Started, voice, node, term),
-        NodeEvent::LogReset { before } => phrase!(events::LogReset, voice, node, index = before),
-        NodeEvent::Updated(_) => events::updated(voice, node),
+        NodeEvent::LogReset { before } => phrase!(events::LogReset, node, index = before),
+        NodeEvent::Updated(_) => events::updated(node),
         NodeEvent::Crashed(_) => events::crashed(voice, node),
         NodeEvent::TimedOut(TimerKind::Election) => events::election_timed_out(voice, node),
         NodeEvent::TimedOut(TimerKind::Heartbeat) => events::heartbeat_timed_out(voice, node),

@@ -10,6 +10,7 @@ use crate::texts;
 
 pub fn topic(topic: Topic) -> &'static str {
     match topic {
+        Topic::Basics => texts::learn::basics(),
         Topic::Writes => texts::learn::writes(),
         Topic::Elections => texts::learn::elections(),
         Topic::Failures => texts::learn::failures(),
@@ -24,6 +25,7 @@ pub fn topic(topic: Topic) -> &'static str {
 /// What a topic of the path covers, in the words that people look for.
 pub fn terms(topic: Topic) -> Option<&'static str> {
     Some(match topic {
+        Topic::Basics => texts::learn::basics_terms(),
         Topic::Writes => texts::learn::writes_terms(),
         Topic::Elections => texts::learn::elections_terms(),
         Topic::Failures => texts::learn::failures_terms(),

@@ -18,6 +18,7 @@ pub mod keyed;
 pub mod knowledge;
 pub mod kubernetes;
 pub mod learn;
+pub mod legend;
 #[cfg(test)]
 mod lesson_list;
 pub mod lessons;

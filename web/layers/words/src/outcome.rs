@@ -19,11 +19,11 @@ const MAX_SENTENCES: usize = 2;
 const SHORTEST_FAILOVER_US: Micros = 1_000_000;
 
 /// The caption of an outcome, which says what matters most. `names_keys` is whether a value needs its key beside it.
-pub fn caption(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
+pub fn caption(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
     let mut count = 0;
     let parts = by_importance(outcome)
         .into_iter()
-        .map(|each| finding(system, each, names_keys));
+        .map(|each| finding(voice, system, each, names_keys));
     let fitting = parts.take_while(|part| {
         let is_first = count == 0;
         count += sentences(part);
@@ -33,16 +33,16 @@ pub fn caption(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phras
 }
 
 /// All that an outcome says, for the panel.
-pub fn in_full(system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
+pub fn in_full(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
     let parts = by_importance(outcome)
         .into_iter()
-        .map(|each| finding(system, each, names_keys));
+        .map(|each| finding(voice, system, each, names_keys));
     parts
         .chain(
             outcome
                 .findings
                 .iter()
-                .filter_map(|each| detail(system, each)),
+                .filter_map(|each| detail(voice, system, each)),
         )
         .reduce(Phrase::then)
         .unwrap_or_default()
@@ -109,12 +109,12 @@ fn sentences(text: &Phrase) -> usize {
 }
 
 /// What only the panel adds to a finding.
-pub fn detail(system: SystemKind, found: &Finding) -> Option<Phrase> {
+pub fn detail(voice: Voice, system: SystemKind, found: &Finding) -> Option<Phrase> {
     match found {
         Finding::TookOver { gap_us, .. } if system == SystemKind::Redis => {
             (*gap_us >= SHORTEST_FAILOVER_US).then(|| redis::gap(duration(*gap_us)))
         }
-        Finding::TookOver { gap_us, .. } => Some(outcomes::gap(duration(*gap_us))),
+        Finding::TookOver { gap_us, .. } => Some(outcomes::gap(voice, duration(*gap_us))),
         Finding::Acknowledged(_, RedisFate::Lost) => Some(redis::why_lost().into()),
         Finding::Unstable { causes, .. } => causes.get(1).map(cause),
         _ => None,
@@ -135,7 +135,7 @@ fn cause(of: &Cause) -> Phrase {
     clippy::too_many_lines,
     reason = "it is a table with a row for each finding"
 )]
-pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
+pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
     let named = |subject: &Subject| {
         keyed::writes(
             shared::named(subject),
@@ -156,37 +156,40 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
             fate_in_redis(each_of(subjects.iter().map(named).collect()), fate)
         }
         Finding::NotServing(nodes) => zookeeper::not_serving(names(nodes)),
-        Finding::TookOver { leader, .. } => outcomes::leads_now(*leader),
+        Finding::TookOver { leader, .. } => outcomes::leads_now(voice, *leader),
         Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, node, leader),
         &Finding::TooFewDisks(leader, Tally { count, of }) => {
             phrase!(outcomes::TooFewDisks, leader, count, of)
         }
         Finding::FullDisk(leader) => outcomes::full_disk(*leader),
         Finding::Survived(writes) => match &writes[..] {
-            [] => outcomes::survived_all().into(),
-            [only] => outcomes::survived_one(named(only)),
-            [_, _] => outcomes::survived_two().into(),
-            _ => outcomes::survived_many(writes.len()),
+            [] => outcomes::survived_all(voice).into(),
+            [only] => outcomes::survived_one(voice, named(only)),
+            [_, _] => outcomes::survived_two(voice).into(),
+            _ => outcomes::survived_many(voice, writes.len()),
         },
         Finding::StillLeads(leader, reached) if reached.count == reached.of => {
             outcomes::leads_all(*leader)
         }
         &Finding::StillLeads(leader, Tally { count, of }) => {
-            phrase!(outcomes::LeadsMost, leader, count, of)
+            phrase!(outcomes::LeadsMost, voice, leader, count, of)
         }
         Finding::Elections(count) => outcomes::elections(*count),
         Finding::Unaware(node) => outcomes::unaware(*node),
         Finding::Snapshot => outcomes::snapshot().into(),
-        Finding::Majority(nodes) => outcomes::majority(names(nodes)),
+        Finding::Majority(nodes) => outcomes::majority(voice, names(nodes)),
         Finding::Minority(nodes) => outcomes::minority(names(nodes)),
-        Finding::Unreached(leader, far) => phrase!(outcomes::Unreached, leader, nodes = names(far)),
+        Finding::Unreached(leader, far) => {
+            phrase!(outcomes::Unreached, voice, leader, nodes = names(far))
+        }
         Finding::TooFew(up) => phrase!(
             outcomes::TooFew,
+            voice,
             count = up.count,
             of = up.of,
             missing = up.majority() - up.count
         ),
-        Finding::Divided => outcomes::divided().into(),
+        Finding::Divided => outcomes::divided(voice).into(),
         Finding::Unstable {
             terms,
             span_us,
@@ -216,12 +219,13 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
             fate,
             is_untold,
         } => writes(
+            voice,
             system,
             Vec::from_iter(subjects.iter().map(named)),
             fate,
             *is_untold,
         ),
-        Finding::NothingDiscarded => outcomes::nothing_discarded().into(),
+        Finding::NothingDiscarded => outcomes::nothing_discarded(voice).into(),
         Finding::Read {
             result, is_current, ..
         } => {
@@ -230,20 +234,14 @@ pub fn finding(system: SystemKind, found: &Finding, names_keys: bool) -> Phrase 
             } else {
                 stops::found
             };
-            followed(
-                read(Voice::Technical, result),
-                *is_current,
-                outcomes::current(),
-            )
+            followed(read(voice, result), *is_current, outcomes::current(voice))
         }
         Finding::Unanswered(node, true) => outcomes::unanswered_down(*node),
         Finding::Unanswered(node, false) => outcomes::unanswered(*node),
-        Finding::Refused(write, _) => {
-            stops::refused(Voice::Technical, write, named(&write.subject))
-        }
+        Finding::Refused(write, _) => stops::refused(write, named(&write.subject)),
         Finding::ClientWaits => outcomes::client_waits().into(),
         Finding::Unhealthy => outcomes::unhealthy().into(),
-        Finding::Response(told, _) => sentence(Voice::Technical, system, told),
+        Finding::Response(told, _) => sentence(voice, system, told),
         Finding::Tampered(message) => tampered(message),
         Finding::Held(packet) => phrase!(
             outcomes::Held,
@@ -277,15 +275,21 @@ fn each_of(all: Vec<Phrase>) -> Phrase {
     }
 }
 
-fn writes(system: SystemKind, all: Vec<Phrase>, fate: &Fate, is_untold: bool) -> Phrase {
+fn writes(
+    voice: Voice,
+    system: SystemKind,
+    all: Vec<Phrase>,
+    fate: &Fate,
+    is_untold: bool,
+) -> Phrase {
     if (2..=MAX_NAMED).contains(&all.len()) && *fate == Fate::Committed && !is_untold {
-        return outcomes::all_committed(list(all));
+        return outcomes::all_committed(voice, list(all));
     }
     followed(
-        fate_of(system, each_of(all), fate),
+        fate_of(voice, system, each_of(all), fate),
         is_untold && (fate.is_committed() || fate.is_lost()),
         if fate.is_lost() {
-            outcomes::no_promise()
+            outcomes::no_promise(voice)
         } else {
             outcomes::untold()
         },
@@ -302,17 +306,17 @@ fn fate_in_redis(entry: Phrase, fate: &RedisFate) -> Phrase {
     }
 }
 
-fn fate_of(system: SystemKind, entry: Phrase, fate: &Fate) -> Phrase {
+fn fate_of(voice: Voice, system: SystemKind, entry: Phrase, fate: &Fate) -> Phrase {
     match fate {
         Fate::Inherited(leader) if system == SystemKind::ZooKeeper => {
             phrase!(zookeeper::Inherited, entry, leader)
         }
         Fate::Overruled if system == SystemKind::ZooKeeper => zookeeper::overruled(entry),
-        Fate::Committed => outcomes::committed(entry),
-        Fate::Inherited(leader) => phrase!(outcomes::Inherited, entry, leader),
+        Fate::Committed => outcomes::committed(voice, entry),
+        Fate::Inherited(leader) => phrase!(outcomes::Inherited, voice, entry, leader),
         Fate::Repeated => outcomes::repeated(entry),
-        Fate::Overruled => outcomes::overruled(entry),
-        Fate::Discarded(nodes) => phrase!(outcomes::Discarded, entry, nodes = names(nodes)),
+        Fate::Overruled => outcomes::overruled(voice, entry),
+        Fate::Discarded(nodes) => phrase!(outcomes::Discarded, voice, entry, nodes = names(nodes)),
         Fate::Vanished => outcomes::vanished(entry),
         Fate::SentToCrashed(node) => phrase!(outcomes::SentToCrashed, entry, node),
         Fate::AwaitsEntry(leader) => phrase!(outcomes::AwaitsEntry, entry, leader),

@@ -15,12 +15,20 @@ const MAX_KEY_CHARS: usize = 32;
 
 pub fn tab(tab: Tab) -> &'static str {
     match tab {
-        Tab::Console => texts::console::label(),
-        Tab::Time => texts::panel::time(),
+        Tab::Console => texts::panel::story(),
         Tab::Tables => texts::panel::details(),
-        Tab::Streams => texts::panel::watches(),
         Tab::Events => texts::panel::events(),
         Tab::Lab => texts::panel::lab(),
+    }
+}
+
+/// What a tab is for.
+pub fn about_tab(tab: Tab) -> &'static str {
+    match tab {
+        Tab::Console => texts::panel::story_about(),
+        Tab::Tables => texts::panel::details_about(),
+        Tab::Events => texts::panel::events_about(),
+        Tab::Lab => texts::panel::lab_about(),
     }
 }
 

@@ -39,11 +39,11 @@ pub(super) fn sentence(sentence: &Sentence) -> Option<Phrase> {
         } => Some(phrase!(raft_rules::Compacts, node, index = snapshot, first)),
         Sentence::MessageSent { packet, to } => {
             let (from, to, message) = (packet.from, list(to.iter().copied()), message(packet)?);
-            Some(phrase!(events::Sent, voice = VOICE, from, to, message))
+            Some(phrase!(events::Sent, from, to, message))
         }
         Sentence::Routine(EventKind::Delivered { packet, .. }) => {
             let (from, to, message) = (packet.from, packet.to, message(packet)?);
-            Some(phrase!(events::Received, voice = VOICE, from, to, message))
+            Some(phrase!(events::Received, from, to, message))
         }
         Sentence::Routine(EventKind::Node {
             node,

@@ -35,9 +35,7 @@ pub fn caption(
         Content::Acknowledgements { leader, quorum } => {
             let stored = Phrase::from(phases::acknowledge(voice));
             match *quorum {
-                Some(Tally { count, of }) => {
-                    stored.then(phrase!(phases::Needs, voice, leader, count, of))
-                }
+                Some(Tally { count, of }) => stored.then(phrase!(phases::Needs, leader, count, of)),
                 None => stored,
             }
         }
@@ -76,7 +74,6 @@ fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
     let granted = ballots.granted.iter().map(|(candidate, voters)| {
         phrase!(
             phases::Vote,
-            voice,
             count = voters.len(),
             nodes = list(voters.iter().copied()),
             candidate
@@ -97,7 +94,7 @@ fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
     let split = ballots
         .split
         .iter()
-        .map(|candidates| stops::split_vote(voice, list(candidates.iter().copied())));
+        .map(|candidates| stops::split_vote(list(candidates.iter().copied())));
     granted
         .chain(refused)
         .chain(latecomer)

@@ -6,20 +6,20 @@ use glassraft_maelstrom::line::MessageLine;
 use glassraft_world::{EventKind, NodeEvent};
 
 use crate::shared::{code, named};
-use crate::texts::{Argument, Phrase, Voice, events, list, phrase, program};
+use crate::texts::{Argument, Phrase, events, list, phrase, program};
 use crate::workloads;
 
 /// That a message is sent or received, with the type that the program has given it.
-pub fn message_event(voice: Voice, sentence: &Sentence, kind: &str) -> Option<Phrase> {
+pub fn message_event(sentence: &Sentence, kind: &str) -> Option<Phrase> {
     let message = code(kind);
     match sentence {
         Sentence::MessageSent { packet, to } => {
             let (from, to) = (packet.from, list(to.iter().copied()));
-            Some(phrase!(events::Sent, voice, from, to, message))
+            Some(phrase!(events::Sent, from, to, message))
         }
         Sentence::Routine(EventKind::Delivered { packet, .. }) => {
             let (from, to) = (packet.from, packet.to);
-            Some(phrase!(events::Received, voice, from, to, message))
+            Some(phrase!(events::Received, from, to, message))
         }
         _ => None,
     }

@@ -5,7 +5,7 @@ use glassraft_explanation::narration::Situation;
 use glassraft_world::SystemKind;
 
 use crate::shared::value;
-use crate::texts::{Phrase, Voice, phrase, servers, situations};
+use crate::texts::{Phrase, phrase, servers, situations};
 
 /// The sentence of a moment at which nothing happens.
 pub(super) fn quiet(system: SystemKind, situation: &Situation) -> Phrase {
@@ -47,25 +47,24 @@ fn leads(system: SystemKind, leader: NodeId) -> Phrase {
 
 /// A sentence about what is wrong.
 pub(super) fn addition(system: SystemKind, situation: &Situation) -> Option<Phrase> {
-    let voice = Voice::Technical;
     // It is not known what a program needs the others for.
     let commits = system != SystemKind::Maelstrom;
     Some(match situation {
         Situation::NoMajority { up, all_vote } => {
             let running = if system == SystemKind::Raft && !all_vote {
-                phrase!(situations::VotersRun, voice, all = up.of, count = up.count)
+                phrase!(situations::VotersRun, all = up.of, count = up.count)
             } else {
-                phrase!(situations::NodesRun, voice, all = up.of, count = up.count)
+                phrase!(situations::NodesRun, all = up.of, count = up.count)
             };
             if commits {
-                running.then(situations::no_commit(voice))
+                running.then(situations::no_commit())
             } else {
                 running
             }
         }
-        Situation::PausedLeader { leader } if commits => situations::paused_leader(voice, *leader),
+        Situation::PausedLeader { leader } if commits => situations::paused_leader(*leader),
         Situation::PausedLeader { leader } => servers::paused(*leader),
-        Situation::Unheard { leader } if commits => situations::unheard_leader(voice, *leader),
+        Situation::Unheard { leader } if commits => situations::unheard_leader(*leader),
         Situation::Unheard { leader } => servers::unheard(*leader),
         Situation::OldLeader { old, new } => match system {
             SystemKind::Redis => servers::old_primary(*old),

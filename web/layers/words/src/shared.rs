@@ -54,14 +54,14 @@ pub(super) fn deleted(of: &[u8]) -> Piece {
 /// An entry or a request as a sentence names it: by the value that it writes, unless that is made up.
 pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
     if let Some((index, term)) = subject.place() {
-        return phrase!(entries::Placed, voice, index, term);
+        return phrase!(entries::Placed, index, term);
     }
     let command = || typed(subject);
     match subject {
         Subject::Object(object) => entries::written(voice, Piece::Strong(object.head.name.clone())),
         Subject::Put { value: written, .. } => entries::written(voice, value(written)),
         Subject::Command(of) => match subject.value() {
-            None | Some([]) => without_value(voice, of),
+            None | Some([]) => without_value(of),
             Some(written) => entries::written(voice, value(written)),
         },
         Subject::Empty(term) => entries::first(voice, *term),
@@ -96,16 +96,16 @@ pub(super) fn entry(voice: Voice, subject: &Subject) -> Phrase {
 }
 
 /// A command of ZooKeeper or Consul that writes no value.
-fn without_value(voice: Voice, command: &str) -> Phrase {
+fn without_value(command: &str) -> Phrase {
     match command.split(' ').next() {
         Some("members") if command.contains('+') => whole_paper::joint_entry().into(),
         Some("members") => whole_paper::new_entry().into(),
-        Some(CREATE_SESSION) => entries::new_session(voice).into(),
-        Some(CLOSE_SESSION) => entries::end_of_session(voice).into(),
+        Some(CREATE_SESSION) => entries::new_session().into(),
+        Some(CLOSE_SESSION) => entries::end_of_session().into(),
         Some(REGISTER) if command.contains(SERVER_HEALTH) => {
-            entries::health(voice, command.split(' ').nth(1).unwrap_or_default())
+            entries::health(command.split(' ').nth(1).unwrap_or_default())
         }
-        Some(REFUSED_WRITE) => entries::refusal(voice).into(),
+        Some(REFUSED_WRITE) => entries::refusal().into(),
         _ => Piece::Code(beginning(command.as_bytes(), MAX_ENTRY_CHARS)).into(),
     }
 }
@@ -123,7 +123,7 @@ pub(super) fn card(subject: &Subject) -> Phrase {
 /// An entry or a request as a command.
 pub(super) fn typed(subject: &Subject) -> Piece {
     let command = match subject {
-        Subject::Empty(_) => return entries::empty(Voice::Technical).into(),
+        Subject::Empty(_) => return entries::empty().into(),
         Subject::Members => return entries::membership(Voice::Technical).into(),
         Subject::Address => return entries::address(Voice::Technical).into(),
         Subject::Object(object) => return kubernetes::purpose(object).into(),

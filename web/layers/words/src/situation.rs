@@ -16,7 +16,7 @@ pub(super) fn quiet(voice: Voice, situation: &Situation) -> Phrase {
             up: 1,
             of: 1,
             ..
-        } => situations::only_node(voice, leader),
+        } => situations::only_node(leader),
         Situation::Same {
             leader,
             up,
@@ -24,17 +24,17 @@ pub(super) fn quiet(voice: Voice, situation: &Situation) -> Phrase {
             is_empty,
         } => {
             let catalogs = match (up, is_empty) {
-                (1, true) => situations::only_catalog_is_empty(voice).into(),
-                (1, false) => situations::no_other_node(voice).into(),
-                (_, true) if up == of => situations::all_are_empty(voice, up),
-                (_, true) => situations::running_are_empty(voice, up),
-                (_, false) if up == of => situations::all_are_same(voice, up),
-                (_, false) => situations::running_are_same(voice, up),
+                (1, true) => situations::only_catalog_is_empty().into(),
+                (1, false) => situations::no_other_node().into(),
+                (_, true) if up == of => situations::all_are_empty(up),
+                (_, true) => situations::running_are_empty(up),
+                (_, false) if up == of => situations::all_are_same(up),
+                (_, false) => situations::running_are_same(up),
             };
             situations::leads(voice, leader).then(catalogs)
         }
         Situation::NoLeader => situations::no_leader(voice).into(),
-        _ => addition(voice, situation, None).unwrap_or_default(),
+        _ => addition(situation, None).unwrap_or_default(),
     }
 }
 
@@ -45,13 +45,11 @@ pub fn after(
     situation: &Situation,
     has_pre_vote: bool,
 ) -> Option<Phrase> {
-    // What is wrong is told in the terms of Raft in either voice.
-    let voice = Voice::Technical;
     let about = match sentence {
         Sentence::SteppedDown {
             was_followed: true, ..
         } if system == SystemKind::Etcd && !has_pre_vote => {
-            return Some(elections::pre_vote_prevents(voice));
+            return Some(elections::pre_vote_prevents());
         }
         // Any leader is a successor, of which the others have yet to hear.
         Sentence::Crashed { led: true, .. } if matches!(situation, Situation::Unheard { .. }) => {
@@ -71,46 +69,40 @@ pub fn after(
         _ => return None,
     };
     match system {
-        SystemKind::Etcd => addition(voice, situation, about),
+        SystemKind::Etcd => addition(situation, about),
         _ => servers::addition(system, situation),
     }
 }
 
 /// A sentence about what is wrong. `about` is the node of the sentence before.
-fn addition(voice: Voice, situation: &Situation, about: Option<NodeId>) -> Option<Phrase> {
+fn addition(situation: &Situation, about: Option<NodeId>) -> Option<Phrase> {
     Some(match situation {
         Situation::NoMajority { up, all_vote } => {
             let running = if *all_vote {
-                phrase!(situations::NodesRun, voice, all = up.of, count = up.count)
+                phrase!(situations::NodesRun, all = up.of, count = up.count)
             } else {
-                phrase!(situations::VotersRun, voice, all = up.of, count = up.count)
+                phrase!(situations::VotersRun, all = up.of, count = up.count)
             };
-            running.then(situations::no_commit(voice))
+            running.then(situations::no_commit())
         }
-        Situation::PausedLeader { leader } => situations::paused_leader(voice, *leader),
-        Situation::Unheard { leader } => situations::unheard_leader(voice, *leader),
+        Situation::PausedLeader { leader } => situations::paused_leader(*leader),
+        Situation::Unheard { leader } => situations::unheard_leader(*leader),
         Situation::OldLeader { old, new } => {
-            phrase!(situations::OldLeader, voice, old = *old, new = *new)
+            phrase!(situations::OldLeader, old = *old, new = *new)
         }
         Situation::Behind { nodes, value: old } => match (&nodes[..], old) {
-            ([node], Some(old)) if about == Some(*node) => {
-                situations::its_catalog_has(voice, value(old))
+            ([node], Some(old)) if about == Some(*node) => situations::its_catalog_has(value(old)),
+            ([node], None) if about == Some(*node) => situations::its_catalog_lacks().into(),
+            ([node], Some(old)) => {
+                phrase!(situations::CatalogHas, node = *node, value = value(old))
             }
-            ([node], None) if about == Some(*node) => situations::its_catalog_lacks(voice).into(),
-            ([node], Some(old)) => phrase!(
-                situations::CatalogHas,
-                voice,
-                node = *node,
-                value = value(old)
-            ),
-            ([node], None) => situations::catalog_lacks(voice, *node),
+            ([node], None) => situations::catalog_lacks(*node),
             (nodes, Some(old)) => phrase!(
                 situations::CatalogsHave,
-                voice,
                 count = nodes.len(),
                 value = value(old)
             ),
-            (nodes, None) => situations::catalogs_lack(voice, nodes.len()),
+            (nodes, None) => situations::catalogs_lack(nodes.len()),
         },
         Situation::NoLeader | Situation::Same { .. } => return None,
     })

@@ -85,55 +85,49 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             .as_ref()
             .map(|step| raft::plain_sentence(step, setup))
             .unwrap_or_default(),
-        Highlight::Actions(taken) => actions::several(voice, taken, stop.nodes, |action| {
+        Highlight::Actions(taken) => actions::several(taken, stop.nodes, |action| {
             sentence(voice, setup.system_kind(), &Sentence::Acted { action })
         }),
-        Highlight::Forwarded(leader) => phrase!(stops::Forwards, voice, node, leader),
-        Highlight::Redirected(leader) => phrase!(stops::Redirects, voice, node, leader),
-        Highlight::Misdirected(leader) => phrase!(stops::RedirectsInVain, voice, node, leader),
-        Highlight::Repeated(write) => phrase!(stops::Repeats, voice, node, entry = named(write)),
-        Highlight::StoredSnapshot(leader) => phrase!(stops::StoredSnapshot, voice, node, leader),
-        Highlight::Placeholder => stops::placeholder(voice, node),
-        Highlight::Rival(other) => stops::rival(voice, *other),
+        Highlight::Forwarded(leader) => phrase!(stops::Forwards, node, leader),
+        Highlight::Redirected(leader) => phrase!(stops::Redirects, node, leader),
+        Highlight::Misdirected(leader) => phrase!(stops::RedirectsInVain, node, leader),
+        Highlight::Repeated(write) => phrase!(stops::Repeats, node, entry = named(write)),
+        Highlight::StoredSnapshot(leader) => phrase!(stops::StoredSnapshot, node, leader),
+        Highlight::Placeholder => stops::placeholder(node),
+        Highlight::Rival(other) => stops::rival(*other),
         Highlight::Pending(write, Tally { count, of }) => {
-            phrase!(stops::Pending, voice, entry = named(write), count, of)
+            phrase!(stops::Pending, entry = named(write), count, of)
         }
         Highlight::Tampered(message) => tampering::tampered(message),
-        Highlight::SenderDown(sender) => stops::sender_down(voice, *sender),
-        Highlight::HandedOver(leader) => stops::handed_over(voice, *leader),
-        Highlight::Reunited(nodes) => stops::reunited(voice, list(nodes.iter().copied())),
-        Highlight::NoLeader => stops::no_leader(voice, node),
-        Highlight::Unreachable(leader) => phrase!(stops::Unreachable, voice, node, leader),
+        Highlight::SenderDown(sender) => stops::sender_down(*sender),
+        Highlight::HandedOver(leader) => stops::handed_over(*leader),
+        Highlight::Reunited(nodes) => stops::reunited(list(nodes.iter().copied())),
+        Highlight::NoLeader => stops::no_leader(node),
+        Highlight::Unreachable(leader) => phrase!(stops::Unreachable, node, leader),
         &Highlight::Outnumbered(Tally { count, of }) => {
-            phrase!(stops::Outnumbered, voice, node, count, of)
+            phrase!(stops::Outnumbered, node, count, of)
         }
-        Highlight::Abandoned(write) => phrase!(stops::Abandoned, voice, node, entry = named(write)),
+        Highlight::Abandoned(write) => phrase!(stops::Abandoned, node, entry = named(write)),
         Highlight::Affected(packet) => phrase!(
             stops::WhichMessage,
-            voice,
             from = packet.from,
             to = packet.to,
             kind = crate::views::kind_name(Voice::Technical, packet)
         ),
-        Highlight::Concerns(member, MemberFate::Voter) => stops::adds_voter(voice, *member),
-        Highlight::Concerns(member, MemberFate::Learner) => stops::adds_learner(voice, *member),
-        Highlight::Concerns(member, MemberFate::Removed) => stops::removes(voice, *member),
-        Highlight::Read(step) => read(voice, stop, step),
+        Highlight::Concerns(member, MemberFate::Voter) => stops::adds_voter(*member),
+        Highlight::Concerns(member, MemberFate::Learner) => stops::adds_learner(*member),
+        Highlight::Concerns(member, MemberFate::Removed) => stops::removes(*member),
+        Highlight::Read(step) => read(stop, step),
         Highlight::Found(reading) if stop.names_keys => found_with_key(voice, reading),
         Highlight::Found(reading) => found(voice, reading),
         Highlight::Received {
             leader,
             entries,
             replaces: true,
-        } => phrase!(
-            stops::Replaces,
-            voice,
-            leader,
-            entries = raft::entries(entries)
-        ),
+        } => phrase!(stops::Replaces, leader, entries = raft::entries(entries)),
         Highlight::Received {
             leader, entries, ..
-        } => phrase!(stops::Receives, voice, node, leader, entries = all(entries)),
+        } => phrase!(stops::Receives, node, leader, entries = all(entries)),
         Highlight::Stored { leader, entries } => {
             phrase!(stops::Stored, voice, node, leader, entry = all(entries))
         }
@@ -160,56 +154,44 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             responds: true,
         } => stops::applies_it_and_responds(voice, node),
         Highlight::AppliedToo { count: 1, .. } => stops::applies_it(voice, node),
-        Highlight::AppliedToo { .. } => stops::applies_them(voice, node),
-        Highlight::TooLate(leader, won) => phrase!(stops::TooLate, voice, leader, term = won),
-        Highlight::Refused(write) => refused(voice, write, named(&write.subject)),
-        Highlight::StoodAgain => phrase!(stops::StandsAgain, voice, node, term),
-        &Highlight::CannotWin(Tally { count, of }) => phrase!(stops::CannotWin, voice, count, of),
+        Highlight::AppliedToo { .. } => stops::applies_them(node),
+        Highlight::TooLate(leader, won) => phrase!(stops::TooLate, leader, term = won),
+        Highlight::Refused(write) => refused(write, named(&write.subject)),
+        Highlight::StoodAgain => phrase!(stops::StandsAgain, node, term),
+        &Highlight::CannotWin(Tally { count, of }) => phrase!(stops::CannotWin, count, of),
         Highlight::Ignored { candidate, leader } if *leader == node => {
-            phrase!(stops::LeaderIgnores, voice, node, candidate, term)
+            phrase!(stops::LeaderIgnores, node, candidate, term)
         }
         Highlight::Ignored { candidate, leader } if setup.system_kind() == SystemKind::Consul => {
             phrase!(consul::Loyal, node, candidate, leader)
         }
         Highlight::Ignored { candidate, leader } => {
-            phrase!(stops::Ignores, voice, node, leader, candidate, term)
+            phrase!(stops::Ignores, node, leader, candidate, term)
         }
-        Highlight::Vote { from, votes } => {
-            stops::vote(voice, *from).then(votes_of(voice, stop, *votes))
-        }
-        Highlight::SentVote(candidate) => phrase!(stops::SendsVote, voice, node, candidate),
-        Highlight::Unstored => stops::unstored(voice).into(),
+        Highlight::Vote { from, votes } => stops::vote(*from).then(votes_of(voice, stop, *votes)),
+        Highlight::SentVote(candidate) => phrase!(stops::SendsVote, node, candidate),
+        Highlight::Unstored => stops::unstored().into(),
         Highlight::ReachesOnly(cut_off, peers) => phrase!(
             stops::ReachesOnly,
-            voice,
             node = cut_off,
             nodes = list(peers.iter().copied())
         ),
-        Highlight::NoOp => stops::no_op(voice, node),
-        Highlight::SplitVote(candidates) => {
-            stops::split_vote(voice, list(candidates.iter().copied()))
-        }
-        Highlight::NewTerm => phrase!(stops::NewTerm, voice, node, term),
-        Highlight::Follows(leader) => phrase!(stops::Follows, voice, node, leader, term),
-        Highlight::CatalogFellBack(write) => stops::falls_back(voice, named(write)),
-        Highlight::LastMessages => stops::last_messages(voice).into(),
-        Highlight::Down(nodes) => stops::down(voice, list(nodes.iter().copied())),
-        Highlight::Restarted => phrase!(
-            stops::Restarts,
-            voice,
-            node,
-            term,
-            last = stop.is.last_index()
-        ),
-        Highlight::CatalogLags => stops::lags(voice).into(),
-        Highlight::Majority(changed) => majority(voice, stop, changed),
+        Highlight::NoOp => stops::no_op(node),
+        Highlight::SplitVote(candidates) => stops::split_vote(list(candidates.iter().copied())),
+        Highlight::NewTerm => phrase!(stops::NewTerm, node, term),
+        Highlight::Follows(leader) => phrase!(stops::Follows, node, leader, term),
+        Highlight::CatalogFellBack(write) => stops::falls_back(named(write)),
+        Highlight::LastMessages => stops::last_messages().into(),
+        Highlight::Down(nodes) => stops::down(list(nodes.iter().copied())),
+        Highlight::Restarted => phrase!(stops::Restarts, node, term, last = stop.is.last_index()),
+        Highlight::CatalogLags => stops::lags().into(),
+        Highlight::Majority(changed) => majority(stop, changed),
     }
 }
 
-pub(super) fn refused(voice: Voice, write: &RefusedWrite, entry: Phrase) -> Phrase {
+pub(super) fn refused(write: &RefusedWrite, entry: Phrase) -> Phrase {
     phrase!(
         stops::Refused,
-        voice,
         node = write.node,
         entry,
         error = Piece::Code(write.error.clone())
@@ -219,22 +201,21 @@ pub(super) fn refused(voice: Voice, write: &RefusedWrite, entry: Phrase) -> Phra
 fn votes_of(voice: Voice, stop: &Stop, votes: Option<Tally>) -> Phrase {
     let (node, term) = (stop.node(), stop.is.term);
     match votes.map(|tally| (tally.count, tally.of, tally.majority())) {
-        None => stops::has_won(voice, node),
+        None => stops::has_won(node),
         Some((count, of, needed)) if count < needed => {
-            phrase!(stops::FewVotes, voice, count, of, node, needed)
+            phrase!(stops::FewVotes, count, of, node, needed)
         }
         Some((count, of, _)) => phrase!(stops::Wins, voice, count, of, node, term),
     }
 }
 
-fn majority(voice: Voice, stop: &Stop, changed: &[NodeId]) -> Phrase {
+fn majority(stop: &Stop, changed: &[NodeId]) -> Phrase {
     let (node, nodes) = (stop.node(), list(changed.iter().copied()));
     let [earlier, voters] = [&stop.was, &stop.is].map(|state| state.configuration.voters.len());
     let (before, needed) = (earlier / 2 + 1, voters / 2 + 1);
     if voters > earlier {
         phrase!(
             stops::MoreVoters,
-            voice,
             nodes,
             node,
             before,
@@ -245,7 +226,6 @@ fn majority(voice: Voice, stop: &Stop, changed: &[NodeId]) -> Phrase {
     } else {
         phrase!(
             stops::FewerVoters,
-            voice,
             nodes,
             node,
             before,
@@ -256,14 +236,14 @@ fn majority(voice: Voice, stop: &Stop, changed: &[NodeId]) -> Phrase {
     }
 }
 
-fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
+fn read(stop: &Stop, step: &ReadStep) -> Phrase {
     let (node, configuration) = (stop.node(), &stop.was.configuration);
     match step {
-        ReadStep::Local => stops::reads_locally(voice, node),
-        ReadStep::Logged => stops::read_is_logged(voice).into(),
-        ReadStep::Asks(leader) => phrase!(stops::AsksForIndex, voice, node, leader),
+        ReadStep::Local => stops::reads_locally(node),
+        ReadStep::Logged => stops::read_is_logged().into(),
+        ReadStep::Asks(leader) => phrase!(stops::AsksForIndex, node, leader),
         ReadStep::AwaitsCommit => whole_paper::awaits_commit(node),
-        ReadStep::Checks(index) => phrase!(stops::Checks, voice, node, index),
+        ReadStep::Checks(index) => phrase!(stops::Checks, node, index),
         ReadStep::Confirmed {
             from,
             by,
@@ -271,15 +251,14 @@ fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
             ..
         } => {
             let (arrival, tally) = (
-                phrase!(stops::Confirms, voice, from, node),
+                phrase!(stops::Confirms, from, node),
                 Tally::of(&configuration.voters, |voter| by.contains(&voter)),
             );
             if *is_majority {
-                arrival.then(stops::most_confirm(voice, node))
+                arrival.then(stops::most_confirm(node))
             } else if configuration.outgoing.is_empty() {
                 arrival.then(phrase!(
                     stops::FewConfirm,
-                    voice,
                     count = tally.count,
                     of = tally.of,
                     needed = tally.majority()
@@ -288,11 +267,11 @@ fn read(voice: Voice, stop: &Stop, step: &ReadStep) -> Phrase {
                 arrival
             }
         }
-        ReadStep::Grants(to, index) => phrase!(stops::GrantsIndex, voice, node, to, index),
+        ReadStep::Grants(to, index) => phrase!(stops::GrantsIndex, node, to, index),
         ReadStep::Receives { index, waits: true } => {
-            phrase!(stops::AwaitsIndex, voice, node, index)
+            phrase!(stops::AwaitsIndex, node, index)
         }
-        ReadStep::Receives { index, .. } => phrase!(stops::HasIndex, voice, node, index),
+        ReadStep::Receives { index, .. } => phrase!(stops::HasIndex, node, index),
     }
 }
 
@@ -313,13 +292,10 @@ pub(super) fn found(voice: Voice, reading: &ReadResult) -> Phrase {
         None => clients::finds_nothing(voice, reading.node),
     };
     match &reading.newer {
-        Some((node, Some(newer))) => result.then(phrase!(
-            stops::Stale,
-            voice,
-            node,
-            value = shared::value(newer)
-        )),
-        Some((node, None)) => result.then(stops::stale_deleted(voice, *node)),
+        Some((node, Some(newer))) => {
+            result.then(phrase!(stops::Stale, node, value = shared::value(newer)))
+        }
+        Some((node, None)) => result.then(stops::stale_deleted(*node)),
         None => result,
     }
 }
@@ -334,11 +310,11 @@ fn verdict(voice: Voice, tally: &Count, named: impl Fn(&Subject) -> Phrase) -> P
     let needed = of / 2 + 1;
     let told = match tally.verdict {
         Verdict::Late => phrase!(stops::Late, voice, node, entry),
-        Verdict::Learner => stops::learner(voice, tally.from),
-        Verdict::EarlierTerm => phrase!(stops::EarlierTerm, voice, node, entry),
-        Verdict::TooFew if tally.is_joint => phrase!(stops::NeedsBoth, voice, node, entry),
+        Verdict::Learner => stops::learner(tally.from),
+        Verdict::EarlierTerm => phrase!(stops::EarlierTerm, node, entry),
+        Verdict::TooFew if tally.is_joint => phrase!(stops::NeedsBoth, node, entry),
         Verdict::TooFew => phrase!(stops::Needs, voice, count, of, node, needed, entry),
-        Verdict::Commits(_) if tally.is_joint => phrase!(stops::HasBoth, voice, node, entry),
+        Verdict::Commits(_) if tally.is_joint => phrase!(stops::HasBoth, node, entry),
         Verdict::Commits(_) if count == of => phrase!(stops::Majority, voice, node, entry),
         Verdict::Commits(_) if tally.missing.contains(&node) => {
             phrase!(stops::BeforeDisk, voice, count, of, node, entry)
@@ -366,7 +342,7 @@ fn applied(
         }
         (Some(entry), _) if learns => phrase!(stops::Learns, voice, node, entry),
         (Some(entry), _) => phrase!(stops::Applies, voice, node, entry),
-        (None, entries) if learns => phrase!(stops::LearnsAll, voice, node, entries),
-        (None, entries) => phrase!(stops::AppliesAll, voice, node, entries),
+        (None, entries) if learns => phrase!(stops::LearnsAll, node, entries),
+        (None, entries) => phrase!(stops::AppliesAll, node, entries),
     }
 }

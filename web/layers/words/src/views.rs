@@ -250,18 +250,18 @@ pub fn root(root: ChainEnd) -> &'static str {
 pub fn role(voice: Voice, system: SystemKind, state: DisplayState) -> &'static str {
     let voice = told(voice, system);
     match state {
-        DisplayState::Up(Role::Leader) if system == SystemKind::Redis => nodes::primary(voice),
-        DisplayState::Up(Role::Follower) if system == SystemKind::Redis => nodes::replica(voice),
+        DisplayState::Up(Role::Leader) if system == SystemKind::Redis => nodes::primary(),
+        DisplayState::Up(Role::Follower) if system == SystemKind::Redis => nodes::replica(),
         DisplayState::Up(Role::Leader) => nodes::leader(voice),
         DisplayState::Up(Role::Follower) => nodes::follower(voice),
         DisplayState::Up(Role::PreCandidate) => nodes::pre_candidate(voice),
         DisplayState::Up(Role::Candidate) => nodes::candidate(voice),
-        DisplayState::Learner => nodes::learner(voice),
-        DisplayState::Waiting => nodes::joining(voice),
+        DisplayState::Learner => nodes::learner(),
+        DisplayState::Waiting => nodes::joining(),
         DisplayState::Outside => crate::texts::whole_paper::outside(),
-        DisplayState::Paused(_) => nodes::paused(voice),
-        DisplayState::Crashed => nodes::crashed(voice),
-        DisplayState::Removed => nodes::removed(voice),
+        DisplayState::Paused(_) => nodes::paused(),
+        DisplayState::Crashed => nodes::crashed(),
+        DisplayState::Removed => nodes::removed(),
     }
 }
 
@@ -317,7 +317,6 @@ pub fn copies(voice: Voice, entry: &EntryCopies) -> String {
     if !entry.cut.is_empty() {
         sentences.push(phrase!(
             texts::copies::LinksCut,
-            voice,
             nodes = names(&entry.cut),
             count = entry.cut.len()
         ));
@@ -325,7 +324,6 @@ pub fn copies(voice: Voice, entry: &EntryCopies) -> String {
     if !entry.down.is_empty() {
         sentences.push(phrase!(
             texts::copies::NodesDown,
-            voice,
             nodes = names(&entry.down),
             count = entry.down.len()
         ));
@@ -333,7 +331,6 @@ pub fn copies(voice: Voice, entry: &EntryCopies) -> String {
     if !entry.forgotten_by.is_empty() {
         sentences.push(phrase!(
             texts::copies::Forgotten,
-            voice,
             nodes = names(&entry.forgotten_by),
             count = entry.forgotten_by.len()
         ));

@@ -58,7 +58,7 @@ pub fn scroll_to_named_once_drawn(test_id: &'static str) {
 }
 
 /// Scrolls no further than necessary.
-fn bring_into_view(element: &Element) -> Option<JsValue> {
+pub fn bring_into_view(element: &Element) -> Option<JsValue> {
     let scroll = Function::from(Reflect::get(element, &"scrollIntoView".into()).ok()?);
     let options = JSON::parse(r#"{"block": "nearest"}"#).ok()?;
     scroll.call1(element, &options).ok()

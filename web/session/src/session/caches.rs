@@ -49,13 +49,15 @@ impl Caches {
         &self,
         branches: &Branches,
         filter: &EventFilter,
+        has_heartbeats: bool,
         shown: u64,
         visible: u64,
     ) -> EventListing {
         let branch = branches.active();
         let mut cached = self.event_list.borrow_mut();
-        cached.take_if(|list| !list.is_of(branch, filter));
-        let list = cached.get_or_insert_with(|| EventList::new(branch, filter.clone()));
+        cached.take_if(|list| !list.is_of(branch, filter, has_heartbeats));
+        let list =
+            cached.get_or_insert_with(|| EventList::new(branch, filter.clone(), has_heartbeats));
         list.update(branches.run().trace());
         list.listing(shown, visible)
     }

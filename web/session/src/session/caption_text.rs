@@ -6,12 +6,27 @@ use glassraft_explanation::quorum::has_pre_vote;
 use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::Phase;
 
+use crate::model::PageView;
 use crate::words::{self, Phrase};
 
 use super::lesson_view::LessonView;
 use super::view::View;
 
 impl View {
+    /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.
+    pub fn is_untouched(&self) -> bool {
+        let run = &self.throttled;
+        let is_as_prepared = run.actions == run.prepared && run.branches.len() == 1;
+        is_as_prepared && self.live && !run.insight.has_stepped && self.frame.loaded_at().is_none()
+    }
+
+    /// Whether the terms in sentences lead to their explanations, which are about Raft and appear only in the whole page.
+    pub fn explains_terms(&self) -> bool {
+        self.page == PageView::Full
+            && self.setup.system_kind().has_raft_log()
+            && self.report().is_none()
+    }
+
     /// The outcome, once the story has come to it.
     pub fn outcome(&self) -> Option<&Outcome> {
         self.throttled.insight.outcome.as_deref()
@@ -20,6 +35,7 @@ impl View {
     /// What the outcome says above the picture.
     fn outcome_caption(&self) -> Option<Phrase> {
         Some(words::outcome::caption(
+            self.voice,
             self.setup.system_kind(),
             self.outcome()?,
             writes_need_keys(&self.throttled.frame),
@@ -29,6 +45,7 @@ impl View {
     /// All that the outcome says.
     pub fn outcome_in_full(&self) -> Option<Phrase> {
         Some(words::outcome::in_full(
+            self.voice,
             self.setup.system_kind(),
             self.outcome()?,
             writes_need_keys(&self.throttled.frame),
@@ -45,7 +62,12 @@ impl View {
             &ending.action.highlights[0],
         );
         let outcome = ending.outcome.iter().map(|own| {
-            words::outcome::caption(self.setup.system_kind(), own, ending.action.names_keys)
+            words::outcome::caption(
+                self.voice,
+                self.setup.system_kind(),
+                own,
+                ending.action.names_keys,
+            )
         });
         Some(outcome.fold(action, Phrase::then))
     }

@@ -10,19 +10,32 @@ use super::view::EventListing;
 /// The events of a branch that pass a filter.
 pub(super) struct EventList {
     branch: BranchId,
+    has_heartbeats: bool,
     events: FilteredEvents,
 }
 
 impl EventList {
-    pub(super) fn new(branch: BranchId, filter: EventFilter) -> Self {
+    pub(super) fn new(branch: BranchId, filter: EventFilter, has_heartbeats: bool) -> Self {
         Self {
             branch,
-            events: FilteredEvents::new(filter),
+            has_heartbeats,
+            events: if has_heartbeats {
+                FilteredEvents::new(filter)
+            } else {
+                FilteredEvents::without_heartbeats(filter)
+            },
         }
     }
 
-    pub(super) fn is_of(&self, branch: BranchId, filter: &EventFilter) -> bool {
-        self.branch == branch && self.events.filter() == filter
+    pub(super) fn is_of(
+        &self,
+        branch: BranchId,
+        filter: &EventFilter,
+        has_heartbeats: bool,
+    ) -> bool {
+        self.branch == branch
+            && self.events.filter() == filter
+            && self.has_heartbeats == has_heartbeats
     }
 
     /// Adds new events of the branch.

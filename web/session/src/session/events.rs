@@ -26,21 +26,21 @@ const MAX_NARRATED: usize = 32;
 impl EventRow {
     pub fn phrase(&self, voice: Voice, system: SystemKind) -> Phrase {
         let own = self.own_type.as_ref();
-        own.and_then(|kind| words::message_event(voice, &self.sentence, kind))
+        own.and_then(|kind| words::message_event(&self.sentence, kind))
             .unwrap_or_else(|| words::sentence(voice, system, &self.sentence))
     }
 }
 
 impl Session {
     /// Lists the events that pass a filter. [`Self::event_rows`] and [`Self::neighbour`] read this list until the next call.
-    pub fn filter_events(&self, filter: &EventFilter) -> EventListing {
+    pub fn filter_events(&self, filter: &EventFilter, has_heartbeats: bool) -> EventListing {
         let visible = match self.scripted() {
             Some(_) => self.run().trace().count_until(self.visible_end()),
             None => u64::MAX,
         };
         let shown = self.playback.frame().events;
         self.caches
-            .list_events(&self.branches, filter, shown, visible)
+            .list_events(&self.branches, filter, has_heartbeats, shown, visible)
     }
 
     /// A part of the event list.

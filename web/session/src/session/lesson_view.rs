@@ -6,6 +6,8 @@ use std::rc::Rc;
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
+use crate::model::Item;
+
 /// The lesson as the page shows it.
 #[derive(Clone, Debug)]
 pub struct LessonView {
@@ -35,9 +37,26 @@ impl LessonView {
             .is_some_and(|focus| focus[self.current].hides_roles)
     }
 
-    /// The number of events in the preparation of the shown run, which students do not see.
-    pub fn prepared_events(&self) -> u64 {
-        self.played.start_of(self.pauses[self.current].run).events
+    /// Whether the lesson belongs to the course's first chapter, whose readers know only the terms that it has introduced.
+    pub fn is_in_first_chapter(&self) -> bool {
+        self.lesson
+            .is_some_and(|lesson| Item::Lesson(lesson).is_in_first_chapter())
+    }
+
+    /// The first event whose reply to a client is drawn. Students do not see the preparation, and a beginner would take the reply of an
+    /// earlier step for that of the present one.
+    pub fn first_shown_reply(&self) -> u64 {
+        let Pause { run, step, .. } = self.pauses[self.current];
+        let earlier = self
+            .pauses
+            .iter()
+            .rfind(|pause| pause.run == run && pause.step < step);
+        let step_start = earlier
+            .filter(|_| self.is_in_first_chapter() && !self.left)
+            .map(|pause| pause.position);
+        step_start
+            .unwrap_or_else(|| self.played.start_of(run))
+            .events
     }
 
     /// Whether the lesson has asked a question, and not yet answered it.

@@ -124,6 +124,7 @@ impl Session {
             .take_if(|last| !repeats(outcome, last.phase.stage));
         if told.phase.is_none() {
             let caption = words::outcome::caption(
+                self.voice,
                 self.setup().system_kind(),
                 outcome,
                 writes_need_keys(self.playback.frame()),

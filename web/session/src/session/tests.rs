@@ -61,11 +61,11 @@ fn an_animated_step_shows_moments_in_between_and_ends_at_its_event() {
 fn a_branch_among_the_prepared_actions_belongs_to_the_user_and_has_its_own_event_list() {
     let mut session = fresh();
     let filter = EventFilter::default();
-    let before = session.filter_events(&filter).total;
+    let before = session.filter_events(&filter, true).total;
     assert!(session.origin.prepared() > 0);
     crash_at_the_beginning(&mut session);
     assert_eq!(session.origin.prepared(), 0);
-    let after = session.filter_events(&filter).total;
+    let after = session.filter_events(&filter, true).total;
     assert!((1..before).contains(&after), "{after} of {before}");
     assert_eq!(session.event_rows(0..before).len(), after);
 }

@@ -108,9 +108,7 @@ fn recipients(view: &View) -> Vec<(u8, String)> {
     let usual = match view.seen_by() {
         Some(node) => node.to_string(),
         None if view.frame.leader().is_none() => ask::any_node().to_owned(),
-        None if view.setup.system_kind() == SystemKind::Redis => {
-            texts::nodes::primary(view.voice).to_owned()
-        }
+        None if view.setup.system_kind() == SystemKind::Redis => texts::nodes::primary().to_owned(),
         None => texts::nodes::leader(view.voice).to_owned(),
     };
     let members = view

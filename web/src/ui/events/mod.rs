@@ -25,7 +25,10 @@ pub(crate) fn Events() -> Html {
     use_effect_with(context.run, move |_| {
         move || reset.set(EventFilter::default())
     });
-    let listed = store.query(|session| session.filter_events(&filter));
+    let heartbeats = use_kept_state("heartbeats in events", false);
+    let has_heartbeats = *heartbeats || filter.message.is_some();
+    let choose_heartbeats = heartbeats.setter();
+    let listed = store.query(|session| session.filter_events(&filter, has_heartbeats));
     let rows = use_rows(listed.total, false, listed.shown_index);
     let choose = use_callback(filter.setter(), |chosen, set| set.set(chosen));
     let page = isize::try_from(rows.drawn.len().saturating_sub(3)).unwrap_or(1);
@@ -54,8 +57,16 @@ pub(crate) fn Events() -> Html {
     html! {
         <>
             <div class="events" data-testid="events">
-                <h2>{ texts::event_list::title() }<small>{ showing }</small></h2>
+                <h2 class="unseen">{ texts::event_list::title() }</h2>
                 { filters(&context, &listed.types, &filter, &choose) }
+                <div class="listed">
+                    <label>
+                        <input type="checkbox" data-testid="list-heartbeats" checked={has_heartbeats} disabled={filter.message.is_some()}
+                            onchange={move |_| choose_heartbeats.set(!has_heartbeats)} />
+                        { texts::event_list::heartbeats() }
+                    </label>
+                    <small>{ showing }</small>
+                </div>
                 <div class="scroller" ref={rows.scroller.clone()} onscroll={rows.onscroll.clone()} {onkeydown}
                     tabindex="0" role="region" aria-label={texts::event_list::list_hint()} title={texts::event_list::list_hint()}
                     data-testid="event-list">
@@ -104,7 +115,7 @@ fn body(store: &crate::session::Store, rows: &VisibleRows, context: &EventContex
                 <td class="when">{ seconds(row.at, 6) }</td>
                 <td class="class" title={name}><span aria-hidden="true">{ sign }</span><span class="unseen">{ name }</span></td>
                 <td class="what" title={row.trace_text.clone()}>
-                    { violation }{ phrase_html(&row.phrase(context.voice, context.system)) }
+                    <div>{ violation }{ phrase_html(&row.phrase(context.voice, context.system)) }</div>
                 </td>
             </tr>
         }

@@ -79,8 +79,8 @@ fn questions(store: &Store, record: &Record) -> Html {
         let answers = tallies.map(|(_, all)| all).fold(0, u32::saturating_add);
         html! {
             <button type="button" class="area" data-testid={format!("area-{}", kind.key())} onclick={ask(Some(kind))}>
-                <small>{ name }</small>
-                if answers > 0 { <b>{ phrase!(texts::quiz::Result, right, answers).text() }</b> } else { { exam::not_tried() } }
+                { name }{ " " }
+                <small>if answers > 0 { { phrase!(texts::quiz::Result, right, answers).text() } } else { { exam::not_tried() } }</small>
             </button>
         }
     };

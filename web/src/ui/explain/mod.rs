@@ -10,17 +10,15 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser;
-use crate::session::{
-    ChangeCommand, Insight, READING_MS, SessionCommand, View, use_store, use_view,
-};
-use crate::texts::{self, write_story};
+use crate::session::{ChangeCommand, Insight, READING_MS, SessionCommand, use_store, use_view};
+use crate::texts::{self, Voice, write_story};
 use crate::ui::client::Answers;
 use crate::ui::futures::FuturesCount;
 use crate::ui::learn::StartHere;
 use crate::ui::menu::message_card;
 use crate::ui::questions::{AllQuestions, AskElsewhere, FirstQuestions};
 use crate::ui::rules::{Explained, InForce, deciding_rule, plain_rule};
-use crate::ui::widgets::PtrEq;
+use crate::ui::widgets::{PtrEq, terms_html};
 use crate::words;
 
 use story::StorySoFar;
@@ -28,34 +26,33 @@ use story::StorySoFar;
 /// The key in local storage that says whether the message and the variables are shown.
 const VARIABLES_KEY: &str = "glassraft.variables";
 
-/// Whether the user has neither acted nor moved through the run.
-fn is_untouched(view: &View) -> bool {
-    let run = &view.throttled;
-    let is_as_prepared = run.actions == run.prepared && run.branches.len() == 1;
-    is_as_prepared && view.live && !run.insight.has_stepped && view.frame.loaded_at().is_none()
-}
-
 #[component]
 pub(crate) fn Explain() -> Html {
     let store = use_store();
     let (is_new, system, nodes, _) = use_view(|view| {
         (
-            is_untouched(view),
+            view.is_untouched(),
             view.setup.system_kind(),
             view.nodes(),
             view.language,
         )
     });
     let (has_outcomes, can_skip) = use_view(|view| (view.has_outcomes(), view.can_skip()));
+    let (is_beginner, has_terms) =
+        use_view(|view| (view.progress.is_empty(), view.explains_terms()));
+    let welcome = words::write_story::welcome(system, nodes).text();
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {
         <div class="explain" data-testid="explain">
             if is_new && forecast.is_none() {
-                <StartHere />
-                <FirstQuestions><div class="welcome" data-testid="welcome">
-                    <h2>{ write_story::servers(nodes).text() }</h2>
-                    <p>{ words::write_story::welcome(system, nodes) }</p>
-                </div></FirstQuestions>
+                <StartHere is_primary=true />
+                <div class="panel-offers">
+                    <div class="welcome" data-testid="welcome">
+                        <p>{ if has_terms { terms_html(&welcome) } else { welcome.into() } }</p>
+                        <p class="hint">{ texts::help::hint() }</p>
+                    </div>
+                    <FirstQuestions />
+                </div>
             } else {
                 if let Some(forecast) = forecast {
                     <FuturesCount {forecast} />
@@ -75,6 +72,7 @@ pub(crate) fn Explain() -> Html {
                             onclick={store.on_click(SessionCommand::SkipToOutcome)}>{ texts::outcomes::skip() }</button>
                     }
                 </div>
+                if is_beginner { <StartHere is_primary=false /> }
             }
         </div>
     }
@@ -104,6 +102,7 @@ fn use_insights() -> [Rc<Insight>; 2] {
             subject(insight),
             period,
             later.language,
+            later.voice,
         )
     });
     [newest, calm]
@@ -150,7 +149,7 @@ fn Parts() -> Html {
                         }
                     </div>
                 }
-                if has_rules && (*is_open || calm.outcome.is_none()) {
+                if has_rules && (*is_open || calm.outcome.is_none() && view.voice == Voice::Technical) {
                     <div class="rules" data-testid="rules">
                         if *is_open {
                             { deciding_rule(&view, &calm, false) }

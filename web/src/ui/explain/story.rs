@@ -8,7 +8,7 @@ use web_sys::HtmlElement;
 use yew::prelude::*;
 
 use crate::session::{SessionCommand, use_store, use_view};
-use crate::texts::{outcomes, write_story};
+use crate::texts::{Voice, outcomes, write_story};
 use crate::ui::widgets::{phrase_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
 
@@ -21,7 +21,7 @@ pub(super) struct StoryProps {
 #[component]
 pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     let (store, list) = (use_store(), use_node_ref());
-    let (system, _) = use_view(|view| (view.setup.system_kind(), view.language));
+    let (system, voice, _) = use_view(|view| (view.setup.system_kind(), view.voice, view.language));
     let (stop, names_keys) = use_view(|view| {
         (
             view.stop().map(|stop| stop.events.clone()),
@@ -101,7 +101,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         html! {
             <button type="button" aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
                 data-step={format!("{:?}", line.story_event)} {onclick}>
-                { text(words::write_story::line(system, topic, line), topic) }
+                { text(words::write_story::line(voice, system, topic, line), topic) }
             </button>
         }
     };
@@ -122,6 +122,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         });
     let phases = outline.iter().enumerate().map(|(place, item)| {
         phase_line(
+            voice,
             item,
             Some(place) == present,
             item.lines.iter().copied().map(past).collect(),
@@ -141,10 +142,10 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
 }
 
 /// The name of a phase, what has happened in it, and what it still lacks.
-fn phase_line(item: &OutlineItem<'_>, is_present: bool, past: Html) -> Html {
+fn phase_line(voice: Voice, item: &OutlineItem<'_>, is_present: bool, past: Html) -> Html {
     let future = item.ahead.iter().map(|step| html! {
         <span class="ahead" data-step={format!("{step:?}")}>
-            <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(*step) }
+            <span class="unseen">{ write_story::ahead() }{ " " }</span>{ words::write_story::ahead(voice, *step) }
         </span>
     });
     html! {

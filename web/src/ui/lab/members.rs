@@ -17,14 +17,7 @@ use crate::ui::widgets::Select;
 #[component]
 pub(super) fn Members() -> Html {
     let store = use_store();
-    let (run, steps) = use_view(|view| (view.runs, steps(&view.frame)));
-    let chosen = use_state_eq(|| None::<NodeId>);
-    let at = use_view(|view| {
-        let frame = &view.frame;
-        let leader = frame.leader().map(|leader| leader.node);
-        let first = frame.nodes.iter().find(|node| node.role().is_some());
-        leader.or(first.map(|node| node.node))
-    });
+    let (steps, at) = use_view(|view| (steps(&view.frame), node_to_ask(&view.frame)));
     let button = |step: MembershipChange| {
         let onclick = store.on_click(SessionCommand::Arrange(Arrangement::Members(step)));
         let label = match step {
@@ -37,6 +30,19 @@ pub(super) fn Members() -> Html {
             <button key={format!("{step:?}")} type="button" {onclick} disabled={at.is_none()}>{ label.text() }</button>
         }
     };
+    html! {
+        <Section title={texts::lab::members()} note={texts::lab::members_note()}>
+            <div class="lab-buttons">{ for steps.into_iter().map(button) }</div>
+        </Section>
+    }
+}
+
+/// The forms that change several members at once, or a member's address.
+#[component]
+pub(super) fn MemberForms() -> Html {
+    let (run, steps, at) =
+        use_view(|view| (view.runs, steps(&view.frame), node_to_ask(&view.frame)));
+    let chosen = use_state_eq(|| None::<NodeId>);
     // Every member can be removed, so these are all members.
     let members: Rc<[NodeId]> = steps
         .iter()
@@ -70,12 +76,16 @@ pub(super) fn Members() -> Html {
         }
     });
     html! {
-        <Section title={texts::lab::members()} note={texts::lab::members_note()}>
-            <div class="lab-buttons">{ for steps.into_iter().map(button) }</div>
+        <Section title={texts::lab::more_on_members()}>
             <Form subject={FormSubject::Membership} />
             { address }
         </Section>
     }
+}
+
+fn node_to_ask(frame: &Frame) -> Option<NodeId> {
+    let running = frame.nodes.iter().find(|node| node.role().is_some());
+    frame.leader().or(running).map(|node| node.node)
 }
 
 fn steps(frame: &Frame) -> Vec<MembershipChange> {

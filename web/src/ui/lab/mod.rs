@@ -15,7 +15,7 @@ use crate::ui::form::Form;
 use crate::ui::widgets::Section;
 
 use console_files::ConsoleFiles;
-use members::Members;
+use members::{MemberForms, Members};
 use partitions::Partitions;
 
 #[component]
@@ -35,6 +35,7 @@ pub(crate) fn Lab() -> Html {
                 <Section title={texts::paper::settings()}>{ form(FormSubject::Variants) }</Section>
                 if has_links { <Section title={texts::lab::members()}>{ form(FormSubject::Membership) }</Section> }
             }
+            if system == SystemKind::Etcd { <Members /> }
             if has_links { <Partitions /> }
             <Section title={texts::timing::title()}>{ form(FormSubject::Timing) }</Section>
             if has_links {
@@ -43,7 +44,7 @@ pub(crate) fn Lab() -> Html {
             <Section title={texts::lab::disks()} note={texts::lab::disks_note()}>{ form(FormSubject::AllDisks) }</Section>
             <Section title={texts::lab::clients()} note={texts::lab::clients_note()}>{ form(FormSubject::Clients) }</Section>
             if system == SystemKind::Etcd {
-                <Members />
+                <MemberForms />
                 <Section title={texts::lab::node_settings()} note={texts::lab::node_settings_note()}>
                     { form(FormSubject::AllOptions) }
                 </Section>

@@ -10,9 +10,15 @@ use crate::texts::{self, phrase};
 use crate::ui::widgets::{Button, labelled_manual_link, use_lost_focus};
 use crate::words;
 
+#[derive(PartialEq, Properties)]
+pub(crate) struct StartHereProps {
+    /// Whether it is the panel's main button, rather than a line below another one.
+    pub(crate) is_primary: bool,
+}
+
 /// The way from the cluster into the course.
 #[component]
-pub(crate) fn StartHere() -> Html {
+pub(crate) fn StartHere(props: &StartHereProps) -> Html {
     let (store, progress) = (use_store(), use_view(|view| Rc::clone(&view.progress)));
     let open = |item| LearnCommand::Open(item).into();
     let (label, command) = match progress.next() {
@@ -23,7 +29,11 @@ pub(crate) fn StartHere() -> Html {
             SessionCommand::Go(Destination::Learn),
         ),
     };
-    html! { <button type="button" class="primary start-here" data-testid="start-here" onclick={store.on_click(command)}>{ label }</button> }
+    let class = classes!(
+        "start-here",
+        if props.is_primary { "primary" } else { "plain" }
+    );
+    html! { <button type="button" {class} data-testid="start-here" onclick={store.on_click(command)}>{ label }</button> }
 }
 
 #[component]
@@ -46,6 +56,7 @@ pub(super) fn Next() -> Html {
                     onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
             }
             if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
+            { labelled_manual_link(ManualPage::EtcdBasics, texts::learn::etcd_basics()) }
             { labelled_manual_link(ManualPage::Raft, texts::learn::introduction()) }
         </section>
     }

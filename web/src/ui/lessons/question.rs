@@ -52,6 +52,8 @@ pub(crate) fn question_html(
         let onclick = store.on_click(SessionCommand::Guess(index));
         let mark = if is_right {
             texts::scenes::right()
+        } else if answered {
+            texts::scenes::wrong()
         } else if is_guess {
             texts::scenes::guess()
         } else {

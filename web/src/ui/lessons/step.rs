@@ -17,7 +17,7 @@ use crate::words::{self, clipped};
 
 use super::fit::use_fitted_text;
 use super::question::question_html;
-use super::text::{command_html, paragraphs, remember_html, text_html};
+use super::text::{command_html, paragraphs, paragraphs_with_terms, remember_html, text_html};
 
 /// The longest command in the line that stands for all.
 const MAX_LINE_CHARS: usize = 80;
@@ -56,7 +56,13 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let is_first = pause.step == 0 && !pause.answered;
     // With a question, there is no room for the heading beside the topic of the lesson.
     let has_topic = is_first && !scene.played.intro.is_empty();
-    let has_heading = !(has_topic && shown_question.is_some());
+    let (is_caption, has_terms) = use_view(|view| {
+        (
+            view.screen == Screen::Run && view.lesson_chart().is_none(),
+            view.explains_terms(),
+        )
+    });
+    let has_heading = !(is_caption && !scene.left || has_topic && shown_question.is_some());
     let asked = shown_question.map(|shown| question_html(&store, shown, guess, answered));
     // The reply stands in place of the heading, and the text below explains it.
     let (reply, open) = if answered {
@@ -82,8 +88,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
             data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
             <header class="steps">
                 <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
-                if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> }
-                { step_marks(scene) }
+                if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> } else { { step_marks(scene) } }
             </header>
             // One region for screen readers, which always exists.
             <div class="scene-body" ref={body} aria-live="polite">
@@ -92,9 +97,12 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
                 <div key={scene.current} class="scene-text scroller" tabindex={(!scene.is_plain()).then_some("0")}>
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
-                    <div class="explanation" data-testid="explanation">{ paragraphs(explanation) }</div>
+                    <div class="explanation" data-testid="explanation">
+                        { if has_terms { paragraphs_with_terms(explanation) } else { paragraphs(explanation) } }
+                    </div>
                     if sees_all && !scene.is_plain() {
-                        { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
+                        { commands(part, &step.part, answered || !pause.answered && scene.arrived, scene.is_in_first_chapter()) }
+                        if !scene.is_in_first_chapter() { { rules } }
                     }
                 </div>
                 if let Some(open) = open { { open } }
@@ -106,9 +114,14 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
 }
 
 /// The commands of a step in one expandable line. `before` is the part up to the question. While the run plays
-/// on, its commands have printed nothing more.
-fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
-    let Some(last) = part.entries.last() else {
+/// on, its commands have printed nothing more. `only_clients` leaves out those that merely set the scene.
+fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool, only_clients: bool) -> Html {
+    let entries = Vec::from_iter(
+        part.entries
+            .iter()
+            .filter(|entry| !only_clients || entry.line.starts_with("etcdctl")),
+    );
+    let Some(last) = entries.last() else {
         return html! {};
     };
     let command = |entry: &Rc<ConsoleEntry>| {
@@ -123,9 +136,9 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
         <details class="ran">
             <summary>
                 <code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code>
-                <span>{ texts::scenes::commands(part.entries.len()).text() }</span>
+                <span>{ texts::scenes::commands(entries.len()).text() }</span>
             </summary>
-            { for part.entries.iter().map(command) }
+            { for entries.iter().copied().map(command) }
         </details>
     }
 }

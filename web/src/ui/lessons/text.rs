@@ -6,7 +6,7 @@ use glassraft_lessons::scene::{SpanStyle, Text};
 use yew::prelude::*;
 
 use crate::texts;
-use crate::ui::widgets::words_html;
+use crate::ui::widgets::{terms_html, words_html};
 use crate::words::clipped;
 
 /// The maximum number of lines of output that are shown for a command. The console shows all.
@@ -16,9 +16,13 @@ const MAX_LINES: usize = 8;
 const MAX_BESIDE_CHARS: usize = 14;
 
 pub(crate) fn text_html(text: &Text) -> Html {
+    spans_html(text, |plain| plain.into())
+}
+
+fn spans_html(text: &Text, plain_html: fn(&str) -> Html) -> Html {
     let spans = text.spans.iter().map(|span| match span.style {
-        SpanStyle::Plain => html! { <>{ &span.text }</> },
-        SpanStyle::Strong => html! { <strong>{ &span.text }</strong> },
+        SpanStyle::Plain => plain_html(&span.text),
+        SpanStyle::Strong => html! { <strong>{ plain_html(&span.text) }</strong> },
         SpanStyle::Code if span.text.contains("--") => {
             html! { <code>{ words_html(&span.text) }</code> }
         }
@@ -39,6 +43,14 @@ pub(crate) fn paragraphs(texts: &[Text]) -> Html {
         .iter()
         .map(|text| html! { <p>{ text_html(text) }</p> });
     texts.collect()
+}
+
+/// Paragraphs in which the user can point at each term for its explanation.
+pub(super) fn paragraphs_with_terms(texts: &[Text]) -> Html {
+    texts
+        .iter()
+        .map(|text| html! { <p>{ spans_html(text, terms_html) }</p> })
+        .collect()
 }
 
 /// A command as it was typed, and what it has printed. `ended` is false while the run has not come

@@ -111,16 +111,11 @@ fn Buttons() -> Html {
     }
 }
 
-/// The size of a step and the speed. The button names the size while the run is paused.
+/// The size of a step and the speed.
 #[component]
 fn Pace() -> Html {
     let store = use_store();
-    let (speed, chosen, playing) = use_view(|view| (view.speed, view.step_kind, view.playing));
-    let label = if playing {
-        texts::playback::speed()
-    } else {
-        words::playback::step_name(chosen)
-    };
+    let (speed, chosen) = use_view(|view| (view.speed, view.step_kind));
     let sizes = KINDS.map(|kind| html! {
         <button type="button" data-testid={format!("step-by-{kind:?}").to_lowercase()} aria-pressed={(kind == chosen).to_string()}
             onclick={store.on_click(SessionCommand::SetStepKind(kind))}>{ words::playback::step_name(kind) }</button>
@@ -136,7 +131,7 @@ fn Pace() -> Html {
     // The last speed is no pace.
     let last = Speed::ALL.len() - 2;
     html! {
-        <Dropdown test_id="time-menu" {label}>
+        <Dropdown test_id="time-menu" label={texts::playback::speed()}>
             <fieldset><legend>{ texts::playback::step_by() }</legend>{ for sizes }</fieldset>
             <label class="pace" title={texts::playback::pace()}>
                 <span aria-hidden="true">{ texts::playback::slow() }</span>
@@ -189,7 +184,7 @@ fn Place() -> Html {
     html! { <div class="place">{ switch }{ end }</div> }
 }
 
-/// The tool for reaching a moment, and for branches.
+/// The buttons for reaching a moment, and for branches.
 #[component]
 pub(crate) fn TimeTools() -> Html {
     let opened = use_state_eq(|| None);
@@ -201,7 +196,7 @@ pub(crate) fn TimeTools() -> Html {
     let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5], content: Html| {
         html! {
             <div>
-                <Button {test_id} {label} onclick={show.reform(move |_| Some(dialog))} /><p class="note">{ hint }</p>
+                <Button {test_id} {label} title={hint} onclick={show.reform(move |_| Some(dialog))} />
                 <Dialog open={*opened == Some(dialog)} on_close={&done} {title} test_id={dialog}>{ content }</Dialog>
             </div>
         }

@@ -13,21 +13,15 @@ use crate::model::{FuturesCommand, Prompt};
 use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
 use crate::{browser, texts, words};
 
-const MAX_IN_PANEL: usize = 4;
-
-#[derive(PartialEq, Properties)]
-pub(crate) struct FirstQuestionsProps {
-    /// What is shown if there are no questions.
-    pub(crate) children: Html,
-}
+const MAX_IN_PANEL: usize = 3;
 
 /// The questions in the panel of a run in which the user has yet to act.
 #[component]
-pub(crate) fn FirstQuestions(props: &FirstQuestionsProps) -> Html {
+pub(crate) fn FirstQuestions() -> Html {
     let store = use_store();
     let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
     if offered.is_empty() {
-        return html! { <div class="no-offers">{ props.children.clone() }</div> };
+        return html! { <div /> };
     }
     let button = |question: &WhatIf| {
         html! {
@@ -38,7 +32,7 @@ pub(crate) fn FirstQuestions(props: &FirstQuestionsProps) -> Html {
         }
     };
     html! {
-        <div class="panel-offers" data-testid="questions" role="group" aria-label={texts::questions::title()}>
+        <div data-testid="questions" role="group" aria-label={texts::questions::title()}>
             <h2>{ texts::questions::title() }</h2>
             <div class="offer-list">{ for offered.iter().take(MAX_IN_PANEL).map(button) }</div>
             <button type="button" class="more-offers" data-testid="more-questions" aria-haspopup="dialog" onclick={show_all(&store)}>

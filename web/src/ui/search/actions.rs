@@ -14,15 +14,17 @@ use crate::model::Unavailable::{
 };
 use crate::model::{Destination, PageDialog, PageView, Prompt, Screen, Tab, Theme, pictures_of};
 use crate::session::{
-    ChangeCommand, ExploreCommand, LectureCommand, PracticeCommand, SessionCommand, Store,
-    TableCommand, View,
+    ChangeCommand, ExploreCommand, LearnCommand, LectureCommand, PracticeCommand, SessionCommand,
+    Store, TableCommand, View,
 };
+use crate::texts::Voice;
 use crate::ui::actions::{
     cut_or_heal, is_cut, kill_leader, see_as_follower, step_through_write, write_value,
 };
 use crate::ui::questions::offers;
 use crate::ui::timing::FIRST_TIMING;
 use crate::ui::views::is_mesh;
+use crate::words::legend::Mark;
 
 /// What opening a result comes to.
 #[derive(Debug, PartialEq)]
@@ -33,6 +35,7 @@ pub(super) enum Effect {
     /// A question that does not fit the present cluster.
     AskNewCluster(WhatIf),
     Dialog(PageDialog),
+    PointAt(Mark),
     ChooseLanguage,
     NewTab(String),
 }
@@ -53,6 +56,12 @@ pub(super) fn of_page(name: &str, view: &View) -> Option<Planned> {
             return Some(show_to_others(name, view));
         }
         "learn" => SessionCommand::Go(Destination::Learn),
+        "start-course" => view
+            .progress
+            .next()
+            .map_or(SessionCommand::Go(Destination::Learn), |item| {
+                LearnCommand::Open(item).into()
+            }),
         "exam" => SessionCommand::Go(Destination::Exam),
         "teach" => SessionCommand::Go(Destination::Teach),
         "table" => TableCommand::Open.into(),
@@ -102,9 +111,8 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "console" => return tool(Tab::Console),
         "faults" => return tool(Tab::Lab),
         "details" => return tool(Tab::Tables),
-        "events" => return tool(Tab::Events),
-        "time-travel" => return tool(Tab::Time),
-        "watches" if system == SystemKind::Etcd => return tool(Tab::Streams),
+        "events" | "time-travel" => return tool(Tab::Events),
+        "watches" if system == SystemKind::Etcd => return tool(Tab::Tables),
         "watches" => Err(OtherSystem),
         "view-cluster" => picture(Picture::Cluster),
         "view-logs" => picture(Picture::Logs),
@@ -112,6 +120,14 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         "view-roles" => picture(Picture::Roles),
         "view-node" if view.seen_by().is_some() => Err(Needless),
         "view-node" => see_as_follower(&view).ok_or(OtherSystem),
+        "explain-marks" => return Ok(Effect::Dialog(PageDialog::Tour)),
+        "enlarge" if view.picture != Picture::Cluster => Err(NotHere),
+        "enlarge" => Ok(SessionCommand::EnlargeCatalogs(true)),
+        "library-story" => (system == SystemKind::Etcd)
+            .then_some(SessionCommand::SetVoice(Voice::Library))
+            .ok_or(OtherSystem),
+        "step" => Ok(SessionCommand::Step),
+        "step-back" => Ok(SessionCommand::StepBack),
         "play" => Ok(SessionCommand::TogglePlay),
         "outcome" => view
             .can_skip()
@@ -130,6 +146,13 @@ pub(super) fn of_run(name: &str, store: &Store) -> Planned {
         _ => outside_tasks(on_cluster(name, store), &view),
     };
     command.map(Effect::Send)
+}
+
+/// Points at a mark or a control of the legend.
+pub(super) fn point_at(id: &str, view: &View) -> Planned {
+    let mark = Mark::from_id(id).ok_or(Unknown)?;
+    view.report()
+        .map_or(Ok(Effect::PointAt(mark)), |_| Err(Outside))
 }
 
 /// A question of the class.

@@ -8,6 +8,8 @@ use yew::Callback;
 use crate::browser;
 use crate::model::{Destination, Notice, PageDialog, PageView, SearchRequest, Tab, Unavailable};
 use crate::session::{ClassCommand, LectureCommand, SessionCommand, Store, View};
+use crate::ui::actions::OPEN_FORM;
+use crate::words::legend::Mark;
 
 use super::actions::{self, Effect, Planned};
 
@@ -76,7 +78,7 @@ impl Target {
     fn lacks_run(&self, view: &View) -> bool {
         let needs_run = match self {
             Self::Request(SearchRequest::Action(name)) => actions::of_page(name, view).is_none(),
-            Self::Request(SearchRequest::WhatIf(_)) => true,
+            Self::Request(SearchRequest::WhatIf(_) | SearchRequest::Mark(_)) => true,
             _ => false,
         };
         needs_run && (!view.screen.shows_run() || view.shows_slide() || view.asks_without_picture())
@@ -89,6 +91,7 @@ impl Target {
                 actions::of_page(name, &view).unwrap_or_else(|| actions::of_run(name, store))
             }
             Self::Request(SearchRequest::WhatIf(name)) => actions::what_if(name, &view),
+            Self::Request(SearchRequest::Mark(id)) => actions::point_at(id, &view),
             Self::Request(words) => Ok(Effect::Send(SessionCommand::Search(Some(words.clone())))),
             // The page of a real cluster has no other screens.
             Self::Screen(fragment) if view.report().is_some() => {
@@ -111,7 +114,9 @@ fn show_own_run(store: &Store) {
 fn carry_out(effect: Effect, store: &Store, on_dialog: &Callback<PageDialog>) {
     let needs_full_page = matches!(
         effect,
-        Effect::SendInFullPage(_) | Effect::Dialog(PageDialog::Share | PageDialog::Sessions)
+        Effect::SendInFullPage(_)
+            | Effect::PointAt(_)
+            | Effect::Dialog(PageDialog::Share | PageDialog::Sessions | PageDialog::Tour)
     );
     if needs_full_page && store.view().page == PageView::Presenting {
         store.send(SessionCommand::ShowPage(PageView::Full));
@@ -134,6 +139,15 @@ fn carry_out(effect: Effect, store: &Store, on_dialog: &Callback<PageDialog>) {
                 &on_dialog,
             );
             store.send(SessionCommand::Arrange(Arrangement::Question(question)));
+        }
+        Effect::PointAt(mark) => {
+            let store = store.clone();
+            once_drawn(move || {
+                if matches!(mark, Mark::Form | Mark::Read | Mark::Delete | Mark::SendTo) {
+                    store.send(OPEN_FORM);
+                }
+                once_drawn(move || on_dialog.emit(PageDialog::Mark(mark.id())));
+            });
         }
         Effect::NewTab(address) => browser::open_tab(&address),
         Effect::Send(command) | Effect::SendInFullPage(command) => {

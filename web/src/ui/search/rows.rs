@@ -67,6 +67,7 @@ fn kind_name(kind: Kind) -> &'static str {
         Kind::Experiment => search::experiment(),
         Kind::WhatIf => search::what_if(),
         Kind::Change => search::change(),
+        Kind::Mark => search::mark(),
         Kind::Term => search::term(),
         Kind::Manual => search::manual(),
         Kind::Action => search::action(),

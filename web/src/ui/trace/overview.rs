@@ -7,7 +7,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::{Store, TraceCommand};
-use crate::texts::{Voice, duration, nodes, sequence, trace};
+use crate::texts::{duration, nodes, sequence, trace};
 use crate::ui::views::OverviewSheet;
 
 use super::legend::{Meaning, roles, with_legend};
@@ -93,9 +93,7 @@ fn legend(whole: &Overview) -> Vec<Meaning> {
         }
     };
     add("entered", sequence::new_term(), |it| it.terms.len());
-    add("has-crashed", nodes::crashed(Voice::Technical), |it| {
-        it.crashes.len()
-    });
+    add("has-crashed", nodes::crashed(), |it| it.crashes.len());
     add("unreachable", trace::unreachable(), |it| {
         it.unreachable.len()
     });

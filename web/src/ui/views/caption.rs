@@ -1,13 +1,14 @@
 //! The sentence above the view.
 
 use glassraft_explanation::story::Rank;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::browser::{set_style, shrink_to_fit, use_size};
+use crate::browser::{is_single_column, set_style, shrink_to_fit, use_size};
 use crate::model::PageView;
-use crate::session::{LessonView, SessionCommand, use_store, use_view};
+use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
-use crate::ui::caption::{current_caption, step_heading, step_text};
+use crate::ui::caption::{current_caption, step_heading, step_point, step_text};
 use crate::ui::widgets::{caption_html, phrase_html};
 use crate::words::{self, Phrase};
 
@@ -40,7 +41,8 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         // Only the story is read out while the run plays, because a screen reader could not keep up with more.
         let is_story = view.outcome().is_some()
             || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
-        (is_story || !view.playing || view.seen_by().is_some())
+        // The panel reads out a lesson.
+        ((is_story || !view.playing || view.seen_by().is_some()) && step_point(view).is_none())
             .then(|| view.narration(view.stop_caption()))?
     });
     let leader = use_view(|view| {
@@ -65,7 +67,7 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
         let plain = step_heading(view).filter(|_| is_plain);
         match view.page {
             PageView::Presenting => step_text(view).or(plain.map(|_| Phrase::default())),
-            _ => plain,
+            _ => step_point(view),
         }
     });
     let view = store.view();
@@ -76,9 +78,15 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             )
         })
     });
-    let sentence = use_readable(slowest.flatten().or(point).or(told));
     let (room, line) = (use_node_ref(), use_node_ref());
     let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
+    // Where the panel's introduction is out of sight, a short one takes the place of a visitor's first caption.
+    let is_introduced = use_view(is_first_screen) && size.width > 0.0 && is_single_column();
+    let readable = use_readable(slowest.flatten().or(point).or(told));
+    let sentence = is_introduced
+        .then(|| texts::panel::welcome_briefly().into())
+        .or(readable);
+    let has_terms = view.explains_terms();
     let is_wide = view.page == PageView::Full && size.width > WIDE_PX;
     let most = if is_wide { TWO_WIDE_LINES } else { TWO_LINES };
     let length = sentence
@@ -101,12 +109,25 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
                 <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
             <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>
-                { for sentence.as_ref().map(|words| caption_html(words, leader)) }
+                { for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }
             </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />
         </header>
     }
+}
+
+fn is_first_screen(view: &View) -> bool {
+    let run = &view.throttled;
+    let is_fresh = run.prepared > 0
+        && run.lesson.is_none()
+        && run.task.is_none()
+        && run.perception.is_none()
+        && view.is_untouched();
+    is_fresh
+        && view.page == PageView::Full
+        && view.setup.system_kind() == SystemKind::Etcd
+        && view.nodes() > 1
 }
 
 /// The first broken promise, which leads to its event.

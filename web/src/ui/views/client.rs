@@ -227,7 +227,7 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
                 .throttled
                 .lesson
                 .as_ref()
-                .map_or(0, LessonView::prepared_events);
+                .map_or(0, LessonView::first_shown_reply);
             let mut replies = view
                 .replies
                 .iter()

@@ -5,11 +5,11 @@ use std::f64::consts::TAU;
 use crate::ui::widgets::px;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct Area {
-    pub(super) x: f64,
-    pub(super) y: f64,
-    pub(super) width: f64,
-    pub(super) height: f64,
+pub(crate) struct Area {
+    pub(crate) x: f64,
+    pub(crate) y: f64,
+    pub(crate) width: f64,
+    pub(crate) height: f64,
 }
 
 impl Area {
@@ -30,15 +30,15 @@ impl Area {
         self.y + self.height
     }
 
-    pub(super) fn middle(&self) -> Point {
+    pub(crate) fn middle(&self) -> Point {
         Point::new(self.x + self.width / 2.0, self.y + self.height / 2.0)
     }
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct Point {
-    pub(super) x: f64,
-    pub(super) y: f64,
+pub(crate) struct Point {
+    pub(crate) x: f64,
+    pub(crate) y: f64,
 }
 
 impl Point {
@@ -65,9 +65,9 @@ pub(super) fn diamond(radius: f64) -> String {
     corners(4, radius, 0.0)
 }
 
-/// The points of a triangle that points to the right.
+/// A triangle that points up, so that it suggests no direction of travel.
 pub(super) fn triangle(radius: f64) -> String {
-    corners(3, radius, TAU / 4.0)
+    corners(3, radius, 0.0)
 }
 
 fn corners(count: u32, radius: f64, turned: f64) -> String {

@@ -20,6 +20,7 @@ mod node_controls;
 mod posed;
 mod readable;
 mod roles;
+mod samples;
 mod saying;
 mod sequence;
 mod shapes;
@@ -36,13 +37,15 @@ mod wrapped;
 pub(crate) use bare::picture_or_chart;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) use cluster::meter_of;
-pub(crate) use cluster::{is_mesh, marks_of_columns, marks_of_network};
+pub(crate) use cluster::{is_mesh, marks_of_cluster};
 pub(crate) use display::DisplayKind;
 pub(crate) use figure::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
+pub(crate) use geometry::Area;
 pub(crate) use logs::marks_of_logs;
 pub(crate) use posed::question_svg;
+pub(crate) use samples::marks_of_nodes_and_messages;
 pub(crate) use sequence::{OverviewSheet, marks_of_sequence, trace_columns, trace_diagram};
-pub(crate) use shapes::{flag_shape, hatch, message_shape, node_shape};
+pub(crate) use shapes::{hatch, node_shape};
 pub(crate) use text_width::text_em;
 pub(crate) use traced::{trace_indexes, trace_logs};
 
@@ -53,7 +56,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::browser::{Size, use_size};
-use crate::model::MenuTarget;
+use crate::model::{MenuTarget, PageView};
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::entries::{EntryId, EntryStatus};
@@ -143,21 +146,35 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         let set = entry.setter();
         Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
     });
+    let set_entry = entry.setter();
+    let onpointerdown = move |event: PointerEvent| {
+        if entry_below(&event).is_none() {
+            set_entry.set(None);
+        }
+    };
     let (on_history, key_history) = use_history();
     let asking = asking::use_asking(on_history);
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
     let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
     let seen_by = use_view(View::seen_by);
     let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
+    let has_tour = use_view(|view| view.page == PageView::Full)
+        && !inert
+        && chart.is_none()
+        && voted.is_none();
     let store = use_store();
     let message = pointed_at
         .filter(|_| menu.is_none() && seen_by.is_none())
         .and_then(|sent| sent_message(&store, sent));
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
-        <section class="card views" aria-label={texts::views::cluster_view()}>
+        <section class="card views" aria-label={texts::views::cluster_view()} {onpointerdown}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <PictureSwitch place={switch} is_offered={has_switch} />
+            if has_tour {
+                <button type="button" class="explain-marks" data-testid="explain-marks"
+                    title={texts::help::explain()} aria-label={texts::help::explain()} />
+            }
             <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
                 data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
                 onpointerleave={on_point.reform(|_| None)}>

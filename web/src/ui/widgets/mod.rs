@@ -42,7 +42,7 @@ pub(crate) use key::{key_button, key_hint};
 pub(crate) use lost_focus::use_lost_focus;
 pub(crate) use manual_link::{labelled_manual_link, manual_link};
 pub(crate) use meter::{Meter, MeterShape};
-pub(crate) use phrase::{caption_html, phrase_html, words_html};
+pub(crate) use phrase::{caption_html, phrase_html, terms_html, words_html};
 pub(crate) use ptr_eq::PtrEq;
 pub(crate) use px::px;
 pub(crate) use qr_code::{QrCode, fits_qr_code};

@@ -5,16 +5,18 @@ use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::words::legend::split_at_terms;
 use crate::words::{Phrase, Piece};
 
 /// Renders a phrase, with marks for names and code.
 pub(crate) fn phrase_html(phrase: &Phrase) -> Html {
-    caption_html(phrase, None)
+    caption_html(phrase, None, false)
 }
 
-/// Renders a phrase in which the name of the leader is gold, like its crown.
-pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>) -> Html {
+/// Renders a phrase in which the name of the leader is gold, like its crown. With `has_terms`, its terms can be explained.
+pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>, has_terms: bool) -> Html {
     let pieces = phrase.0.iter().map(|piece| match piece {
+        Piece::Text(text) if has_terms => terms_html(text),
         Piece::Text(text) => html! { <>{ text }</> },
         Piece::Node(node) => {
             let class = classes!("node-name", (leader == Some(*node)).then_some("leads"));
@@ -24,6 +26,17 @@ pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>) -> Html {
         Piece::Strong(text) => html! { <b>{ text }</b> },
         Piece::Scene(term, name) => lesson_link(term, name),
     });
+    pieces.collect()
+}
+
+/// Renders a text about Raft, in which the user can point at each term for its explanation.
+pub(crate) fn terms_html(text: &str) -> Html {
+    let pieces = split_at_terms(text)
+        .into_iter()
+        .map(|(piece, term)| match term {
+            Some(mark) => html! { <span data-mark={mark.id()}>{ piece }</span> },
+            None => piece.into(),
+        });
     pieces.collect()
 }
 

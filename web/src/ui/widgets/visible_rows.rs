@@ -120,16 +120,19 @@ pub(crate) fn use_rows(total: usize, follows: bool, place: Option<usize>) -> Vis
     }
 }
 
-/// The height of a row, measured at the header, which has the same.
+/// The height of a row, which is the same for all.
 #[hook]
 fn use_row_height(scroller: &NodeRef, size: Size, has_rows: bool) -> f64 {
     let row_px = use_state_eq(|| FIRST_ROW_PX);
     let set = row_px.setter();
     use_effect_with((scroller.clone(), size, has_rows), move |(scroller, ..)| {
-        let head = scroller
-            .cast::<HtmlElement>()
-            .and_then(|element| element.query_selector("th").ok().flatten());
-        let height = head.map_or(0.0, |head| head.get_bounding_client_rect().height());
+        let row = scroller.cast::<HtmlElement>().and_then(|element| {
+            element
+                .query_selector("tbody > tr:not(.spacer)")
+                .ok()
+                .flatten()
+        });
+        let height = row.map_or(0.0, |row| row.get_bounding_client_rect().height());
         if height > 0.0 {
             set.set(height);
         }

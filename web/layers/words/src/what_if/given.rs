@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_logs::{Cell, Row, Table};
 
 use crate::model::Answered;
-use crate::texts::{Phrase, Voice, copies, given, list, phrase, whole_paper};
+use crate::texts::{Phrase, copies, given, list, phrase, whole_paper};
 
 /// `None` if the table has nothing but logs.
 pub(super) fn given_facts(answered: &Answered) -> Option<Phrase> {
@@ -68,14 +68,8 @@ fn roles(table: &Table) -> Vec<Phrase> {
             .filter(move |node| table.row(*node).is_some_and(is))
     };
     let count = those(Row::is_down).count();
-    let down = (count > 0).then(|| {
-        phrase!(
-            copies::NodesDown,
-            voice = Voice::Technical,
-            count,
-            nodes = list(those(Row::is_down))
-        )
-    });
+    let down =
+        (count > 0).then(|| phrase!(copies::NodesDown, count, nodes = list(those(Row::is_down))));
     those(Row::leads)
         .map(given::leader)
         .chain(those(Row::is_candidate).map(given::candidate))

@@ -234,8 +234,7 @@ pub(super) fn first_drawer(session: &Session) -> Option<Tab> {
     if session.origin.start().system == SystemKind::Maelstrom {
         return Some(Tab::Tables);
     }
-    let stored = browser::stored(DRAWER_KEY)?;
-    Tab::ALL.into_iter().find(|tab| tab.test_id() == stored)
+    Tab::from_stored(&browser::stored(DRAWER_KEY)?)
 }
 
 /// The voice that the user has chosen. The library is a story about etcd.

@@ -12,6 +12,7 @@ use crate::ui::entries::EntryId;
 use crate::ui::views::appearance::state_class;
 use crate::ui::views::asking::Asking;
 use crate::ui::views::data::Source;
+use crate::ui::views::named::use_named;
 use crate::ui::views::text_width::{fitting_font, text_em};
 use crate::ui::widgets::px;
 
@@ -49,6 +50,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let shared = Shared {
         compared,
         pointed: *pointed,
+        names_terms: !use_named().hides_terms,
         longest: nodes()
             .flat_map(|node| node.cells.iter().flatten())
             .filter(|cell| cell.is_command)
@@ -72,6 +74,7 @@ struct Shared {
     pointed: Option<Source>,
     /// The width of the longest command in any log.
     longest: f64,
+    names_terms: bool,
 }
 
 fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
@@ -137,7 +140,10 @@ fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -
         let is_compared = shared.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
-        html! { <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} on_entry={&props.on_entry} /> }
+        html! {
+            <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
+                on_entry={&props.on_entry} />
+        }
     });
     html! {
         <g class="log-line" transform={format!("translate({:.1} 0)", inset(column))}>

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
+use crate::browser;
 use crate::session::{use_store, use_view};
 use crate::texts::{self, catalog, phrase};
 use crate::ui::views::text_width::{bold_em, text_em};
@@ -20,7 +21,7 @@ pub(super) struct HeadingProps {
 }
 
 /// What the line can say, the longest first.
-fn summaries(keys: &ShownKeys, is_enlarged: bool) -> Vec<String> {
+fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<String> {
     let Listing {
         shown,
         total,
@@ -46,7 +47,12 @@ fn summaries(keys: &ShownKeys, is_enlarged: bool) -> Vec<String> {
         0 => vec![texts::views::no_keys().to_owned()],
         _ if shown == total && !is_enlarged => vec![
             catalog::about().to_owned(),
-            catalog::about_briefly().to_owned(),
+            if invites_tap {
+                catalog::tap()
+            } else {
+                catalog::about_briefly()
+            }
+            .to_owned(),
         ],
         _ => vec![compared.text(), counted, format!("{shown}/{total}")],
     }
@@ -93,8 +99,13 @@ pub(super) fn Heading(props: &HeadingProps) -> Html {
         |text: &String| left + (text_em(text) + props.controls_em) * font <= layout.heading_end();
     let summary = choices
         .into_iter()
-        .chain(summaries(&content.keys, layout.is_enlarged()))
-        .find(fits);
+        .chain(summaries(
+            &content.keys,
+            layout.is_enlarged(),
+            props.controls_em > 0.0 && browser::is_touch_screen(),
+        ))
+        .find(fits)
+        .filter(|_| !layout.needs.hides_logs);
     let subject = content
         .keys
         .rows

@@ -4,6 +4,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::session::use_store;
+use crate::texts::views::first_entry;
 use crate::ui::entries::EntryId;
 use crate::ui::views::text_width::{bold_em, text_em};
 use crate::ui::widgets::px;
@@ -39,6 +40,7 @@ pub(super) struct LogCellProps {
     pub(super) is_pointed: bool,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
     pub(super) longest: f64,
+    pub(super) names_term: bool,
     pub(super) on_entry: Callback<EntryId>,
 }
 
@@ -72,10 +74,16 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         colour(term),
         (first < index).then_some("stack"),
         (!cell.committed).then_some("uncommitted"),
+        cell.label
+            .as_ref()
+            .filter(|(text, _)| !cell.is_command && text == first_entry())
+            .map(|_| "no-op"),
         cell.doomed.then_some("doomed"),
         props.is_pointed.then_some("pointed"),
     );
-    let mark = term.and_then(|own| words::views::short_term_in(system, own));
+    let mark = term
+        .filter(|_| props.names_term)
+        .and_then(|own| words::views::short_term_in(system, own));
     let middle = y + height / 2.0;
     html! {
         <g {class} data-index={index.to_string()} data-entry-term={id.map(|it| it.term.to_string())}

@@ -35,7 +35,7 @@ impl Details {
         match (radius_em, column_em, has_line_for_role) {
             (2.9.., ..) => Self::BothInside,
             (_, ..3.7, _) => Self::Neither,
-            (2.15.., _, true) => Self::RoleBelow,
+            (2.15.., _, true) | (2.15.., 9.0.., _) => Self::RoleBelow,
             (2.15.., _, false) => Self::TermInside,
             (_, 11.0.., _) => Self::OneLineBelow,
             (.., true) => Self::TwoLinesBelow,

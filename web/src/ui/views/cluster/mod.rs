@@ -44,7 +44,7 @@ mod vitals;
 
 pub(super) use drag::Drag;
 pub(super) use layout::Layout;
-pub(crate) use legend::{marks_of_columns, marks_of_network};
+pub(crate) use legend::marks_of_cluster;
 pub(super) use log::entry_below;
 pub(super) use mesh::Mesh;
 pub(crate) use mesh::is_mesh;

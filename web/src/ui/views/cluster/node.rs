@@ -72,6 +72,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let (role, term) = match (unknown_role, details(&look, voice, system)) {
         (Some(reason), _) => (Some(reason.to_owned()), None),
         (None, (state, _)) if named.hides_roles => (state.filter(|_| look.state.is_down()), None),
+        (None, (state, _)) if named.hides_terms && !*names_only => (state, None),
         (None, (_, term)) if *names_only => (
             None,
             term.filter(|_| named.terms.contains(&look.term) && !look.state.is_down()),

@@ -141,7 +141,7 @@ impl NodeLabel {
             <g class={classes!(action.map(|_| "has-click-action"))}>
                 { self.name.draw("name", None) }
                 { self.role.as_ref().map(|line| line.draw("detail", None)) }
-                { self.term.as_ref().map(|line| line.draw("detail", worn)) }
+                { self.term.as_ref().map(|line| line.draw("detail of-term", worn)) }
                 <>{ for click }</>
             </g>
         }

@@ -98,7 +98,8 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
         open_menu,
         ..
     } = props;
-    let has_roles = !use_named().hides_roles;
+    let named = use_named();
+    let has_roles = !named.hides_roles;
     let browsing = use_state_eq(Browsing::default);
     let content = use_content(&props.layout, &browsing);
     let layout = &content.layout;
@@ -125,9 +126,14 @@ pub(in crate::ui::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html 
     let has_catalogs = layout.has_catalogs && real.is_none();
     // The first steps of the course have a single key, and as few controls as possible.
     let has_controls = props.is_usable && (!layout.needs.hides_logs || layout.is_enlarged());
+    let class = classes!(
+        glides.then_some("glides"),
+        is_asking.then_some("open-question"),
+        (!has_roles).then_some("without-roles"),
+        named.hides_terms.then_some("without-terms")
+    );
     let drawing = html! {
-        <svg class={classes!(glides.then_some("glides"), is_asking.then_some("open-question"), (!has_roles).then_some("without-roles"))}
-            width={px(width)} height={px(height)}
+        <svg {class} width={px(width)} height={px(height)}
             viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
             aria-label={texts::views::cluster_view()}>
             { hatch() }

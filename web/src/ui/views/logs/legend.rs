@@ -6,6 +6,7 @@ use yew::prelude::*;
 
 use crate::texts;
 use crate::ui::widgets::px;
+use crate::words::legend::Mark;
 
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
@@ -62,8 +63,7 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
 }
 
 /// A sample of each mark with its meaning, within 18 units of the origin.
-pub(crate) fn marks_of_logs() -> Vec<(&'static str, Html)> {
-    use texts::logs_view as meanings;
+pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
     let square = |side: f64| Area {
         x: -side / 2.0,
         y: -side / 2.0,
@@ -76,35 +76,35 @@ pub(crate) fn marks_of_logs() -> Vec<(&'static str, Html)> {
         |text: &'static str| html! { <text dy="0.36em">{ text }</text> },
     );
     let all = [
-        ("nextIndex", centred(Sign::Next)),
-        ("matchIndex", centred(Sign::Match)),
-        ("lastApplied", centred(Sign::Applied)),
-        (meanings::entry_term(), centred(Sign::Term)),
-        (meanings::committed(), centred(Sign::Committed)),
-        (meanings::unsynced(), centred(Sign::Unsynced)),
-        (meanings::contradicted(), centred(Sign::Contradicted)),
+        (Mark::NextIndex, centred(Sign::Next)),
+        (Mark::MatchIndex, centred(Sign::Match)),
+        (Mark::Applied, centred(Sign::Applied)),
+        (Mark::EntryTerm, centred(Sign::Term)),
+        (Mark::Entry, centred(Sign::Committed)),
+        (Mark::Unsynced, centred(Sign::Unsynced)),
+        (Mark::Doomed, centred(Sign::Contradicted)),
         (
-            meanings::deleted(),
+            Mark::Doomed,
             html! { <g class="chip uncommitted">{ body(square(13.0), true, true) }</g> },
         ),
         (
-            meanings::ringed(),
+            Mark::Subject,
             html! { <g stroke-width="2">{ rect("ring", cell) }</g> },
         ),
         (
-            meanings::folded(),
+            Mark::Folded,
             html! { <g class="chip term-1">{ body(cell, true, false) }{ letter("⋯") }</g> },
         ),
         (
-            meanings::snapshot(),
+            Mark::Snapshot,
             html! { <>{ rect("block", cell) }{ letter("S") }</> },
         ),
         (
-            meanings::side(),
+            Mark::Partition,
             html! { <g class="side yes">{ rect("side-area", cell) }{ letter("◆") }</g> },
         ),
         (
-            meanings::arrival(),
+            Mark::Arrival,
             html! {
                 <g class="arrival" stroke-width="2"><path d="M-8-12C12-12 12 10-4 10" /><path class="tip" d="M-10 10l8-4v8z" /></g>
             },

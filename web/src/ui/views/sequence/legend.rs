@@ -2,7 +2,7 @@
 
 use glassraft_base::Role;
 use glassraft_run::NodeState;
-use glassraft_world::{MessageKind, SystemKind};
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
@@ -12,6 +12,7 @@ use crate::ui::views::geometry::Point;
 use crate::ui::views::text_width::text_em;
 use crate::ui::widgets::px;
 use crate::words;
+use crate::words::legend::Mark;
 
 use super::arrows::shape;
 use super::figures::{Drawing, End, SignKind};
@@ -84,58 +85,52 @@ fn modified(rules: &[&str], sheet: &Sheet) -> Option<String> {
 }
 
 /// A sample of each mark with its meaning, within 18 units of the origin.
-pub(crate) fn marks_of_sequence(voice: Voice, system: SystemKind) -> Vec<(&'static str, Html)> {
+pub(crate) fn marks_of_sequence() -> Vec<(Mark, Html)> {
     let [from, to] = [-15.0, 12.0].map(|x| Point { x, y: 0.0 });
     let line = |tone: Tone, end: End| html! { <g class={classes!("arrow", tone.class())}>{ shape(from, to, end, 15.0) }</g> };
     let arrow = |tone: Tone| line(tone, End::Arrives(0));
-    let lane = |state: DisplayState, class: &'static str| {
-        let width = if state.is_down() { "2" } else { "11" };
+    let lane = |mark: Mark, class: &'static str| {
+        let width = if mark == Mark::Crashed { "2" } else { "11" };
         let drawn =
             html! { <path class={classes!("lane", class)} d="M-15 0H15" stroke-width={width} /> };
-        (words::views::role(voice, system, state), drawn)
+        (mark, drawn)
     };
     let all = [
-        (sequence::asks_for_vote(), arrow(Tone::Vote)),
-        (sequence::replicates(), arrow(Tone::Entries)),
-        (sequence::acknowledged(), arrow(Tone::Yes)),
-        (sequence::rejected(), arrow(Tone::No)),
+        (Mark::VoteRequest, arrow(Tone::Vote)),
+        (Mark::Append, arrow(Tone::Entries)),
+        (Mark::Acknowledgement, arrow(Tone::Yes)),
+        (Mark::Refusal, arrow(Tone::No)),
+        (Mark::Heartbeat, arrow(Tone::Heartbeat)),
+        (Mark::Arrow, arrow(Tone::Other)),
         (
-            words::views::message(voice, MessageKind::Heartbeat),
-            arrow(Tone::Heartbeat),
-        ),
-        (sequence::other_message(), arrow(Tone::Other)),
-        (
-            sequence::exchange(),
+            Mark::Client,
             html! { <>{ arrow(Tone::Client) }<circle class="exchange" cy="11" r="4" /></> },
         ),
-        (sequence::under_way(), line(Tone::Other, End::UnderWay)),
-        (sequence::lost(), line(Tone::Other, End::Lost(0))),
-        (sequence::new_term(), chip(2, Point::default(), 22.0, 15.0)),
+        (Mark::Arrow, line(Tone::Other, End::UnderWay)),
+        (Mark::Lost, line(Tone::Other, End::Lost(0))),
+        (Mark::Term, chip(2, Point::default(), 22.0, 15.0)),
         (
-            sequence::current_step(),
+            Mark::CurrentStep,
             html! { <circle class="step-ring" r="12" /> },
         ),
         (
-            sequence::wait(),
+            Mark::Wait,
             html! { <g class="band"><rect x="-12" y="-16" width="24" height="32" rx="5" /></g> },
         ),
         (
-            sequence::cut(),
+            Mark::NetworkChange,
             html! { <path class="network-change fails" d="M0-15V15" /> },
         ),
         (
-            sequence::repaired(),
+            Mark::NetworkChange,
             html! { <path class="network-change" d="M0-15V15" /> },
         ),
-        (
-            sequence::crashes(),
-            html! { <path class="crash" d="M0-12V12" /> },
-        ),
-        lane(DisplayState::Crashed, "down"),
-        lane(DisplayState::Paused(Role::Follower), "paused"),
-        lane(DisplayState::Up(Role::Follower), "follower"),
-        lane(DisplayState::Up(Role::Candidate), "candidate"),
-        lane(DisplayState::Up(Role::Leader), "leader"),
+        (Mark::Crashed, html! { <path class="crash" d="M0-12V12" /> }),
+        lane(Mark::Crashed, "down"),
+        lane(Mark::Paused, "paused"),
+        lane(Mark::Follower, "follower"),
+        lane(Mark::Candidate, "candidate"),
+        lane(Mark::Leader, "leader"),
     ];
     all.map(|(meaning, mark)| {
         (

@@ -1,0 +1,95 @@
+//! Marks and terms explain themselves where they stand.
+
+use anyhow::{Result, ensure};
+use serde_json::json;
+
+use crate::keyboard::{press, press_until};
+use crate::page::{Page, with_page};
+use crate::pause;
+use crate::viewports::{PHONE, resize};
+
+/// Whether the card is inside the window, and beside the ring around its mark.
+const IS_BESIDE: &str = "(() => {
+    const [card, ring] = ['card', 'ring'].map(part => document.querySelector(`[data-testid=mark-${part}]`).getBoundingClientRect());
+    const isInside = card.left >= 0 && card.top >= 0 && card.right <= innerWidth && card.bottom <= innerHeight;
+    const isApart = card.right <= ring.left || ring.right <= card.left || card.bottom <= ring.top || ring.bottom <= card.top;
+    return isInside && isApart && ring.width + ring.height > 0;
+})()";
+
+fn wait_for_card(page: &Page, id: &str) -> Result<()> {
+    page.wait_for_attribute("mark-card", "data-explained", id)?;
+    page.wait_for(&format!("the card beside {id}"), IS_BESIDE)
+        .map(drop)
+}
+
+fn point_at(page: &Page, selector: &str) -> Result<()> {
+    let script = "const { x, y, width, height } = document.querySelector(arguments[0]).getBoundingClientRect();
+        return { type: 'mouseMoved', x: x + width / 2, y: y + height / 2 };";
+    let movement = page.session().run(script, &[json!(selector)])?;
+    page.session()
+        .developer_tools("Input.dispatchMouseEvent", &movement)
+        .map(drop)
+}
+
+#[test]
+fn resting_the_pointer_explains_a_mark_and_a_click_still_crashes_a_node() -> Result<()> {
+    with_page("legend-pointer", "", |page| {
+        let leader = page.leader_after(0)?.id;
+        ensure!(page.count("mark-card")? == 0);
+        for (selector, id) in [
+            (".applied", "applied"),
+            (".welcome [data-mark=raft]", "raft"),
+            (".node.leader .name", "leader"),
+        ] {
+            point_at(page, selector)?;
+            wait_for_card(page, id)?;
+        }
+        page.wait_for_text("mark-card", "Lesson: The parts of a cluster")?;
+        page.click(&format!("node-{leader}"))?;
+        page.wait_until_crashed(leader, true)?;
+        ensure!(page.count("mark-card")? == 0 && page.count("start-here")? == 1);
+        page.session().click(".chip.no-op")?;
+        wait_for_card(page, "no-op")
+    })
+}
+
+#[test]
+fn the_keyboard_reaches_the_explanation_of_every_mark_on_a_small_first_screen() -> Result<()> {
+    with_page("legend-tour", "", |page| {
+        page.leader_after(0)?;
+        resize(page, PHONE)?;
+        pause(page)?;
+        press_until(page, "Tab", "explain-marks")?;
+        press(page, "Enter")?;
+        wait_for_card(page, "etcd")?;
+        page.check_accessibility()?;
+        let (moment, mut seen) = (page.event()?, Vec::new());
+        while page.count("mark-card")? > 0 {
+            let id = page.attribute("mark-card", "data-explained")?;
+            ensure!(!seen.contains(&id), "{id} comes twice");
+            wait_for_card(page, &id)?;
+            seen.push(id);
+            press(page, "ArrowRight")?;
+            page.two_frames()?;
+        }
+        for id in "raft leader follower term timer messages log index entry no-op applied catalog key value timeline election".split(' ') {
+            ensure!(seen.iter().any(|known| known == id), "{id} is not in {seen:?}");
+        }
+        press(page, "Enter")?;
+        wait_for_card(page, "etcd")?;
+        press(page, "Escape")?;
+        ensure!(page.count("mark-card")? == 0 && page.event()? == moment);
+        Ok(())
+    })
+}
+
+#[test]
+fn a_result_of_the_search_points_at_its_mark_or_control() -> Result<()> {
+    with_page("legend-search", "", |page| {
+        for id in ["no-op", "delete", "speed"] {
+            page.open(&format!("#mark={id}"))?;
+            wait_for_card(page, id)?;
+        }
+        Ok(())
+    })
+}

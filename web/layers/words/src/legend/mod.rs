@@ -1,0 +1,7 @@
+//! The marks, terms and controls that the app can explain. `web/texts/en/legend.ftl` has their texts.
+
+mod marks;
+mod terms;
+
+pub use marks::{Group, Mark};
+pub use terms::split_at_terms;

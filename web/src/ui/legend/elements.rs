@@ -1,0 +1,184 @@
+//! Which element shows which mark. The views need not know of the legend, because their classes already say what they draw.
+
+use glassraft_world::SystemKind;
+use gloo::utils::document;
+use wasm_bindgen::JsCast as _;
+use web_sys::Element;
+
+use crate::words::legend::{Group, Mark};
+
+/// The parts of the page in which marks and controls are looked for.
+const PLACES: &str = ":is(.head, .whole > .views, .playback)";
+
+/// If an element matches several selectors, the last one counts, so special cases follow the general ones.
+const SELECTORS: &[(Mark, &str)] = &[
+    (Mark::Node, ".node"),
+    (Mark::Leader, "svg:not(.without-roles) .node.leader"),
+    (Mark::Follower, "svg:not(.without-roles) .node.follower"),
+    (Mark::Candidate, ".node.candidate"),
+    (Mark::PreVote, ".node.pre-candidate"),
+    (Mark::Learner, ".node.learner"),
+    (Mark::Outdated, ".node.outdated"),
+    (Mark::Paused, ".node.paused"),
+    (
+        Mark::Crashed,
+        ".node.crashed, .kept, .lane.down, .sequence .crash",
+    ),
+    (Mark::Term, ".node .of-term, .term-chip"),
+    (Mark::Timer, ".timer-track, .timer, .time-left"),
+    (Mark::Votes, ".fronts .votes, .node-status.voted"),
+    (
+        Mark::Acknowledgements,
+        ".fronts :is(.copies, .confirmations)",
+    ),
+    (
+        Mark::Client,
+        "[data-testid=client], .exchange, .arrow.of-client",
+    ),
+    (Mark::NodeMenu, ".dots"),
+    (Mark::Messages, ".link-place, .message"),
+    (Mark::Arrow, ".sequence .arrow"),
+    (
+        Mark::Heartbeat,
+        ".message:has(.heartbeat, .heartbeat-answer), .arrow.beat",
+    ),
+    (Mark::Append, ".message:has(.chip, .append), .arrow.entries"),
+    (
+        Mark::Acknowledgement,
+        ".pill.of-entry, .message:has(.answer), .arrow.yes",
+    ),
+    (Mark::CommitNotice, ".pill.of-commit, .message:has(.tick)"),
+    (
+        Mark::VoteRequest,
+        ".pill.of-vote, .message:has(.vote), .arrow.vote",
+    ),
+    (Mark::Refusal, ".message:has(.no), .arrow.no"),
+    (Mark::Proposal, ".message:has(.proposal)"),
+    (Mark::ReadIndex, ".message:has(.read)"),
+    (Mark::Lost, ".message.lost, .arrow .loss"),
+    (Mark::Flagged, ".message:has(.flag)"),
+    (Mark::Queue, ".queue"),
+    (Mark::ChangedLink, ".link-place:has(.changed)"),
+    (Mark::CutLink, ".link-place:has(.cut)"),
+    (Mark::Partition, ".side, .cut-line"),
+    (Mark::Arrival, "g.arrival, .message-card"),
+    (Mark::NetworkChange, ".network-change"),
+    (Mark::Log, ".names .title"),
+    (Mark::Index, ".names .index, .header .index"),
+    (Mark::Entry, ".log-line .chip, .chip.cell"),
+    (Mark::EntryTerm, ".chip .term, .cell .number"),
+    (
+        Mark::Uncommitted,
+        ".log-line .uncommitted, .cell.uncommitted",
+    ),
+    (Mark::NoOp, ".no-op"),
+    (Mark::Unsynced, ":is(.log-line .chip, .cell):has(.unsynced)"),
+    (Mark::Doomed, ".chip.doomed, .chip:has(.struck)"),
+    (Mark::Missing, ".log-line .gap"),
+    (Mark::Folded, ".chip.stack, .chip:has(.ellipsis)"),
+    (Mark::Snapshot, ".logs-view :is(.snapshot, .saved)"),
+    (Mark::Subject, ".subject-row, .compared"),
+    (Mark::Applied, ".applied, .applied-flag"),
+    (Mark::NextIndex, "path.belief"),
+    (Mark::MatchIndex, "circle.belief"),
+    (Mark::Variables, ".logs-view .header"),
+    (Mark::Catalog, ".catalog-heading .title, .card-paper"),
+    (Mark::Key, ".key-button, .key-name"),
+    (Mark::Value, ".value"),
+    (Mark::Source, ".value .source"),
+    (Mark::Newest, ".value.new"),
+    (Mark::Stale, ".value.old"),
+    (Mark::Lease, ".lease-time, .lease-left"),
+    (Mark::Timeline, ".timeline"),
+    (Mark::Election, ".ribbon :is(.electing, .leaderless)"),
+    (Mark::Milestone, ".timeline .mark"),
+    (Mark::Lane, ".sequence .lane:not(.down)"),
+    (Mark::CurrentStep, ".step-ring"),
+    (Mark::Wait, ".sequence .band"),
+    (Mark::Transition, ".transition"),
+    (Mark::Form, "[data-testid=own-value]"),
+    (
+        Mark::Read,
+        "[data-testid=ask-reads], [data-testid=ask-read]",
+    ),
+    (Mark::Delete, "[data-testid=ask-delete]"),
+    (Mark::SendTo, "[data-testid=ask-node]"),
+    (Mark::Speed, "[data-testid=time-menu]"),
+    (Mark::RunMenu, "[data-testid=run-menu]"),
+    (Mark::Tools, "[data-testid=drawer-toggle]"),
+];
+
+/// The mark of which an element is a part, with the element that shows all of it.
+pub(super) fn mark_at(target: &Element, system: SystemKind) -> Option<(Mark, Element)> {
+    if let Some(id) = target.get_attribute("data-mark") {
+        return Some((Mark::from_id(&id)?, target.clone()));
+    }
+    let place = target.closest(PLACES).ok()??;
+    let outwards = std::iter::successors(Some(target.clone()), |inner| inner.parent_element());
+    outwards
+        .take_while(|element| *element != place)
+        .find_map(|element| Some((own_mark(&element, system)?, element)))
+}
+
+fn own_mark(element: &Element, system: SystemKind) -> Option<Mark> {
+    let found = SELECTORS.iter().rfind(|(mark, selector)| {
+        is_drawn_in(*mark, system) && element.matches(selector) == Ok(true)
+    });
+    found.map(|(mark, _)| *mark)
+}
+
+fn is_drawn_in(mark: Mark, system: SystemKind) -> bool {
+    mark.holds_in(system) && mark.group() != Group::Controls
+}
+
+/// Whether an element is still on the page as an example of a mark.
+pub(super) fn shows(element: &Element, mark: Mark) -> bool {
+    let is_shape = SELECTORS
+        .iter()
+        .any(|(known, selector)| *known == mark && element.matches(selector) == Ok(true));
+    element.is_connected()
+        && (is_shape
+            || element
+                .get_attribute("data-mark")
+                .is_some_and(|id| id == mark.id()))
+}
+
+/// An example of a mark on the screen: a shape if there is one, or else a word.
+pub(super) fn element_of(mark: Mark, system: SystemKind) -> Option<Element> {
+    mark.holds_in(system).then_some(())?;
+    let selector = SELECTORS.iter().find(|(known, _)| *known == mark);
+    let shapes = selector
+        .map(|(_, own)| visible(&format!("{PLACES} :is({own})")))
+        .unwrap_or_default();
+    let typical = shapes
+        .iter()
+        .find(|shape| own_mark(shape, system) == Some(mark));
+    let word = || {
+        visible(&format!("[data-mark={}]", mark.id()))
+            .into_iter()
+            .next()
+    };
+    typical.or(shapes.first()).cloned().or_else(word)
+}
+
+/// The marks and terms on the screen, in the order of the legend.
+pub(super) fn marks_on_screen(system: SystemKind) -> Vec<Mark> {
+    let all = Mark::ALL.iter().copied();
+    all.filter(|mark| is_drawn_in(*mark, system) && element_of(*mark, system).is_some())
+        .collect()
+}
+
+/// The elements that match a selector and take up room.
+pub(super) fn visible(selector: &str) -> Vec<Element> {
+    let list = document()
+        .query_selector_all(selector)
+        .expect("the selector is valid");
+    let elements =
+        (0..list.length()).filter_map(|index| list.get(index)?.dyn_into::<Element>().ok());
+    elements
+        .filter(|element| {
+            let rect = element.get_bounding_client_rect();
+            rect.width() + rect.height() > 0.0
+        })
+        .collect()
+}

@@ -1,0 +1,530 @@
+# etcd = etcd
+etcd = etcd
+
+# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
+etcd-about = etcd est une base clé-valeur qui réplique ses données avec Raft. Autrement dit, il garde des copies d’un catalogue sur plusieurs ordinateurs, pour pouvoir se passer de l’un d’eux.
+
+# etcd-forms = etcd
+etcd-forms = etcd
+
+# raft = Raft
+raft = Raft
+
+# raft-about = Raft is a consensus algorithm, a set of rules by which computers agree on the order of all changes. They elect a leader, and a change counts once the leader knows that most of them have it.
+raft-about = Raft est un algorithme de consensus : des règles par lesquelles des ordinateurs s’accordent sur l’ordre des modifications. Ils élisent un leader, et une modification compte dès qu’il sait que la plupart l’ont.
+
+# raft-forms = Raft
+raft-forms = Raft
+
+# majority = Majority
+majority = Majorité
+
+# majority-about = A majority, or quorum, is more than half of the voting members, such as three of five. Any two majorities have a node in common, so they cannot decide differently.
+majority-about = Une majorité, ou quorum, réunit plus de la moitié des votants, par exemple trois sur cinq. Deux majorités ont toujours un nœud en commun et ne peuvent donc pas se contredire.
+
+# majority-forms = majority, majorities, quorum
+majority-forms = majorité, majorités, quorum
+
+# committed = Committed
+committed = Entrée validée
+
+# committed-about = A committed entry is guaranteed to be in every future leader's log, so it is final. The leader commits a new entry once a majority has stored it.
+committed-about = Une entrée validée figurera dans le journal de tout futur leader : elle est donc définitive. Le leader valide une nouvelle entrée dès qu’une majorité l’a stockée.
+
+# committed-forms = commit, commits, committed
+committed-forms = valider, valide, valident, validé, validée, validées, validation, commit
+
+# node = Node
+node = Nœud
+
+# node-about = A node is one participant in a cluster, the group of computers that keep the same data, like one of several librarians. They are called n1, n2 and so on, and a click on one crashes or restarts it.
+node-about = Un nœud est, tel un bibliothécaire parmi d’autres, membre d’un cluster, un groupe d’ordinateurs qui gardent les mêmes données. Ils s’appellent n1, n2 et ainsi de suite ; un clic sur l’un d’eux le met en panne ou le redémarre.
+
+# node-forms = node, nodes, cluster
+node-forms = nœud, nœuds, cluster
+
+# leader = Leader
+leader = Leader
+
+# leader-about = The leader is the node that decides the order of writes, like a head librarian. It wears the crown, and if it fails, a majority can elect another.
+leader-about = Le leader est le nœud qui décide de l’ordre des écritures, tel un bibliothécaire en chef. Il porte la couronne et, s’il tombe, une majorité peut en élire un autre.
+
+# leader-forms = leader, leaders
+leader-forms = leader, leaders
+
+# follower = Follower
+follower = Suiveur
+
+# follower-about = A follower is a node that takes its entries from the leader, like an assistant who copies the head librarian's changes.
+follower-about = Un suiveur est un nœud qui reçoit ses entrées du leader, tel un adjoint qui recopie les modifications du chef.
+
+# follower-forms = follower, followers
+follower-forms = suiveur, suiveurs
+
+# candidate = Candidate
+candidate = Candidat
+
+# candidate-about = A candidate is a node that is asking for votes to become leader. It wins if a majority votes for it.
+candidate-about = Un candidat est un nœud qui demande des voix pour devenir leader. Il gagne si une majorité vote pour lui.
+
+# candidate-forms = candidate, candidates
+candidate-forms = candidat, candidats
+
+# pre-vote = PreVote
+pre-vote = PreVote
+
+# pre-vote-about = PreVote means asking whether one could win before starting an election. A node that is doing so is a pre-candidate.
+pre-vote-about = Avec PreVote, un nœud demande s’il pourrait gagner avant de lancer une élection. Il est alors précandidat.
+
+# pre-vote-forms = PreVote
+pre-vote-forms = PreVote
+
+# learner = Learner
+learner = Apprenant
+
+# learner-about = A learner is a non-voting member, which receives the log but does not count towards a majority.
+learner-about = Un apprenant est un membre non votant, qui reçoit le journal mais ne compte pas dans une majorité.
+
+# learner-forms = learner, learners
+learner-forms = apprenant, apprenants
+
+# outdated = Outdated leader
+outdated = Leader dépassé
+
+# outdated-about = This node still believes that it leads, because it has not heard of the later term that others have entered.
+outdated-about = Ce nœud se croit encore leader, car il ignore que d’autres sont passés à un mandat ultérieur.
+
+# paused = Paused node
+paused = Nœud en pause
+
+# paused-about = A paused node does nothing, but it keeps its memory and continues where it stopped when you resume it.
+paused-about = Un nœud en pause ne fait rien, mais il garde sa mémoire et reprend là où il en était quand vous le relancez.
+
+# crashed = Crashed node
+crashed = Nœud en panne
+
+# crashed-about = A crashed node has stopped, and has lost everything that was not on its disk. Click it to restart it.
+crashed-about = Un nœud en panne s’est arrêté et a perdu tout ce qui n’était pas sur son disque. Cliquez dessus pour le redémarrer.
+
+# term = Term
+term = Mandat
+
+# term-about = A term is a numbered period that begins with an election and has at most one leader. A higher number tells a node that its own knowledge is out of date.
+term-about = Un mandat est une période numérotée qui commence par une élection et a au plus un leader. Un numéro supérieur apprend à un nœud que ses informations sont dépassées.
+
+# term-forms = term, terms
+term-forms = mandat, mandats
+
+# timer = Election timer
+timer = Minuteur d’élection
+
+# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = Le délai d’élection est le temps qu’un suiveur attend sans nouvelles d’un leader avant de se porter candidat. L’anneau se remplit pendant ce temps et repart de zéro dès que le leader se manifeste.
+
+# timer-forms = timer, timers, election timeout
+timer-forms = minuteur, minuteurs, délai d’élection, délais d’élection
+
+# votes = Votes
+votes = Voix obtenues
+
+# votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
+votes-about = La jauge compte les voix d’un candidat, et son trait marque la majorité. Chaque nœud vote au plus une fois par mandat.
+
+# acknowledgements = The leader's count
+acknowledgements = Décompte du leader
+
+# acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
+acknowledgements-about = La jauge compte les nœuds qui ont confirmé une entrée ou une lecture, leader compris, et son trait marque la majorité. Elle passe au vert quand le leader peut poursuivre.
+
+# client = Client
+client = Client
+
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
+client-about = Un client est un programme qui lit ou écrit des données, tel un lecteur au guichet. Il apparaît près du nœud qu’il a interrogé, avec la réponse ou en l’attendant.
+
+# client-forms = client, clients
+client-forms = client, clients
+
+# node-menu = A node's menu
+node-menu = Menu d’un nœud
+
+# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
+node-menu-about = Les trois points offrent d’autres actions sur un nœud, comme le mettre en pause, l’isoler ou lui passer la main.
+
+# messages = Lines and messages
+messages = Lignes et messages
+
+# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
+messages-about = Les lignes sont des connexions réseau, et les formes qui les parcourent sont des messages. Un nœud ne sait des autres que ce que ces messages lui apprennent.
+
+# heartbeat = Heartbeat
+heartbeat = Heartbeat
+
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
+heartbeat-about = Un heartbeat est le message régulier du leader qui retient les suiveurs de lancer une élection. Les petits points mobiles sont les heartbeats et leurs réponses.
+
+# heartbeat-forms = heartbeat, heartbeats
+heartbeat-forms = heartbeat, heartbeats
+
+# append = AppendEntries
+append = AppendEntries
+
+# append-about = AppendEntries is the message with which a leader replicates entries, which means that it sends copies of them to a follower.
+append-about = AppendEntries est le message par lequel un leader réplique des entrées, c’est-à-dire en envoie des copies à un suiveur.
+
+# append-forms = AppendEntries, replicate, replicates, replicated
+append-forms = AppendEntries, répliquer, réplique, répliqué, répliquée, répliquées
+
+# acknowledgement = Acknowledgement
+acknowledgement = Acquittement
+
+# acknowledgement-about = To acknowledge is to report success, as a follower does after storing an entry.
+acknowledgement-about = Acquitter, c’est signaler un succès, comme le fait un suiveur après avoir stocké une entrée.
+
+# acknowledgement-forms = acknowledge, acknowledges, acknowledged, acknowledgement, acknowledgements
+acknowledgement-forms = acquitter, acquitte, acquittent, acquitté, acquittée, acquittées, acquittement, acquittements
+
+# commit-notice = News of a commit
+commit-notice = Annonce d’une validation
+
+# commit-notice-about = This message tells a follower that more entries are committed, so that it can apply them to its catalog.
+commit-notice-about = Ce message apprend à un suiveur que d’autres entrées sont validées, et qu’il peut les appliquer à son catalogue.
+
+# vote-request = RequestVote
+vote-request = RequestVote
+
+# vote-request-about = RequestVote is the message with which a candidate asks for a vote, and the reply grants or refuses it.
+vote-request-about = RequestVote est le message par lequel un candidat demande une voix, que la réponse accorde ou refuse.
+
+# vote-request-forms = RequestVote
+vote-request-forms = RequestVote
+
+# refusal = Refusal
+refusal = Refus
+
+# refusal-about = This reply says no, for example because the node has voted for another candidate or lacks an earlier entry.
+refusal-about = Cette réponse dit non, par exemple parce que le nœud a voté pour un autre candidat ou qu’il lui manque une entrée antérieure.
+
+# proposal = Proposal
+proposal = Proposition
+
+# proposal-about = A proposal is a client's write that a follower forwards, because only the leader may add it to the log.
+proposal-about = Une proposition est l’écriture d’un client qu’un suiveur transmet, car seul le leader peut l’ajouter au journal.
+
+# read-index = Question to the leader
+read-index = Question au leader
+
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
+read-index-about = Avant de répondre à une lecture, un suiveur demande au leader jusqu’où le journal est validé : c’est ReadIndex (R). Les questions sur les baux (L) vont aussi au leader.
+
+# read-index-forms = ReadIndex
+read-index-forms = ReadIndex
+
+# lost = Lost message
+lost = Message perdu
+
+# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
+lost-about = Ce message n’arrive pas, par exemple parce que la connexion est coupée ou que son destinataire est en panne.
+
+# flagged = Held, delayed or duplicated message
+flagged = Message retenu, retardé ou dupliqué
+
+# flagged-about = Two bars mark a message that is being held, a clock marks one that is delayed, and a plus sign marks a duplicate.
+flagged-about = Deux barres signalent un message retenu, une horloge un message retardé, et un signe plus un doublon.
+
+# queue = Waiting messages
+queue = Messages en attente
+
+# queue-about = These messages have reached a paused node, which will handle them when it resumes.
+queue-about = Ces messages ont atteint un nœud en pause, qui les traitera à sa reprise.
+
+# changed-link = Changed link
+changed-link = Lien modifié
+
+# changed-link-about = This connection has its own settings, so it may be slower or lose more messages than the others.
+changed-link-about = Cette connexion a ses propres réglages et peut donc être plus lente ou perdre plus de messages que les autres.
+
+# cut-link = Cut link
+cut-link = Lien coupé
+
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
+cut-link-about = Cette connexion est rompue dans un sens ou dans les deux, si bien que des messages s’y perdent.
+
+# partition = Partition
+partition = Partition
+
+# partition-about = A partition is a network fault that separates groups of nodes, so that they cannot hear each other. Drag a node away from the others to make one.
+partition-about = Une partition est un incident réseau qui sépare des groupes de nœuds, si bien qu’ils ne communiquent plus. Faites glisser un nœud loin des autres pour en créer une.
+
+# partition-forms = partition, partitioned
+partition-forms = partition, partitions
+
+# log = Log
+log = Journal
+
+# log-about = The log is a node's numbered list of entries, one for each change, in the order that the leader chose. It is the history, whereas the catalog holds the result.
+log-about = Le journal est la liste numérotée des entrées d’un nœud, une par modification, dans l’ordre choisi par le leader. C’est l’historique, tandis que le catalogue contient le résultat.
+
+# log-forms = log, logs
+log-forms = journal, journaux
+
+# index = Index
+index = Index
+
+# index-about = The index is the position of an entry in the log, counted from 1.
+index-about = L’index est la position d’une entrée dans le journal, comptée à partir de 1.
+
+# index-forms = index
+index-forms = index
+
+# entry = Entry
+entry = Entrée
+
+# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
+entry-about = Une entrée consigne une modification, comme un nouveau titre pour une étagère. Sa case est pleine dès que ce nœud la sait validée, donc définitive.
+
+# entry-forms = entry, entries, appends
+entry-forms = entrée, entrées
+
+# entry-term = An entry's term
+entry-term = Mandat d’une entrée
+
+# entry-term-about = The label t1 means that the leader of term 1, the period that began with the first election, created the entry. Each term has its own colour.
+entry-term-about = L’étiquette t1 indique une entrée créée par le leader du mandat 1, la période ouverte par la première élection. Chaque mandat a sa couleur.
+
+# no-op = No-op entry
+no-op = Entrée no-op
+
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
+no-op-about = Une no-op, pour « no operation », est une entrée sans commande, qui ne modifie aucune donnée. Un nouveau leader en ajoute une pour valider ce que ses prédécesseurs ont laissé inachevé.
+
+# no-op-forms = no-op
+no-op-forms = no-op
+
+# uncommitted = Entry that is not yet committed
+uncommitted = Entrée pas encore validée
+
+# uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
+uncommitted-about = Une entrée n’a qu’un contour tant que ce nœud ne la sait pas validée. D’ici là, il ne l’applique pas à son catalogue.
+
+# unsynced = Entry that is not yet on disk
+unsynced = Entrée pas encore sur disque
+
+# unsynced-about = A hatched entry is only in the node's memory, so a crash would erase it.
+unsynced-about = Une entrée hachurée n’est que dans la mémoire du nœud, donc une panne l’effacerait.
+
+# doomed = Conflicting entry
+doomed = Entrée en conflit
+
+# doomed-about = This entry disagrees with the leader's log, so the node deletes it when the leader's entries arrive.
+doomed-about = Cette entrée contredit le journal du leader, donc le nœud la supprime quand celles du leader arrivent.
+
+# missing = Empty place
+missing = Emplacement vide
+
+# missing-about = This node has no entry at this position yet.
+missing-about = Ce nœud n’a pas encore d’entrée à cette position.
+
+# folded = Several entries
+folded = Entrées regroupées
+
+# folded-about = Several entries are folded into one box to save room.
+folded-about = Plusieurs entrées sont regroupées dans une case pour gagner de la place.
+
+# snapshot = Snapshot
+snapshot = Snapshot
+
+# snapshot-about = A snapshot is a saved catalog that replaces the start of a log, so that the log does not grow for ever.
+snapshot-about = Un snapshot est un catalogue enregistré qui remplace le début d’un journal, pour que celui-ci ne grandisse pas sans fin.
+
+# snapshot-forms = snapshot, snapshots
+snapshot-forms = snapshot, snapshots
+
+# subject = Framed entry
+subject = Entrée encadrée
+
+# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
+subject-about = Un cadre signale les entrées dont parle le texte, ou qu’un nœud compare.
+
+# applied = Last applied entry
+applied = Dernière entrée appliquée
+
+# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
+applied-about = Appliquer, c’est exécuter une entrée validée sur le catalogue. La petite flèche signale la dernière que ce nœud a appliquée.
+
+# applied-forms = apply, applies, applied
+applied-forms = appliquer, applique, appliquent, appliqué, appliquée, appliquées
+
+# catalog = Catalog
+catalog = Catalogue
+
+# catalog-about = The catalog is the key-value store that each node builds from its log. It says what is on each shelf now, and every node has its own copy.
+catalog-about = Le catalogue est la base clé-valeur que chaque nœud construit d’après son journal. Il dit ce que porte à présent chaque étagère, et chaque nœud a sa propre copie.
+
+# catalog-forms = catalog, catalogs
+catalog-forms = catalogue, catalogues
+
+# key = Key
+key = Clé
+
+# key-about = A key is the name under which a value is stored, such as the shelf /shelf/4.
+key-about = Une clé est le nom sous lequel une valeur est stockée, comme l’étagère /shelf/4.
+
+# value = Value
+value = Valeur
+
+# value-about = A value is what is stored under a key, such as the book title dune. Click it to read, replace or delete it at this node.
+value-about = Une valeur est ce qui est stocké sous une clé, comme le titre dune. Cliquez dessus pour la lire, la remplacer ou la supprimer via ce nœud.
+
+# source = Where a value comes from
+source = Origine d’une valeur
+
+# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
+source-about = Cette marque a la couleur de l’entrée qui a écrit la valeur. Si la place le permet, elle donne aussi son numéro, par exemple #2.
+
+# newest = Newest value
+newest = Valeur la plus récente
+
+# newest-about = This node already has the newest value, which some other nodes still lack.
+newest-about = Ce nœud a déjà la valeur la plus récente, qui manque encore à d’autres.
+
+# stale = Stale value
+stale = Valeur périmée
+
+# stale-about = A stale value is out of date, because another node has already replaced it.
+stale-about = Une valeur périmée n’est plus à jour, car un autre nœud l’a déjà remplacée.
+
+# stale-forms = stale
+stale-forms = périmé, périmés, périmée, périmées
+
+# lease = Lease
+lease = Bail
+
+# lease-about = A lease deletes its keys unless a client renews it within its time to live.
+lease-about = Un bail supprime ses clés si aucun client ne le renouvelle pendant sa durée de vie.
+
+# lease-forms = lease, leases
+lease-forms = bail, baux
+
+# timeline = Timeline
+timeline = Chronologie
+
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = La chronologie montre qui a dirigé le cluster, en secondes simulées, et la ligne rouge est l’instant affiché. Cliquez ou glissez dessus pour remonter le temps.
+
+# election = Election
+election = Élection
+
+# election-about = In an election, a node asks the others to make it their leader. The timeline shows elections in purple, and other times without a leader in grey.
+election-about = Lors d’une élection, un nœud demande aux autres de le prendre pour leader. La chronologie montre les élections en violet, et les autres périodes sans leader en gris.
+
+# election-forms = election, elections, elect, elects, elected
+election-forms = élection, élections, élire, élit, élisent, élu
+
+# milestone = Marks on the timeline
+milestone = Repères de la chronologie
+
+# milestone-about = These mark important moments, such as a new leader (♛), a successful write (✓) or a crash (✕).
+milestone-about = Ils signalent les moments importants, comme un nouveau leader (♛), une écriture réussie (✓) ou une panne (✕).
+
+# next-index = nextIndex
+next-index = nextIndex
+
+# next-index-about = The triangle marks nextIndex, the index of the next entry that the leader will send to this follower.
+next-index-about = Le triangle marque nextIndex, l’index de la prochaine entrée que le leader enverra à ce suiveur.
+
+# match-index = matchIndex
+match-index = matchIndex
+
+# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = Le point marque matchIndex, le plus grand index jusqu’auquel le leader sait que le journal d’un suiveur concorde avec le sien.
+
+# variables = A node's variables
+variables = Variables d’un nœud
+
+# variables-about = currentTerm is the latest term that a node has seen, and votedFor is its vote in that term. commitIndex is the last entry that it knows to be committed, and lastApplied is the last that it has applied.
+variables-about = currentTerm est le dernier mandat qu’un nœud a vu, et votedFor son vote pour ce mandat. commitIndex est la dernière entrée qu’il sait validée, et lastApplied la dernière qu’il a appliquée.
+
+# arrival = Message just received
+arrival = Message tout juste reçu
+
+# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
+arrival-about = La flèche va de l’expéditeur au nœud qui traite un message à cette étape.
+
+# lane = A node's line
+lane = Ligne d’un nœud
+
+# lane-about = Each node has a line on which time runs from left to right. Its colour shows the node's role, and it is thin while the node is down.
+lane-about = Chaque nœud a une ligne où le temps s’écoule de gauche à droite. Sa couleur indique le rôle du nœud, et elle est fine tant qu’il est en panne.
+
+# arrow = Message
+arrow = Message
+
+# arrow-about = An arrow leads from the moment at which a message is sent to the moment at which it arrives. It ends in a dot while the message is on its way.
+arrow-about = Une flèche va de l’envoi d’un message à son arrivée. Elle se termine par un point tant qu’il est en route.
+
+# current-step = Current step
+current-step = Étape actuelle
+
+# current-step-about = The ring marks the event that the caption is about.
+current-step-about = L’anneau signale l’événement dont parle le texte.
+
+# wait = Long wait
+wait = Longue attente
+
+# wait-about = Little happens during this time, so the diagram shortens it.
+wait-about = Il se passe peu de choses pendant ce temps, donc le diagramme l’abrège.
+
+# network-change = Change in the network
+network-change = Changement dans le réseau
+
+# network-change-about = At this moment, links are cut or restored.
+network-change-about = À cet instant, des connexions sont coupées ou rétablies.
+
+# transition = Change of role
+transition = Changement de rôle
+
+# transition-about = Each arrow says what makes a node change from one role to another.
+transition-about = Chaque flèche indique ce qui fait passer un nœud d’un rôle à un autre.
+
+# form = Add or change a book
+form = Ajouter ou changer un livre
+
+# form-about = Type a key, such as a shelf, and your own value, such as a title, and then press Add. If the key exists already, the button replaces its value.
+form-about = Tapez une clé, comme une étagère, et votre valeur, comme un titre, puis appuyez sur « Ajouter ». Si la clé existe déjà, le bouton remplace sa valeur.
+
+# read = Read a value
+read = Lire une valeur
+
+# read-about = Click a value in a catalog or type its key, and then press Read to look it up.
+read-about = Cliquez sur une valeur d’un catalogue ou tapez sa clé, puis appuyez sur « Lire ».
+
+# delete = Delete a key
+delete = Supprimer une clé
+
+# delete-about = Click a value in a catalog or type its key, and then press Delete to remove it.
+delete-about = Cliquez sur une valeur d’un catalogue ou tapez sa clé, puis appuyez sur « Supprimer ».
+
+# send-to = Choose the node to ask
+send-to = Choisir le nœud à interroger
+
+# send-to-about = “Send to” chooses the node that receives your next read or write.
+send-to-about = « Envoyer à » choisit le nœud qui recevra votre prochaine lecture ou écriture.
+
+# speed = Speed
+speed = Vitesse
+
+# speed-about = This menu sets how fast the run plays, and how far one step goes.
+speed-about = Ce menu règle la vitesse de l’exécution et la longueur d’une étape.
+
+# run-menu = Number of nodes
+run-menu = Nombre de nœuds
+
+# run-menu-about = This menu adds a node, or starts a new run with another number of nodes, another system or another random seed.
+run-menu-about = Ce menu ajoute un nœud, ou repart à zéro avec un autre nombre de nœuds, un autre système ou une autre graine.
+
+# tools = Console and tools
+tools = Console et outils
+
+# tools-about = This button opens a console for commands, and tools for faults, events and details.
+tools-about = Ce bouton ouvre une console pour les commandes, et des outils pour les pannes, les événements et les détails.

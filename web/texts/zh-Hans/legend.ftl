@@ -1,0 +1,530 @@
+# etcd = etcd
+etcd = etcd
+
+# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
+etcd-about = etcd 是用 Raft 复制数据的键值存储。它把同一份目录的副本存在多台电脑上，少了一台也能工作。
+
+# etcd-forms = etcd
+etcd-forms = etcd
+
+# raft = Raft
+raft = Raft
+
+# raft-about = Raft is a consensus algorithm, a set of rules by which computers agree on the order of all changes. They elect a leader, and a change counts once the leader knows that most of them have it.
+raft-about = Raft 是一种共识算法，即让多台电脑就所有变更的顺序达成一致的规则。它们选出领导者，领导者得知多数电脑已有某项变更，它才算数。
+
+# raft-forms = Raft
+raft-forms = Raft
+
+# majority = Majority
+majority = 多数派
+
+# majority-about = A majority, or quorum, is more than half of the voting members, such as three of five. Any two majorities have a node in common, so they cannot decide differently.
+majority-about = 多数派（法定人数）指超过一半的投票成员，如五个中的三个。任意两个多数派都有共同的节点，所以不会做出不同的决定。
+
+# majority-forms = majority, majorities, quorum
+majority-forms = 多数派, 法定人数, 过半
+
+# committed = Committed
+committed = 已提交
+
+# committed-about = A committed entry is guaranteed to be in every future leader's log, so it is final. The leader commits a new entry once a majority has stored it.
+committed-about = 已提交的条目必定出现在今后每位领导者的日志中，不会再变。多数派存好新条目后，领导者就提交它。
+
+# committed-forms = commit, commits, committed
+committed-forms = 已提交, 提交
+
+# node = Node
+node = 节点
+
+# node-about = A node is one participant in a cluster, the group of computers that keep the same data, like one of several librarians. They are called n1, n2 and so on, and a click on one crashes or restarts it.
+node-about = 节点是集群（保存相同数据的一组电脑）中的一员，好比一位馆员。它们名为 n1、n2 等，点击可使其崩溃或重启。
+
+# node-forms = node, nodes, cluster
+node-forms = 节点, 集群
+
+# leader = Leader
+leader = 领导者
+
+# leader-about = The leader is the node that decides the order of writes, like a head librarian. It wears the crown, and if it fails, a majority can elect another.
+leader-about = 领导者是决定写入顺序的节点，好比馆长。它戴着王冠；如果它出故障，多数派可以另选一个。
+
+# leader-forms = leader, leaders
+leader-forms = 领导者
+
+# follower = Follower
+follower = 跟随者
+
+# follower-about = A follower is a node that takes its entries from the leader, like an assistant who copies the head librarian's changes.
+follower-about = 跟随者是从领导者接收条目的节点，好比抄录馆长变更的助理。
+
+# follower-forms = follower, followers
+follower-forms = 跟随者
+
+# candidate = Candidate
+candidate = 候选者
+
+# candidate-about = A candidate is a node that is asking for votes to become leader. It wins if a majority votes for it.
+candidate-about = 候选者是为成为领导者而请求投票的节点，得票过半即当选。
+
+# candidate-forms = candidate, candidates
+candidate-forms = 候选者
+
+# pre-vote = PreVote
+pre-vote = PreVote
+
+# pre-vote-about = PreVote means asking whether one could win before starting an election. A node that is doing so is a pre-candidate.
+pre-vote-about = PreVote 指在发起选举前先询问自己能否当选。正在这样做的节点叫预候选者。
+
+# pre-vote-forms = PreVote
+pre-vote-forms = PreVote, 预候选者
+
+# learner = Learner
+learner = 学习者
+
+# learner-about = A learner is a non-voting member, which receives the log but does not count towards a majority.
+learner-about = 学习者是不投票的成员，它接收日志，但不计入多数派。
+
+# learner-forms = learner, learners
+learner-forms = 学习者
+
+# outdated = Outdated leader
+outdated = 过时的领导者
+
+# outdated-about = This node still believes that it leads, because it has not heard of the later term that others have entered.
+outdated-about = 这个节点不知道其他节点已进入之后的任期，仍以为自己是领导者。
+
+# paused = Paused node
+paused = 暂停的节点
+
+# paused-about = A paused node does nothing, but it keeps its memory and continues where it stopped when you resume it.
+paused-about = 暂停的节点什么也不做，但内存还在，恢复后会从停下的地方继续。
+
+# crashed = Crashed node
+crashed = 崩溃的节点
+
+# crashed-about = A crashed node has stopped, and has lost everything that was not on its disk. Click it to restart it.
+crashed-about = 崩溃的节点已停止运行，没落盘的内容全部丢失。点击可重启。
+
+# term = Term
+term = 任期
+
+# term-about = A term is a numbered period that begins with an election and has at most one leader. A higher number tells a node that its own knowledge is out of date.
+term-about = 任期是一段带编号的时期，从选举开始，至多有一个领导者。节点看到更高的编号，就知道自己的信息已过时。
+
+# term-forms = term, terms
+term-forms = 任期
+
+# timer = Election timer
+timer = 选举计时器
+
+# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = 选举超时是跟随者收不到领导者消息时，成为候选者之前等待的时间。圆环随时间填满，领导者每次联系都让它重新开始。
+
+# timer-forms = timer, timers, election timeout
+timer-forms = 选举计时器, 选举超时, 计时器
+
+# votes = Votes
+votes = 选票
+
+# votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
+votes-about = 计量条显示候选者的得票数，标线表示多数派。每个节点在一个任期内至多投一票。
+
+# acknowledgements = The leader's count
+acknowledgements = 领导者的计数
+
+# acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
+acknowledgements-about = 计量条显示已确认某个条目或读取的节点数（含领导者），标线表示多数派。领导者可以继续时，它会变绿。
+
+# client = Client
+client = 客户端
+
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
+client-about = 客户端是读写数据的程序，好比服务台前的读者。等待或收到答复时，它会出现在所询问的节点旁。
+
+# client-forms = client, clients
+client-forms = 客户端
+
+# node-menu = A node's menu
+node-menu = 节点菜单
+
+# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
+node-menu-about = 点击三个点可对节点做更多操作，如暂停、隔离或把领导权交给它。
+
+# messages = Lines and messages
+messages = 连线和消息
+
+# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
+messages-about = 连线是网络连接，沿线移动的图形是消息。节点只能通过这些消息了解其他节点。
+
+# heartbeat = Heartbeat
+heartbeat = 心跳
+
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
+heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。移动的小圆点就是心跳及其回复。
+
+# heartbeat-forms = heartbeat, heartbeats
+heartbeat-forms = 心跳
+
+# append = AppendEntries
+append = AppendEntries
+
+# append-about = AppendEntries is the message with which a leader replicates entries, which means that it sends copies of them to a follower.
+append-about = AppendEntries 是领导者用来复制条目的消息，也就是把条目的副本发给跟随者。
+
+# append-forms = AppendEntries, replicate, replicates, replicated
+append-forms = AppendEntries, 复制
+
+# acknowledgement = Acknowledgement
+acknowledgement = 确认
+
+# acknowledgement-about = To acknowledge is to report success, as a follower does after storing an entry.
+acknowledgement-about = 确认就是报告成功，例如跟随者存好条目后会发出确认。
+
+# acknowledgement-forms = acknowledge, acknowledges, acknowledged, acknowledgement, acknowledgements
+acknowledgement-forms = 确认
+
+# commit-notice = News of a commit
+commit-notice = 提交通知
+
+# commit-notice-about = This message tells a follower that more entries are committed, so that it can apply them to its catalog.
+commit-notice-about = 这条消息告诉跟随者又有条目已提交，可以应用到目录了。
+
+# vote-request = RequestVote
+vote-request = RequestVote
+
+# vote-request-about = RequestVote is the message with which a candidate asks for a vote, and the reply grants or refuses it.
+vote-request-about = RequestVote 是候选者请求投票的消息，回复则表示同意或拒绝。
+
+# vote-request-forms = RequestVote
+vote-request-forms = RequestVote
+
+# refusal = Refusal
+refusal = 拒绝
+
+# refusal-about = This reply says no, for example because the node has voted for another candidate or lacks an earlier entry.
+refusal-about = 这条回复表示拒绝，比如节点已投给别的候选者，或缺少前面的条目。
+
+# proposal = Proposal
+proposal = 提议
+
+# proposal-about = A proposal is a client's write that a follower forwards, because only the leader may add it to the log.
+proposal-about = 提议是跟随者转发的客户端写入，因为只有领导者才能把它加入日志。
+
+# read-index = Question to the leader
+read-index = 向领导者询问
+
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
+read-index-about = 跟随者在答复读取前，先问领导者日志提交到了哪里，这叫 ReadIndex（R）。租约的问题（L）也要问领导者。
+
+# read-index-forms = ReadIndex
+read-index-forms = ReadIndex
+
+# lost = Lost message
+lost = 丢失的消息
+
+# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
+lost-about = 这条消息无法送达，比如链路被切断或接收方已宕机。
+
+# flagged = Held, delayed or duplicated message
+flagged = 扣留、推迟或重复的消息
+
+# flagged-about = Two bars mark a message that is being held, a clock marks one that is delayed, and a plus sign marks a duplicate.
+flagged-about = 两条竖线表示消息被扣留，时钟表示被推迟，加号表示重复。
+
+# queue = Waiting messages
+queue = 等待中的消息
+
+# queue-about = These messages have reached a paused node, which will handle them when it resumes.
+queue-about = 这些消息已到达暂停的节点，等它恢复后处理。
+
+# changed-link = Changed link
+changed-link = 改过设置的链路
+
+# changed-link-about = This connection has its own settings, so it may be slower or lose more messages than the others.
+changed-link-about = 这条连接有单独的设置，可能比其他连接更慢或丢失更多消息。
+
+# cut-link = Cut link
+cut-link = 切断的链路
+
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
+cut-link-about = 这条连接单向或双向中断，消息会在这里丢失。
+
+# partition = Partition
+partition = 分区
+
+# partition-about = A partition is a network fault that separates groups of nodes, so that they cannot hear each other. Drag a node away from the others to make one.
+partition-about = 分区是把节点隔成几组、使各组互不相通的网络故障。把一个节点拖离其他节点即可制造分区。
+
+# partition-forms = partition, partitioned
+partition-forms = 分区
+
+# log = Log
+log = 日志
+
+# log-about = The log is a node's numbered list of entries, one for each change, in the order that the leader chose. It is the history, whereas the catalog holds the result.
+log-about = 日志是节点上带编号的条目列表，每次变更一条，顺序由领导者决定。日志是历史，目录则是结果。
+
+# log-forms = log, logs
+log-forms = 日志
+
+# index = Index
+index = 索引
+
+# index-about = The index is the position of an entry in the log, counted from 1.
+index-about = 索引是条目在日志中的位置，从 1 数起。
+
+# index-forms = index
+index-forms = 索引
+
+# entry = Entry
+entry = 条目
+
+# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
+entry-about = 条目记录一次变更，如书架上的新书名。节点得知它已提交（不会再变）后，方框就会填上颜色。
+
+# entry-forms = entry, entries, appends
+entry-forms = 条目
+
+# entry-term = An entry's term
+entry-term = 条目的任期
+
+# entry-term-about = The label t1 means that the leader of term 1, the period that began with the first election, created the entry. Each term has its own colour.
+entry-term-about = t1 表示条目由任期 1（从第一次选举开始的时期）的领导者创建。每个任期都有自己的颜色。
+
+# no-op = No-op entry
+no-op = 空操作条目
+
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
+no-op-about = 空操作（no-op）是不含命令的条目，不改变数据。新领导者追加它，是为了提交前任未完成的条目。
+
+# no-op-forms = no-op
+no-op-forms = 空操作, no-op
+
+# uncommitted = Entry that is not yet committed
+uncommitted = 尚未提交的条目
+
+# uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
+uncommitted-about = 节点得知条目已提交之前，条目只画轮廓，也不会被应用到目录。
+
+# unsynced = Entry that is not yet on disk
+unsynced = 尚未落盘的条目
+
+# unsynced-about = A hatched entry is only in the node's memory, so a crash would erase it.
+unsynced-about = 画斜线的条目只在节点的内存里，一崩溃就会丢失。
+
+# doomed = Conflicting entry
+doomed = 冲突的条目
+
+# doomed-about = This entry disagrees with the leader's log, so the node deletes it when the leader's entries arrive.
+doomed-about = 这个条目与领导者的日志不符，领导者的条目一到，节点就会删除它。
+
+# missing = Empty place
+missing = 空位
+
+# missing-about = This node has no entry at this position yet.
+missing-about = 这个节点在此位置还没有条目。
+
+# folded = Several entries
+folded = 多个条目
+
+# folded-about = Several entries are folded into one box to save room.
+folded-about = 为节省空间，多个条目折叠在一个方框里。
+
+# snapshot = Snapshot
+snapshot = 快照
+
+# snapshot-about = A snapshot is a saved catalog that replaces the start of a log, so that the log does not grow for ever.
+snapshot-about = 快照是保存下来的目录，用来取代日志的开头部分，以免日志无限增长。
+
+# snapshot-forms = snapshot, snapshots
+snapshot-forms = 快照
+
+# subject = Framed entry
+subject = 加框的条目
+
+# subject-about = A frame marks the entries that the text is about, or that a node is comparing.
+subject-about = 外框标出文字所讲的条目，或节点正在比较的条目。
+
+# applied = Last applied entry
+applied = 最后应用的条目
+
+# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
+applied-about = 应用就是在目录上执行已提交的条目。小箭头标出这个节点最后应用的条目。
+
+# applied-forms = apply, applies, applied
+applied-forms = 应用到, 已应用, 应用了
+
+# catalog = Catalog
+catalog = 目录
+
+# catalog-about = The catalog is the key-value store that each node builds from its log. It says what is on each shelf now, and every node has its own copy.
+catalog-about = 目录是每个节点根据日志建立的键值存储。它记录各书架上现在有什么，每个节点各有一份。
+
+# catalog-forms = catalog, catalogs
+catalog-forms = 目录
+
+# key = Key
+key = 键
+
+# key-about = A key is the name under which a value is stored, such as the shelf /shelf/4.
+key-about = 键是存放值所用的名称，如书架 /shelf/4。
+
+# value = Value
+value = 值
+
+# value-about = A value is what is stored under a key, such as the book title dune. Click it to read, replace or delete it at this node.
+value-about = 值是存在键下的内容，如书名 dune。点击即可在这个节点上读取、替换或删除它。
+
+# source = Where a value comes from
+source = 值的来源
+
+# source-about = This mark has the colour of the entry that wrote the value. Where there is room, it also gives that entry's number, such as #2.
+source-about = 这个标记与写入该值的条目同色。空间足够时还会显示条目的编号，如 #2。
+
+# newest = Newest value
+newest = 最新的值
+
+# newest-about = This node already has the newest value, which some other nodes still lack.
+newest-about = 这个节点已有最新的值，而有些节点还没有。
+
+# stale = Stale value
+stale = 陈旧的值
+
+# stale-about = A stale value is out of date, because another node has already replaced it.
+stale-about = 陈旧的值已经过时，因为另一个节点已将它替换。
+
+# stale-forms = stale
+stale-forms = 陈旧
+
+# lease = Lease
+lease = 租约
+
+# lease-about = A lease deletes its keys unless a client renews it within its time to live.
+lease-about = 客户端若不在有效期内续约，租约就会删除它的键。
+
+# lease-forms = lease, leases
+lease-forms = 租约
+
+# timeline = Timeline
+timeline = 时间线
+
+# timeline-about = The timeline shows who has led the cluster, in simulated seconds, and the red line is the moment that you see. Click or drag on it to go back in time.
+timeline-about = 时间线按模拟的秒数显示历任领导者，红线是你看到的时刻。点击或拖动即可回到过去。
+
+# election = Election
+election = 选举
+
+# election-about = In an election, a node asks the others to make it their leader. The timeline shows elections in purple, and other times without a leader in grey.
+election-about = 在选举中，节点请求其他节点选它当领导者。时间线用紫色表示选举，用灰色表示其他没有领导者的时段。
+
+# election-forms = election, elections, elect, elects, elected
+election-forms = 选举, 选出, 当选
+
+# milestone = Marks on the timeline
+milestone = 时间线上的标记
+
+# milestone-about = These mark important moments, such as a new leader (♛), a successful write (✓) or a crash (✕).
+milestone-about = 它们标出重要时刻，如新领导者（♛）、写入成功（✓）或崩溃（✕）。
+
+# next-index = nextIndex
+next-index = nextIndex
+
+# next-index-about = The triangle marks nextIndex, the index of the next entry that the leader will send to this follower.
+next-index-about = 三角形表示 nextIndex，即领导者要发给这个跟随者的下一个条目的索引。
+
+# match-index = matchIndex
+match-index = matchIndex
+
+# match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
+match-index-about = 圆点表示 matchIndex，即领导者已知跟随者日志与自己一致的最高索引。
+
+# variables = A node's variables
+variables = 节点的变量
+
+# variables-about = currentTerm is the latest term that a node has seen, and votedFor is its vote in that term. commitIndex is the last entry that it knows to be committed, and lastApplied is the last that it has applied.
+variables-about = currentTerm 是节点见过的最新任期，votedFor 是它在该任期投的票。commitIndex 是它所知最后一个已提交的条目，lastApplied 是它最后应用的条目。
+
+# arrival = Message just received
+arrival = 刚收到的消息
+
+# arrival-about = The arrow leads from the sender to the node that handles a message in this step.
+arrival-about = 箭头从发送方指向在这一步处理消息的节点。
+
+# lane = A node's line
+lane = 节点的横线
+
+# lane-about = Each node has a line on which time runs from left to right. Its colour shows the node's role, and it is thin while the node is down.
+lane-about = 每个节点有一条线，时间从左向右流逝。颜色表示节点的角色，宕机时线会变细。
+
+# arrow = Message
+arrow = 消息
+
+# arrow-about = An arrow leads from the moment at which a message is sent to the moment at which it arrives. It ends in a dot while the message is on its way.
+arrow-about = 箭头从消息发出的时刻指向到达的时刻。消息还在途中时，末端是一个圆点。
+
+# current-step = Current step
+current-step = 当前步骤
+
+# current-step-about = The ring marks the event that the caption is about.
+current-step-about = 圆环标出说明文字所讲的事件。
+
+# wait = Long wait
+wait = 长时间等待
+
+# wait-about = Little happens during this time, so the diagram shortens it.
+wait-about = 这段时间几乎没有事情发生，所以图中把它缩短了。
+
+# network-change = Change in the network
+network-change = 网络变化
+
+# network-change-about = At this moment, links are cut or restored.
+network-change-about = 在这一刻，有链路被切断或恢复。
+
+# transition = Change of role
+transition = 角色转换
+
+# transition-about = Each arrow says what makes a node change from one role to another.
+transition-about = 每个箭头说明节点因何从一种角色转为另一种。
+
+# form = Add or change a book
+form = 添加或修改图书
+
+# form-about = Type a key, such as a shelf, and your own value, such as a title, and then press Add. If the key exists already, the button replaces its value.
+form-about = 输入键（如书架）和你自己的值（如书名），再按“添加”。如果键已存在，该按钮会替换它的值。
+
+# read = Read a value
+read = 读取值
+
+# read-about = Click a value in a catalog or type its key, and then press Read to look it up.
+read-about = 点击目录中的值或输入它的键，再按“读取”即可查询。
+
+# delete = Delete a key
+delete = 删除键
+
+# delete-about = Click a value in a catalog or type its key, and then press Delete to remove it.
+delete-about = 点击目录中的值或输入它的键，再按“删除”即可移除。
+
+# send-to = Choose the node to ask
+send-to = 选择要询问的节点
+
+# send-to-about = “Send to” chooses the node that receives your next read or write.
+send-to-about = “发送到”用于选择由哪个节点接收下一次读写。
+
+# speed = Speed
+speed = 速度
+
+# speed-about = This menu sets how fast the run plays, and how far one step goes.
+speed-about = 这个菜单设置播放的快慢，以及每一步走多远。
+
+# run-menu = Number of nodes
+run-menu = 节点数量
+
+# run-menu-about = This menu adds a node, or starts a new run with another number of nodes, another system or another random seed.
+run-menu-about = 这个菜单可以添加节点，或换用其他节点数、系统或随机种子开始新的运行。
+
+# tools = Console and tools
+tools = 控制台和工具
+
+# tools-about = This button opens a console for commands, and tools for faults, events and details.
+tools-about = 这个按钮打开输入命令的控制台，以及故障、事件和详情工具。

@@ -151,9 +151,17 @@ fn check_lines(element: ElementRef<'_>, frame: &Frame, node: &NodeFrame) -> Resu
         "a server of Redis has no term".to_owned()
     })?;
     let mut around = element.ancestors().filter_map(scraper::ElementRef::wrap);
-    let is_untaught = around.any(|outer| outer.value().classes().any(|class| class == "without-terms"));
-    ensure(!(is_untaught && has_term), || "the lesson has yet to explain terms".to_owned())?;
-    let needs_term = !is_untaught && !is_redis && node.role().is_some() && node.term > 0 && !details.is_empty();
+    let is_untaught = around.any(|outer| {
+        outer
+            .value()
+            .classes()
+            .any(|class| class == "without-terms")
+    });
+    ensure(!(is_untaught && has_term), || {
+        "the lesson has yet to explain terms".to_owned()
+    })?;
+    let needs_term =
+        !is_untaught && !is_redis && node.role().is_some() && node.term > 0 && !details.is_empty();
     ensure(has_term || !needs_term, || {
         format!("no term in {details:?}")
     })?;

@@ -18,13 +18,17 @@ use crate::texts::duration;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} now leads the cluster.",
-            "{node} is now the head librarian."],
+        says: &[
+            "{node} now leads the cluster.",
+            "{node} is now the head librarian.",
+        ],
         holds: |moment, args| leads(moment, args.node(0)),
     },
     Claim {
-        says: &["The cluster was without a working leader for {text}.",
-            "The library was without a working head librarian for {text}."],
+        says: &[
+            "The cluster was without a working leader for {text}.",
+            "The library was without a working head librarian for {text}.",
+        ],
         holds: |moment, args| duration(gap_us(moment)) == args.text(0),
     },
     Claim {
@@ -113,8 +117,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The committed write, {entry}, survived.",
-            "The final card, {entry}, survived."],
+        says: &[
+            "The committed write, {entry}, survived.",
+            "The final card, {entry}, survived.",
+        ],
         holds: |moment, args| {
             is_complete(moment)
                 && entries(moment, args.text(0)).any(|entry| is_committed(moment, entry))
@@ -130,8 +136,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| is_complete(moment),
     },
     Claim {
-        says: &["All {number} committed writes survived.",
-            "All {number} final cards survived."],
+        says: &[
+            "All {number} committed writes survived.",
+            "All {number} final cards survived.",
+        ],
         holds: |moment, args| {
             let writes = committed(moment)
                 .into_iter()
@@ -140,8 +148,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Only the side with {nodes} can commit.",
-            "Only the side with {nodes} can make cards final."],
+        says: &[
+            "Only the side with {nodes} can commit.",
+            "Only the side with {nodes} can make cards final.",
+        ],
         holds: |moment, args| {
             let frame = &moment.shown;
             leader(frame).is_some_and(|own| {
@@ -192,8 +202,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} cannot reach {nodes}, but it still has a quorum and can commit.",
-            "{node} cannot reach {nodes}, but it still has a majority and can make cards final."],
+        says: &[
+            "{node} cannot reach {nodes}, but it still has a quorum and can commit.",
+            "{node} cannot reach {nodes}, but it still has a majority and can make cards final.",
+        ],
         holds: |moment, args| {
             leads(moment, args.node(0))
                 && !args
@@ -215,8 +227,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, _| leader(&moment.shown).is_some() && has_dropped(moment),
     },
     Claim {
-        says: &["No entry had to be discarded.",
-            "No card had to be thrown away."],
+        says: &[
+            "No entry had to be discarded.",
+            "No card had to be thrown away.",
+        ],
         holds: |moment, _| {
             let heals = |action: &Action| {
                 matches!(
@@ -468,8 +482,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That is the latest committed value.",
-            "That is the latest final value."],
+        says: &[
+            "That is the latest committed value.",
+            "That is the latest final value.",
+        ],
         holds: |moment, _| {
             leader(&moment.shown)
                 .is_some_and(|own| own.applied_index() >= moment.shown.max_commit())

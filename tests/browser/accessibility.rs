@@ -70,7 +70,7 @@ fn axe_finds_nothing_in_any_tab() -> Result<()> {
         page.command(1, "etcdctl put /shelf/4 dune")?;
         crate::pause(page)?;
         check_everywhere(page, 0).context("the console")?;
-        for (turn, tab) in (1..).zip(["lab", "tables", "streams", "events", "time"]) {
+        for (turn, tab) in (1..).zip(["lab", "tables", "events"]) {
             page.show_tab(&format!("tab-{tab}"))?;
             check_everywhere(page, turn).context(tab)?;
         }

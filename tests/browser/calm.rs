@@ -77,7 +77,7 @@ fn no_action_unpauses_the_run() -> Result<()> {
         };
         page.leader_after(0)?;
         pause(page)?;
-        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo tab-lab split-minority try-heal node-1 restart catalog-2 own-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
+        for name in "try-put step-write more-questions what-if-crash-after-ok undo redo undo drawer-toggle tab-lab split-minority try-heal node-1 restart catalog-2 own-value".split(' ') { page.click(name)?; ensure_paused(name)?; }
         retype(page, "pizza")?;
         press(page, "Enter")?;
         ensure_paused("a custom write")?;
@@ -93,11 +93,17 @@ fn no_action_unpauses_the_run() -> Result<()> {
 }
 
 #[test]
-fn the_drawer_is_remembered_and_an_old_tab_is_ignored() -> Result<()> {
+fn the_drawer_is_remembered_also_for_a_merged_tab_and_an_unknown_one_is_ignored() -> Result<()> {
     with_page("drawer", "#nodes=3&seed=7", |page| {
         page.show_tab("tab-events")?;
         page.reload()?;
         page.wait_for_attribute("tab-events", "aria-pressed", "true")?;
+        for (merged, tab) in [("tab-streams", "tab-tables"), ("tab-time", "tab-events")] {
+            page.session()
+                .run(&format!("localStorage['glassraft.tab'] = '{merged}'"), &[])?;
+            page.reload()?;
+            page.wait_for_attribute(tab, "aria-pressed", "true")?;
+        }
         page.close_drawer()?;
         page.session()
             .run("localStorage['glassraft.tab'] = 'tab-rules'", &[])?;

@@ -87,7 +87,7 @@ fn a_lesson_goes_on_where_it_was_left_and_then_the_next_one_begins() -> Result<(
         page.open("#scene=the-leader-dies&pause=6")?;
         wait_for_pause(page, 6)?;
         visit(page, 0)?;
-        page.wait_for_attribute("continue", "data-item", "minority-cannot-write")?;
+        page.wait_for_attribute("continue", "data-item", "a-slow-follower")?;
         page.wait_for_attribute("scene-the-leader-dies", "data-state", "done")
     })
 }

@@ -3,9 +3,10 @@
 use anyhow::{Result, ensure};
 use serde_json::json;
 
-use crate::keyboard::{press, press_until};
+use crate::keyboard::{press, press_until, wait_for_focus};
 use crate::page::{Page, with_page};
 use crate::pause;
+use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize};
 
 /// Whether the card is inside the window, and beside the ring around its mark.
@@ -89,6 +90,53 @@ fn a_result_of_the_search_points_at_its_mark_or_control() -> Result<()> {
         for id in ["no-op", "delete", "speed"] {
             page.open(&format!("#mark={id}"))?;
             wait_for_card(page, id)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn the_ring_of_another_system_has_an_explanation_of_its_own() -> Result<()> {
+    with_page("legend-systems", "#system=redis&seed=11", |page| {
+        let primary = page.leader_after(0)?.id;
+        point_at(page, ".node.leader .name")?;
+        wait_for_card(page, "primary")?;
+        page.click(&format!("node-{primary}"))?;
+        page.wait_for("a ring", "!!document.querySelector('.picture .timer')")?;
+        pause(page)?;
+        page.session()
+            .run("location.hash = 'mark=sentinel-timer'", &[])?;
+        wait_for_card(page, "sentinel-timer")
+    })
+}
+
+/// If the form did not take the focus, the digits would crash nodes.
+#[test]
+fn a_click_on_a_catalog_before_the_first_election_has_ended_leads_to_the_form() -> Result<()> {
+    with_page("first-click", "", |page| {
+        ensure!(page.nodes()?.iter().all(|node| node.role != "leader"));
+        page.click("catalog-2")?;
+        wait_for_focus(page, "own-value")?;
+        for digit in ["1", "9", "8", "4"] {
+            press(page, digit)?;
+        }
+        page.wait_for("the typed value", "document.activeElement.value === '1984'")?;
+        ensure!(page.nodes()?.iter().all(|node| node.role != "crashed"));
+        Ok(())
+    })
+}
+
+#[test]
+fn only_lessons_after_the_first_chapter_show_their_commands() -> Result<()> {
+    with_page("beginner-commands", "", |page| {
+        for (lesson, has_commands) in [("the-leader-dies", false), ("minority-cannot-write", true)]
+        {
+            page.open(&format!("#scene={lesson}&pause=2"))?;
+            wait_for_pause(page, 2)?;
+            let shown = page
+                .session()
+                .eval("!!document.querySelector('.scene-text code')")?;
+            ensure!(shown == has_commands, "{lesson}");
         }
         Ok(())
     })

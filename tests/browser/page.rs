@@ -240,8 +240,9 @@ impl Page {
         Ok(())
     }
 
-    /// Shows a tool of the drawer.
+    /// Opens *Console and tools*, and shows one of its tabs.
     pub(crate) fn show_tab(&self, name: &str) -> Result<()> {
+        self.open_console()?;
         if self.attribute(name, "aria-pressed")? == "false" {
             self.click(name)?;
             self.two_frames()?;

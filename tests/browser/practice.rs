@@ -81,7 +81,7 @@ fn a_student_answers_each_kind_on_a_phone() -> Result<()> {
         );
         page.wait_for_text("practice-score", "9 of 9 correct")?;
         page.go_to("exam")?;
-        let sum = "[...document.querySelectorAll('[data-testid^=area-] b')].reduce((sum, area) => sum + parseInt(area.textContent), 0)";
+        let sum = "[...document.querySelectorAll('[data-testid^=area-] small')].reduce((sum, area) => sum + (parseInt(area.textContent) || 0), 0)";
         page.wait_for("each answer in one area", &format!("{sum} === 9"))?;
         page.go_to("learn")?;
         page.wait_for_attribute("task-two-crashes", "data-state", "done")

@@ -105,7 +105,7 @@ fn give(name: &str) -> Result<()> {
     let lecture = Lecture::parse(LectureSource::built_in(name).context("the lecture")?.text())?;
     with_page(name, "", |page| {
         page.click("play")?;
-        page.click_in_tool("tab-events", "full-speed")?;
+        page.click_in_menu("time-menu", "full-speed")?;
         page.go_to("teach")?;
         page.click(&format!("lecture-{name}"))?;
         let mut seen = vec![shown(page)?];
@@ -162,7 +162,7 @@ fn a_single_lesson_ends_with_its_takeaway_and_leads_to_the_next() -> Result<()> 
             let (last, takeaway) = (shown(page)?, "a term has at most one leader");
             turn_to(page, "PageDown", takeaway)?;
             page.check_accessibility()?;
-            turn_to(page, "PageDown", "1: Two sites")?;
+            turn_to(page, "PageDown", "1: The leader sends a new entry")?;
             turn_to(page, "PageUp", takeaway)?;
             turn_to(page, "PageUp", &last)
         },
@@ -295,7 +295,7 @@ fn the_phones_follow_slides_votes_and_takeaways() -> Result<()> {
         page.wait_for_attribute("count", "data-answered", "1")?;
         press(page, "PageUp")?;
         press(page, "PageUp")?;
-        phone.wait_for_words("sentence", "The partition heals")
+        phone.wait_for_words("sentence", "the partition heals")
     })
 }
 
@@ -314,7 +314,7 @@ fn a_lecture_prints_as_one_handout_without_the_notes() -> Result<()> {
             "Raft in 45 minutes",
             "Two candidates",
             "cluster of six",
-            "A rival entry",
+            "a rival entry",
             "Can Raft reach",
             "three sentences",
         ] {

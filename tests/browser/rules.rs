@@ -29,7 +29,10 @@ fn the_rules_explain_a_step_once_the_question_is_answered() -> Result<()> {
         page.wait_for_attribute("rules-step", "data-rule", "log_match")?;
         page.wait_for_text("rules-step", MISMATCH)?;
         page.wait_for_text("rule-note", "hint")?;
-        page.wait_for_text("sentence", "its entry 6 is from term 3, not term 4")?;
+        page.wait_for_text(
+            "sentence",
+            "The consistency check fails because the terms differ",
+        )?;
         open_all_rules(page)?;
         page.check_accessibility()?;
 

@@ -92,6 +92,14 @@ fn events_can_be_listed_filtered_and_inspected() -> Result<()> {
         enlarge_window(page)?;
         page.leader_after(0)?;
         page.show_tab("tab-events")?;
+        let titles = "[...document.querySelectorAll('[data-testid=\"event-row\"] .what')].map(cell => cell.title)";
+        let heartbeats = format!("{titles}.some(title => title.includes('heartbeat'))");
+        page.wait_for(
+            "a list without heartbeats",
+            &format!("{titles}.length > 0 && !{heartbeats}"),
+        )?;
+        page.click("list-heartbeats")?;
+        page.wait_for("heartbeats in the list", &heartbeats)?;
         page.wait_for("a list that follows the run", &format!("{SHOWN} !== null"))?;
         pause(page)?;
         let events = page.event()?;

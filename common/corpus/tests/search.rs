@@ -114,7 +114,10 @@ fn a_complaint_finds_its_remedy_before_the_opposite() {
 fn a_mark_is_found_by_its_looks_and_shows_its_meaning() {
     let first = &search("en", "#2")[0];
     assert_eq!(first.address, "#mark=source");
-    assert!(first.line.contains("entry 2"), "{first:?}");
+    assert!(
+        first.line.contains("the entry that wrote the value"),
+        "{first:?}"
+    );
 }
 
 #[test]

@@ -261,10 +261,11 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
 fn check_disk(labels: &[String], node: &NodeFrame) -> Result<(), String> {
     for label in labels {
         let has_log = node.last_index() > 0;
+        let has_whole_catalog = node.has_database && node.applied_index() >= node.last_index();
         let is_so = match label.as_str() {
             "nothing on disk" => !has_log && node.term == 0,
-            "log kept on disk" | "log on disk" => has_log && !node.has_database,
-            "kept on disk" | "on disk" => has_log && node.has_database,
+            "log kept on disk" | "log on disk" => has_log && !has_whole_catalog,
+            "kept on disk" | "on disk" => has_log && has_whole_catalog,
             _ => false,
         };
         ensure(is_so && node.role().is_none(), || format!("“{label}”"))?;

@@ -34,6 +34,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{node} returned with a higher term and deposed {node}, which PreVote would have prevented.",
+            "{node} returned with a later tenure and made {node} hand back the keys, which asking around first would have prevented.",
         ],
         holds: |moment, args| {
             let mut actions = moment
@@ -103,7 +104,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} still leads, and reaches every voter."],
+        says: &[
+            "{node} still leads, and reaches every voter.",
+            "{node} is still in charge, and reaches every librarian.",
+        ],
         holds: |moment, args| leads(moment, args.node(0)) && reached(moment).0 == reached(moment).1,
     },
     Claim {
@@ -165,6 +169,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "Without a quorum, {nodes} can win no election, although every election raises the term.",
+            "Without a majority, {nodes} can win no election, although every election begins a new tenure.",
         ],
         holds: |moment, args| {
             !args
@@ -188,7 +193,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} still believes that it leads."],
+        says: &[
+            "{node} still believes that it leads.",
+            "{node} still believes that it is the head librarian.",
+        ],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Leader) && !leads(moment, args.node(0))
         },
@@ -362,7 +370,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| each(moment, args, |entry| is_committed(moment, entry)),
     },
     Claim {
-        says: &["{entry} is committed, because it was requested again."],
+        says: &[
+            "{entry} is committed, because it was requested again.",
+            "{entry} is final, because it was requested again.",
+        ],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_committed(moment, entry)
@@ -406,17 +417,26 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} is lost, because no log has it."],
+        says: &[
+            "{entry} is lost, because no log has it.",
+            "{entry} is lost, because no librarian has its card.",
+        ],
         holds: is_in_no_log,
     },
     Claim {
-        says: &["{entry} is lost: it was sent to {node}, which is down, and no log has it."],
+        says: &[
+            "{entry} is lost: it was sent to {node}, which is down, and no log has it.",
+            "{entry} is lost: it was sent to {node}, who is away, and no librarian has its card.",
+        ],
         holds: |moment, args| {
             moment.node(args.node(1)).role().is_none() && is_in_no_log(moment, args)
         },
     },
     Claim {
-        says: &["{entry} is undecided until {node} commits an entry of its own term."],
+        says: &[
+            "{entry} is undecided until {node} commits an entry of its own term.",
+            "{entry} is undecided until {node} makes a card of its own tenure final.",
+        ],
         holds: |moment, args| {
             leads(moment, args.node(1))
                 && each(moment, args, |entry| {
@@ -425,7 +445,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} is undecided, but {node} lacks it, so its next commit would rule it out."],
+        says: &[
+            "{entry} is undecided, but {node} lacks it, so its next commit would rule it out.",
+            "{entry} is undecided, but {node} lacks it, so its next final card would rule it out.",
+        ],
         holds: |moment, args| {
             leads(moment, args.node(1))
                 && each(moment, args, |entry| {
@@ -436,6 +459,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         says: &[
             "{entry} is undecided: it is on {nodes}, and survives if the next leader to commit has it.",
+            "{entry} is undecided: it is with {nodes}, and survives if the next head librarian to make a card final has it.",
         ],
         holds: |moment, args| {
             args.nodes(1).iter().all(|node| {
@@ -446,7 +470,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} is undecided, because it may still reach a leader."],
+        says: &[
+            "{entry} is undecided, because it may still reach a leader.",
+            "{entry} is undecided, because it may still reach a head librarian.",
+        ],
         holds: |moment, _| {
             let frame = &moment.after;
             let may_be_held = moment.run.setup().system_kind() == SystemKind::Consul
@@ -469,6 +496,7 @@ pub(super) const CLAIMS: &[Claim] = &[
             "Its client never got OK, so no promise was broken.",
             "Its reader was never told OK, so no promise was broken.",
             "Its client cannot know that it succeeded.",
+            "Its reader cannot know that it succeeded.",
         ],
         holds: |moment, _| past(moment).any(is_failure),
     },

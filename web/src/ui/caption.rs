@@ -25,9 +25,8 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
 pub(crate) fn step_point(view: &View) -> Option<Phrase> {
     let scene = view.throttled.lesson.as_ref()?;
     let has_panel = view.page != PageView::Presenting && view.screen == Screen::Run;
-    let is_wanted = has_panel
-        && (scene.arrived || scene.is_plain() || scene.is_in_first_chapter())
-        && view.lesson_chart().is_none();
+    let is_wanted =
+        has_panel && (scene.arrived || scene.is_for_beginners()) && view.lesson_chart().is_none();
     let heading = step_heading(view).filter(|_| is_wanted)?;
     let pause = scene.pauses[scene.current];
     let answered = scene.played.steps[pause.step]

@@ -19,7 +19,7 @@ nothing-on-disk = nothing on disk
 # Between the log and the catalog of a crashed node, which its disk has.
 kept = kept on disk
 
-# Below the log of a crashed node that will rebuild its catalog.
+# Below the log of a crashed node that will rebuild its catalog, or bring it up to date.
 log-kept = log kept on disk
 
 # The same two, in a narrow column.

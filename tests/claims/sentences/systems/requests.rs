@@ -36,7 +36,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A client is still waiting for its answer."],
+        says: &[
+            "A client is still waiting for its answer.",
+            "A reader is still waiting for an answer.",
+        ],
         holds: |moment, _| {
             moment.after.programs.values().any(|own| {
                 own.typed.is_some()

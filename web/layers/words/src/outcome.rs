@@ -157,7 +157,7 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         }
         Finding::NotServing(nodes) => zookeeper::not_serving(names(nodes)),
         Finding::TookOver { leader, .. } => outcomes::leads_now(voice, *leader),
-        Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, node, leader),
+        Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, voice, node, leader),
         &Finding::TooFewDisks(leader, Tally { count, of }) => {
             phrase!(outcomes::TooFewDisks, leader, count, of)
         }
@@ -169,16 +169,16 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
             _ => outcomes::survived_many(voice, writes.len()),
         },
         Finding::StillLeads(leader, reached) if reached.count == reached.of => {
-            outcomes::leads_all(*leader)
+            outcomes::leads_all(voice, *leader)
         }
         &Finding::StillLeads(leader, Tally { count, of }) => {
             phrase!(outcomes::LeadsMost, voice, leader, count, of)
         }
         Finding::Elections(count) => outcomes::elections(*count),
-        Finding::Unaware(node) => outcomes::unaware(*node),
+        Finding::Unaware(node) => outcomes::unaware(voice, *node),
         Finding::Snapshot => outcomes::snapshot().into(),
         Finding::Majority(nodes) => outcomes::majority(voice, names(nodes)),
-        Finding::Minority(nodes) => outcomes::minority(names(nodes)),
+        Finding::Minority(nodes) => outcomes::minority(voice, names(nodes)),
         Finding::Unreached(leader, far) => {
             phrase!(outcomes::Unreached, voice, leader, nodes = names(far))
         }
@@ -239,7 +239,7 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         Finding::Unanswered(node, true) => outcomes::unanswered_down(*node),
         Finding::Unanswered(node, false) => outcomes::unanswered(*node),
         Finding::Refused(write, _) => stops::refused(write, named(&write.subject)),
-        Finding::ClientWaits => outcomes::client_waits().into(),
+        Finding::ClientWaits => outcomes::client_waits(voice).into(),
         Finding::Unhealthy => outcomes::unhealthy().into(),
         Finding::Response(told, _) => sentence(voice, system, told),
         Finding::Tampered(message) => tampered(message),
@@ -291,7 +291,7 @@ fn writes(
         if fate.is_lost() {
             outcomes::no_promise(voice)
         } else {
-            outcomes::untold()
+            outcomes::untold(voice)
         },
     )
 }
@@ -314,14 +314,16 @@ fn fate_of(voice: Voice, system: SystemKind, entry: Phrase, fate: &Fate) -> Phra
         Fate::Overruled if system == SystemKind::ZooKeeper => zookeeper::overruled(entry),
         Fate::Committed => outcomes::committed(voice, entry),
         Fate::Inherited(leader) => phrase!(outcomes::Inherited, voice, entry, leader),
-        Fate::Repeated => outcomes::repeated(entry),
+        Fate::Repeated => outcomes::repeated(voice, entry),
         Fate::Overruled => outcomes::overruled(voice, entry),
         Fate::Discarded(nodes) => phrase!(outcomes::Discarded, voice, entry, nodes = names(nodes)),
-        Fate::Vanished => outcomes::vanished(entry),
-        Fate::SentToCrashed(node) => phrase!(outcomes::SentToCrashed, entry, node),
-        Fate::AwaitsEntry(leader) => phrase!(outcomes::AwaitsEntry, entry, leader),
-        Fate::Doomed(leader) => phrase!(outcomes::Doomed, entry, leader),
-        Fate::AwaitsQuorum(nodes) => phrase!(outcomes::AwaitsQuorum, entry, nodes = names(nodes)),
-        Fate::UnderWay => outcomes::under_way(entry),
+        Fate::Vanished => outcomes::vanished(voice, entry),
+        Fate::SentToCrashed(node) => phrase!(outcomes::SentToCrashed, voice, entry, node),
+        Fate::AwaitsEntry(leader) => phrase!(outcomes::AwaitsEntry, voice, entry, leader),
+        Fate::Doomed(leader) => phrase!(outcomes::Doomed, voice, entry, leader),
+        Fate::AwaitsQuorum(nodes) => {
+            phrase!(outcomes::AwaitsQuorum, voice, entry, nodes = names(nodes))
+        }
+        Fate::UnderWay => outcomes::under_way(voice, entry),
     }
 }

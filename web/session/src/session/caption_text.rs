@@ -13,13 +13,6 @@ use super::lesson_view::LessonView;
 use super::view::View;
 
 impl View {
-    /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.
-    pub fn is_untouched(&self) -> bool {
-        let run = &self.throttled;
-        let is_as_prepared = run.actions == run.prepared && run.branches.len() == 1;
-        is_as_prepared && self.live && !run.insight.has_stepped && self.frame.loaded_at().is_none()
-    }
-
     /// Whether the terms in sentences lead to their explanations, which are about Raft and appear only in the whole page.
     pub fn explains_terms(&self) -> bool {
         self.page == PageView::Full

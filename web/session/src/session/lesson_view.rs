@@ -37,10 +37,11 @@ impl LessonView {
             .is_some_and(|focus| focus[self.current].hides_roles)
     }
 
-    /// Whether the lesson belongs to the course's first chapter, whose readers know only the terms that it has introduced.
-    pub fn is_in_first_chapter(&self) -> bool {
-        self.lesson
-            .is_some_and(|lesson| Item::Lesson(lesson).is_in_first_chapter())
+    /// Whether the reader knows only the terms that the course has introduced so far. Such a lesson shows no commands, no rules and
+    /// no captions between its pauses, because these would use other terms.
+    pub fn is_for_beginners(&self) -> bool {
+        let is_in_first_chapter = |lesson| Item::Lesson(lesson).is_in_first_chapter();
+        self.is_plain() || self.lesson.is_some_and(is_in_first_chapter)
     }
 
     /// The first event whose reply to a client is drawn. Students do not see the preparation, and a beginner would take the reply of an
@@ -52,7 +53,7 @@ impl LessonView {
             .iter()
             .rfind(|pause| pause.run == run && pause.step < step);
         let step_start = earlier
-            .filter(|_| self.is_in_first_chapter() && !self.left)
+            .filter(|_| self.is_for_beginners() && !self.left)
             .map(|pause| pause.position);
         step_start
             .unwrap_or_else(|| self.played.start_of(run))

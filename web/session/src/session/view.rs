@@ -317,6 +317,13 @@ impl View {
             || self.outcome().is_some() && self.throttled.running_question.is_some()
     }
 
+    /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.
+    pub fn is_untouched(&self) -> bool {
+        let run = &self.throttled;
+        let is_as_prepared = run.actions == run.prepared && run.branches.len() == 1;
+        is_as_prepared && self.live && !run.insight.has_stepped && self.frame.loaded_at().is_none()
+    }
+
     /// Whether nothing was done since a clean start.
     pub fn is_fresh(&self) -> bool {
         let run = &self.throttled;

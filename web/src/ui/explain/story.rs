@@ -7,9 +7,9 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::session::{SessionCommand, use_store, use_view};
+use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{Voice, outcomes, write_story};
-use crate::ui::widgets::{phrase_html, words_html};
+use crate::ui::widgets::{phrase_html, terms_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
 
 #[derive(PartialEq, Properties)]
@@ -22,6 +22,14 @@ pub(super) struct StoryProps {
 pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     let (store, list) = (use_store(), use_node_ref());
     let (system, voice, _) = use_view(|view| (view.setup.system_kind(), view.voice, view.language));
+    let has_terms = use_view(View::explains_terms);
+    let explained = move |text: &str| {
+        if has_terms {
+            terms_html(text)
+        } else {
+            text.into()
+        }
+    };
     let (stop, names_keys) = use_view(|view| {
         (
             view.stop().map(|stop| stop.events.clone()),
@@ -62,7 +70,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         .map(|told| told.text());
     let last_line = ending.as_ref().map(|told| {
         html! {
-            <li class="outcome latest" aria-current="step" data-testid="outcome">{ told }</li>
+            <li class="outcome latest" aria-current="step" data-testid="outcome">{ explained(told) }</li>
         }
     });
     let latest = shown
@@ -101,7 +109,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         html! {
             <button type="button" aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
                 data-step={format!("{:?}", line.story_event)} {onclick}>
-                { text(words::write_story::line(voice, system, topic, line), topic) }
+                { explained(&text(words::write_story::line(voice, system, topic, line), topic)) }
             </button>
         }
     };

@@ -13,11 +13,12 @@ use crate::ui::widgets::Button;
 use crate::words::legend::{Group, Mark};
 
 use super::elements::{element_of, marks_on_screen, shows, visible};
-use super::list::lesson_link;
+use super::list::reading_link;
 use super::placement::place;
 
 /// What a card avoids covering, because the user is likely to need it next.
-const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, .client-form, .question, .scene-buttons, .start-here";
+const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, \
+    .client-form, .question, .scene-buttons, .start-here";
 
 /// How the user has asked for an explanation.
 #[derive(Clone, Copy, PartialEq)]
@@ -108,7 +109,7 @@ pub(super) fn Card(props: &CardProps) -> Html {
                 if element.is_none() && mark.group() != Group::Words { <p class="aside">{ help::not_on_screen() }</p> }
                 if *trigger == Trigger::Focus && mark.group() == Group::Nodes { <p class="aside">{ help::node_keys() }</p> }
             </div>
-            { lesson_link(*mark) }
+            { reading_link(*mark) }
             if *trigger == Trigger::Tour {
                 <div class="tour-buttons">
                     <Button test_id="mark-legend" label={help::legend()} onclick={props.on_legend.reform(|_| ())} />

@@ -99,16 +99,16 @@ impl State {
         };
         [
             on("pointermove", |state, event, target| {
-                state.hover(event.unchecked_ref(), target)
+                state.hover(event.unchecked_ref(), target);
             }),
             on("pointerdown", |state, _, target| {
-                state.dismiss_outside(target)
+                state.dismiss_outside(target);
             }),
             on("wheel", |state, _, target| state.dismiss_outside(target)),
             on("click", |state, _, target| state.click(target)),
             on("keydown", |state, event, target| state.press(event, target)),
             on("keyup", |state, event, target| {
-                state.follow_tab(event, target)
+                state.follow_tab(event, target);
             }),
         ]
     }
@@ -188,7 +188,7 @@ impl State {
             if *state.open.borrow() != next {
                 state.show(None);
                 state.after(REST_MS - LEAVE_MS, |later| {
-                    later.show(next.filter(|_| !has_open_menu()))
+                    later.show(next.filter(|_| !has_open_menu()));
                 });
             }
         });

@@ -8,9 +8,9 @@ use crate::texts::{Piece, help};
 use crate::ui::views::{
     marks_of_cluster, marks_of_logs, marks_of_nodes_and_messages, marks_of_sequence,
 };
-use crate::ui::widgets::phrase_html;
+use crate::ui::widgets::{manual_link, phrase_html};
 use crate::words;
-use crate::words::legend::{Group, Mark};
+use crate::words::legend::{Group, Mark, Reading};
 
 /// The terms that every view needs, although they have no shape.
 const WITHOUT_SAMPLE: [Mark; 12] = [
@@ -41,9 +41,10 @@ pub(crate) fn Legend() -> Html {
         let shapes = Vec::from_iter(samples.iter().filter(|(of, _)| of == mark).map(|(_, shape)| {
             html! { <svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape.clone() }</svg> }
         }));
-        let holds = mark.holds_in(system);
-        (!shapes.is_empty() || holds && WITHOUT_SAMPLE.contains(mark)).then(|| html! {
-            <div><dt>{ for shapes }{ mark.name_in(system) }</dt><dd>if holds { { mark.about() }{ " " }{ lesson_link(*mark) } }</dd></div>
+        let is_listed =
+            mark.holds_in(system) && (!shapes.is_empty() || WITHOUT_SAMPLE.contains(mark));
+        is_listed.then(|| html! {
+            <div><dt>{ for shapes }{ mark.name() }</dt><dd>{ mark.about() }{ " " }{ reading_link(*mark) }</dd></div>
         })
     };
     let sections = Group::listed().into_iter().filter_map(|(group, heading)| {
@@ -59,11 +60,13 @@ pub(crate) fn Legend() -> Html {
     html! { <div class="mark-list" data-testid="legend">{ for sections }</div> }
 }
 
-/// The link to the lesson that teaches a mark.
-pub(super) fn lesson_link(mark: Mark) -> Option<Html> {
-    let lesson = mark.lesson()?;
-    let label = help::lesson(words::lessons::title(lesson)).text();
-    Some(phrase_html(
-        &Piece::Scene(label, lesson.name().to_owned()).into(),
-    ))
+/// The link to the lesson that teaches a mark, or else to its place in the manual.
+pub(super) fn reading_link(mark: Mark) -> Html {
+    match mark.reading() {
+        Reading::Lesson(lesson) => {
+            let label = help::lesson(words::lessons::title(lesson)).text();
+            phrase_html(&Piece::Scene(label, lesson.name().to_owned()).into())
+        }
+        Reading::Manual(page) => manual_link(page),
+    }
 }

@@ -100,9 +100,8 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
                     <div class="explanation" data-testid="explanation">
                         { if has_terms { paragraphs_with_terms(explanation) } else { paragraphs(explanation) } }
                     </div>
-                    if sees_all && !scene.is_plain() {
-                        { commands(part, &step.part, answered || !pause.answered && scene.arrived, scene.is_in_first_chapter()) }
-                        if !scene.is_in_first_chapter() { { rules } }
+                    if sees_all && !scene.is_for_beginners() {
+                        { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
                     }
                 </div>
                 if let Some(open) = open { { open } }
@@ -114,14 +113,9 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
 }
 
 /// The commands of a step in one expandable line. `before` is the part up to the question. While the run plays
-/// on, its commands have printed nothing more. `only_clients` leaves out those that merely set the scene.
-fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool, only_clients: bool) -> Html {
-    let entries = Vec::from_iter(
-        part.entries
-            .iter()
-            .filter(|entry| !only_clients || entry.line.starts_with("etcdctl")),
-    );
-    let Some(last) = entries.last() else {
+/// on, its commands have printed nothing more.
+fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
+    let Some(last) = part.entries.last() else {
         return html! {};
     };
     let command = |entry: &Rc<ConsoleEntry>| {
@@ -136,9 +130,9 @@ fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool, only_clients: b
         <details class="ran">
             <summary>
                 <code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code>
-                <span>{ texts::scenes::commands(entries.len()).text() }</span>
+                <span>{ texts::scenes::commands(part.entries.len()).text() }</span>
             </summary>
-            { for entries.iter().copied().map(command) }
+            { for part.entries.iter().map(command) }
         </details>
     }
 }

@@ -58,15 +58,11 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             .flatten()
     });
     let point = use_view(|view| {
-        // The narrator speaks of roles and entries, which a beginner's lesson has yet to explain.
-        let is_plain = view
-            .throttled
-            .lesson
-            .as_ref()
-            .is_some_and(LessonView::is_plain);
-        let plain = step_heading(view).filter(|_| is_plain);
+        let lesson = view.throttled.lesson.as_ref();
+        let is_silent =
+            step_heading(view).is_some() && lesson.is_some_and(LessonView::is_for_beginners);
         match view.page {
-            PageView::Presenting => step_text(view).or(plain.map(|_| Phrase::default())),
+            PageView::Presenting => step_text(view).or(is_silent.then(Phrase::default)),
             _ => step_point(view),
         }
     });

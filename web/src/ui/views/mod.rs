@@ -155,10 +155,13 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let (on_history, key_history) = use_history();
     let asking = asking::use_asking(on_history);
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
-    let is_plain = named::use_named().hides_logs && shown == Picture::Cluster;
+    let named = named::use_named();
+    let is_plain = named.hides_logs && shown == Picture::Cluster;
     let seen_by = use_view(View::seen_by);
     let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
+    // The course's first steps name all that they show, and have as few controls as possible.
     let has_tour = use_view(|view| view.page == PageView::Full)
+        && !named.hides_roles
         && !inert
         && chart.is_none()
         && voted.is_none();

@@ -9,9 +9,12 @@ use crate::words::legend::Mark;
 
 use super::shapes::{cross, cut_mark, flag_shape, message_shape, node_shape, tick};
 
-const NODES: [(Mark, DisplayState); 7] = [
+const NODES: [(Mark, DisplayState); 10] = [
     (Mark::Leader, DisplayState::Up(Role::Leader)),
     (Mark::Follower, DisplayState::Up(Role::Follower)),
+    (Mark::Primary, DisplayState::Up(Role::Leader)),
+    (Mark::RedisReplica, DisplayState::Up(Role::Follower)),
+    (Mark::Looking, DisplayState::Up(Role::Candidate)),
     (Mark::Candidate, DisplayState::Up(Role::Candidate)),
     (Mark::PreVote, DisplayState::Up(Role::PreCandidate)),
     (Mark::Learner, DisplayState::Learner),

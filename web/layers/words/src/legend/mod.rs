@@ -3,5 +3,5 @@
 mod marks;
 mod terms;
 
-pub use marks::{Group, Mark};
+pub use marks::{Group, Mark, Reading};
 pub use terms::split_at_terms;

@@ -98,7 +98,9 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
     let measures = &layout.measures;
     let is_short = column.width < 10.0 * measures.least;
-    let kept = match (node.has_empty_disk, node.has_log, node.keeps_catalog) {
+    // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
+    let keeps_all = node.keeps_catalog && node.has_applied_all;
+    let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
         (true, ..) => texts::views::nothing_on_disk(),
         (_, true, true) if is_short => texts::views::kept_short(),
         (_, true, false) if is_short => texts::views::log_kept_short(),

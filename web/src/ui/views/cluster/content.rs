@@ -61,6 +61,8 @@ pub(super) struct NodeContent {
     pub(super) values: Vec<ShownValue>,
     /// Whether the disk of a crashed node has its catalog.
     pub(super) keeps_catalog: bool,
+    /// Whether the catalog reflects every entry of the log.
+    pub(super) has_applied_all: bool,
     /// Whether the node is down and has no data.
     pub(super) has_empty_disk: bool,
     pub(super) has_log: bool,
@@ -185,6 +187,7 @@ impl Content {
                     .collect(),
                 values: std::mem::take(&mut values[frame_node.node.index()]),
                 keeps_catalog: frame_node.has_database,
+                has_applied_all: frame_node.applied_index() >= frame_node.last_index(),
                 has_empty_disk: frame_node.has_empty_disk(),
                 has_log: frame_node.last_index() > 0,
             })

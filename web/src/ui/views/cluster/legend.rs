@@ -52,6 +52,8 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
         (Mark::Doomed, entry("chip term-1 uncommitted doomed", None)),
         (Mark::Value, value("value")),
         (Mark::Timer, arc(12.0, 0.6)),
+        (Mark::SentinelTimer, arc(12.0, 0.6)),
+        (Mark::SilenceTimer, arc(12.0, 0.6)),
         (
             Mark::Outdated,
             html! { <g class="outdated">{ node_shape(DisplayState::Up(Role::Leader), 11.0) }</g> },

@@ -124,11 +124,8 @@ impl Status {
             Self::Waits { is_first: true, .. } => "time-left first",
             Self::Waits { .. } => "time-left",
             Self::VotedForItself | Self::VotedFor(_) => "voted",
-            Self::Refused(_)
-            | Self::FullDisk
-            | Self::SlowDisk
-            | Self::FastClock
-            | Self::SlowClock => "trouble",
+            Self::Refused(_) => "trouble refused",
+            Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
         }
     }
 }

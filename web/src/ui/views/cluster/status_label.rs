@@ -15,8 +15,10 @@ const PADDING_EM: f64 = 0.9;
 
 /// Draws the longest form that can be read at the bottom of a column's front.
 pub(super) fn draw(status: Status, node: NodeId, measures: &Measures, front: Area) -> Option<Html> {
-    let height = Some((measures.status - 2.0).min(front.height + 2.0))
-        .filter(|own| *own >= 1.2 * measures.least)?;
+    // The label keeps clear of a meter above it, unless it could not be read then.
+    let (lowest, usual) = (1.2 * measures.least, measures.status - 2.0);
+    let height = Some(usual.min(front.height - 1.0).max(lowest))
+        .filter(|own| *own <= usual.min(front.height + 2.0))?;
     let sizes = (measures.least, (height * 0.75).max(measures.least));
     let texts = status.texts(node);
     let (text, font) = texts.iter().find_map(|text| {

@@ -250,7 +250,7 @@ sends-snapshot = { $node } sendet seinen Snapshot an { $to }.
 saves = { $node } speichert einen Snapshot bis Index { $index }.
 
 # interrupted = { $node } crashes between the two writes of a snapshot.
-interrupted = { $node } stürzt zwischen den beiden Schreibvorgängen eines Snapshots ab.
+interrupted = { $node } stürzt zwischen den beiden Plattenzugriffen für einen Snapshot ab.
 
 # task-commands = You will also need { $commands }.
 task-commands = Du brauchst außerdem { $commands }.

@@ -94,8 +94,8 @@ words = Weitere Begriffe
 # explain = Explain the picture
 explain = Das Bild erklären
 
-# hint = Point at anything to learn what it means, or use the question mark.
-hint = Zeige auf etwas, um zu erfahren, was es bedeutet, oder nutze das Fragezeichen.
+# hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = Zeige auf einen Teil des Bildes, um seine Bedeutung zu erfahren, oder klick auf das Fragezeichen.
 
 # legend = Legend
 legend = Legende

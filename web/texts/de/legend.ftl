@@ -61,6 +61,24 @@ follower-about = Ein Follower ist ein Knoten, der seine Einträge vom Leader üb
 # follower-forms = follower, followers
 follower-forms = Follower, Followers, Followern
 
+# primary = Primary (Redis)
+primary = Primary (Redis)
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = Der Primary ist der Redis-Server, der Writes ausführt. Er antwortet seinem Client sofort und gibt jede Änderung erst danach an seine Replikate weiter.
+
+# redis-replica = Replica (Redis)
+redis-replica = Replikat (Redis)
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = In Redis hält ein Replikat eine Kopie der Daten des Primarys, die hinterherhinken kann. Fällt der Primary aus, befördern die Sentinels, die ihn überwachen, eines der Replikate.
+
+# looking = Looking for a leader (ZooKeeper)
+looking = Auf Leader-Suche (ZooKeeper)
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = Dieser ZooKeeper-Server hat keinen Leader. Daher bedient er keine Clients und tauscht mit den anderen Stimmen aus, bis sich eine Mehrheit auf einen Leader einigt.
+
 # candidate = Candidate
 candidate = Kandidat
 
@@ -83,7 +101,7 @@ pre-vote-forms = PreVote
 learner = Learner
 
 # learner-about = A learner is a non-voting member, which receives the log but does not count towards a majority.
-learner-about = Ein Learner ist ein Mitglied ohne Stimmrecht, das das Log erhält, aber für keine Mehrheit zählt.
+learner-about = Ein Learner ist ein Mitglied ohne Stimmrecht: Er erhält das Log, zählt aber für keine Mehrheit.
 
 # learner-forms = learner, learners
 learner-forms = Learner, Learners
@@ -124,17 +142,41 @@ timer-about = Der Election-Timeout gibt an, wie lange ein Follower ohne Nachrich
 # timer-forms = timer, timers, election timeout
 timer-forms = Timer, Election-Timer, Election-Timeout, Election-Timeouts
 
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = Wartezeit eines Sentinels (Redis)
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = Jeder Redis-Knoten hat einen Sentinel, ein Programm, das den Primary überwacht. Der Ring füllt sich, solange der Primary schweigt, und sobald er voll ist, hält dieser Sentinel den Primary für ausgefallen.
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = Wartezeit eines Followers (ZooKeeper)
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = Der Ring füllt sich, solange ein ZooKeeper-Follower nichts von seinem Leader hört. Sobald der Ring voll ist, gibt der Follower auf und sucht einen anderen Leader.
+
 # votes = Votes
 votes = Stimmen
 
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = Die Anzeige zählt die Stimmen eines Kandidaten, und ihr Strich markiert die Mehrheit. Jeder Knoten stimmt pro Term höchstens einmal ab.
 
+# refused-vote = Refused vote
+refused-vote = Verweigerte Stimme
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = Dieser Knoten hat einem Kandidaten seine Stimme verweigert, weil sein eigenes Log aktueller ist. Rahmen markieren die letzten Einträge, die er verglichen hat.
+
 # acknowledgements = The leader's count
 acknowledgements = Zählung des Leaders
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = Die Anzeige zählt die Knoten, die einen Eintrag oder Read bestätigt haben, samt Leader, und ihr Strich markiert die Mehrheit. Sie wird grün, wenn der Leader fortfahren kann.
+
+# faulty = Faulty disk or clock
+faulty = Fehlerhafte Platte oder Uhr
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = Diese Beschriftung sagt, was mit dem Rechner des Knotens nicht stimmt. Eine langsame Platte braucht länger, um eine Änderung zu speichern, eine volle kann sie gar nicht speichern, und eine driftende Uhr lässt Timer zu schnell oder zu langsam laufen.
 
 # client = Client
 client = Client
@@ -227,10 +269,10 @@ lost = Verlorene Nachricht
 lost-about = Diese Nachricht kommt nicht an, etwa weil ihre Verbindung getrennt oder ihr Empfänger aus ist.
 
 # flagged = Held, delayed or duplicated message
-flagged = Angehaltene, verzögerte oder doppelte Nachricht
+flagged = Festgehaltene, verzögerte oder doppelte Nachricht
 
 # flagged-about = Two bars mark a message that is being held, a clock marks one that is delayed, and a plus sign marks a duplicate.
-flagged-about = Zwei Striche markieren eine angehaltene Nachricht, eine Uhr eine verzögerte und ein Plus ein Duplikat.
+flagged-about = Zwei Striche markieren eine festgehaltene Nachricht, eine Uhr eine verzögerte und ein Plus ein Duplikat.
 
 # queue = Waiting messages
 queue = Wartende Nachrichten
@@ -281,7 +323,7 @@ index-forms = Index
 entry = Eintrag
 
 # entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = Ein Eintrag hält eine Änderung fest, etwa einen neuen Titel für ein Regal. Sein Kästchen ist gefüllt, sobald dieser Knoten weiß, dass er committet, also endgültig ist.
+entry-about = Ein Eintrag hält eine Änderung fest, etwa einen neuen Titel für ein Regal. Sein Kästchen ist gefüllt, sobald dieser Knoten weiß, dass der Eintrag committet, also endgültig ist.
 
 # entry-forms = entry, entries, appends
 entry-forms = Eintrag, Eintrags, Einträge, Einträgen
@@ -437,7 +479,7 @@ next-index-about = Das Dreieck markiert nextIndex, den Index des nächsten Eintr
 match-index = matchIndex
 
 # match-index-about = The dot marks matchIndex, the highest index up to which the leader knows that a follower's log matches its own.
-match-index-about = Der Punkt markiert matchIndex, den höchsten Index, bis zu dem der Leader weiß, dass das Log eines Followers seinem gleicht.
+match-index-about = Der Punkt markiert matchIndex, den höchsten Index, bis zu dem das Log eines Followers nach Kenntnis des Leaders mit dessen Log übereinstimmt.
 
 # variables = A node's variables
 variables = Variablen eines Knotens

@@ -65,7 +65,7 @@ unhealthy = etcd lehnt die Mitgliederänderung ab, weil zu wenige Voter verbunde
 each-of = jeder der Einträge { $entries }
 
 # each-of-many = each of { SPELL($count) } writes
-each-of-many = jeder von { $count } Einträgen
+each-of-many = jeder von { $count } Writes
 
 # committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 committed = { CAPITAL($entry) } ist committet, weil eine Mehrheit den Eintrag gespeichert hat.

@@ -62,7 +62,7 @@ remove = { $node } soll { $member } als Mitglied entfernen.
 snapshot = { $node } soll einen Snapshot erstellen.
 
 # will-crash = { $node } will crash between the two disk writes of its next snapshot.
-will-crash = { $node } wird zwischen den beiden Schreibvorgängen seines nächsten Snapshots abstürzen.
+will-crash = { $node } wird zwischen den beiden Plattenzugriffen für seinen nächsten Snapshot abstürzen.
 
 # set-timeout = { $node } is given a new election timeout.
 set-timeout = { $node } erhält einen neuen Election-Timeout.

@@ -10,7 +10,7 @@ write = { $value } schreiben
 election = Die Wahl
 
 # read = Reading { $key }
-read = Das Lesen von { $key }
+read = { $key } lesen
 
 # recovery = { $node }'s recovery
 recovery = Die Wiederherstellung von { $node }

@@ -44,7 +44,7 @@ established = Eine Mehrheit hat jetzt die Historie von { $node }, das damit Lead
 serves = { $node } ist mit { $leader } synchronisiert und bedient nun Clients.
 
 # not-serving = Without a leader, { $nodes } will not even answer reads.
-not-serving = Ohne Leader bleiben bei { $nodes } selbst Lesezugriffe unbeantwortet.
+not-serving = Ohne Leader bleiben bei { $nodes } selbst Reads unbeantwortet.
 
 # inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then synchronised a majority.
 inherited = { CAPITAL($entry) } ist committet, weil { $leader } es bei seiner Wahl hatte und dann eine Mehrheit synchronisiert hat.

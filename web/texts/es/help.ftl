@@ -94,8 +94,8 @@ words = Otros términos
 # explain = Explain the picture
 explain = Explicar la imagen
 
-# hint = Point at anything to learn what it means, or use the question mark.
-hint = Señala algo para saber qué significa, o usa el signo de interrogación.
+# hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = Señala una parte de la imagen para saber qué significa, o haz clic en el signo de interrogación.
 
 # legend = Legend
 legend = Leyenda

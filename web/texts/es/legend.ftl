@@ -61,6 +61,24 @@ follower-about = Un seguidor es un nodo que recibe sus entradas del líder, como
 # follower-forms = follower, followers
 follower-forms = seguidor, seguidores
 
+# primary = Primary (Redis)
+primary = Primario (Redis)
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = El primario es el servidor de Redis que ejecuta las escrituras. Responde a su cliente de inmediato y después pasa cada cambio a sus réplicas.
+
+# redis-replica = Replica (Redis)
+redis-replica = Réplica (Redis)
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = En Redis, una réplica guarda una copia de los datos del primario, que puede ir atrasada. Si el primario falla, los centinelas que lo vigilan promueven una de las réplicas.
+
+# looking = Looking for a leader (ZooKeeper)
+looking = En busca de líder (ZooKeeper)
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = Este servidor de ZooKeeper no tiene líder, así que no atiende a clientes e intercambia votos con los demás hasta que una mayoría se decide por uno.
+
 # candidate = Candidate
 candidate = Candidato
 
@@ -119,10 +137,22 @@ term-forms = mandato, mandatos
 timer = Temporizador de elección
 
 # timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = El timeout de elección es lo que espera un seguidor sin noticias de un líder antes de hacerse candidato. El anillo se llena con ese tiempo y vuelve a empezar con cada contacto del líder.
+timer-about = El timeout de elección es el tiempo que espera un seguidor sin noticias de un líder antes de hacerse candidato. El anillo se llena durante esa espera y vuelve a empezar con cada contacto del líder.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = temporizador, temporizadores, timeout de elección, timeouts de elección
+
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = Espera de un centinela (Redis)
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = Cada nodo de Redis tiene un centinela, un programa que vigila al primario. El anillo se llena mientras el primario calla y, cuando se completa, este centinela da al primario por caído.
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = Espera de un seguidor (ZooKeeper)
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = El anillo se llena mientras un seguidor de ZooKeeper no tiene noticias de su líder. Cuando se completa, el seguidor deja de esperar y busca otro líder.
 
 # votes = Votes
 votes = Votos
@@ -130,11 +160,23 @@ votes = Votos
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = El medidor cuenta los votos de un candidato, y su raya marca la mayoría. Cada nodo vota como máximo una vez por mandato.
 
+# refused-vote = Refused vote
+refused-vote = Voto denegado
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = Este nodo ha negado su voto a un candidato, porque su propio log está más actualizado. Los marcos señalan las últimas entradas, que son las que ha comparado.
+
 # acknowledgements = The leader's count
 acknowledgements = Recuento del líder
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = El medidor cuenta los nodos que han acusado recibo de una entrada o lectura, incluido el líder, y su raya marca la mayoría. Se pone verde cuando el líder puede seguir.
+
+# faulty = Faulty disk or clock
+faulty = Disco o reloj defectuoso
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = Esta etiqueta dice qué falla en la máquina del nodo. Un disco lento tarda más en guardar un cambio, uno lleno no puede guardarlo, y un reloj con deriva hace que los temporizadores vayan demasiado rápido o demasiado lento.
 
 # client = Client
 client = Cliente
@@ -443,7 +485,7 @@ match-index-about = El punto marca matchIndex, el mayor índice hasta el que el 
 variables = Variables de un nodo
 
 # variables-about = currentTerm is the latest term that a node has seen, and votedFor is its vote in that term. commitIndex is the last entry that it knows to be committed, and lastApplied is the last that it has applied.
-variables-about = currentTerm es el último mandato que ha visto un nodo, y votedFor, su voto en él. commitIndex es la última entrada que sabe confirmada, y lastApplied, la última que ha aplicado.
+variables-about = currentTerm es el último mandato que ha visto un nodo, y votedFor, su voto en ese mandato. commitIndex es la última entrada que sabe confirmada, y lastApplied, la última que ha aplicado.
 
 # arrival = Message just received
 arrival = Mensaje recién recibido

@@ -186,7 +186,7 @@ welcome-redis = Una de ellas, el primario, hace cada cambio y después lo pasa a
 welcome-one = Tiene la única copia, así que nadie puede relevarla si falla.
 
 # welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = etcd guarda una copia de un catálogo en cada máquina. Raft las mantiene iguales.
+welcome-briefly = etcd copia un catálogo en cada máquina. Raft mantiene iguales las copias.
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor ejecuta tu programa en una red simulada.

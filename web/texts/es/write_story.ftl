@@ -10,7 +10,7 @@ write = Escritura de { $value }
 election = La elección
 
 # read = Reading { $key }
-read = La lectura de { $key }
+read = Lectura de { $key }
 
 # recovery = { $node }'s recovery
 recovery = La recuperación de { $node }

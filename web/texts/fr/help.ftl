@@ -94,8 +94,8 @@ words = Autres termes
 # explain = Explain the picture
 explain = Expliquer l’image
 
-# hint = Point at anything to learn what it means, or use the question mark.
-hint = Pointez un élément pour connaître son sens, ou utilisez le point d’interrogation.
+# hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = Pointez un élément de l’image pour connaître son sens, ou cliquez sur le point d’interrogation.
 
 # legend = Legend
 legend = Légende

@@ -65,4 +65,4 @@ node-settings = Réglages des nœuds
 node-settings-note = Comme les options de ligne de commande d’etcd, ces réglages prennent effet au prochain démarrage du nœud.
 
 # more-on-members = Member lists and addresses
-more-on-members = Listes des membres et adresses
+more-on-members = Listes de membres et adresses

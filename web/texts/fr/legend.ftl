@@ -11,7 +11,7 @@ etcd-forms = etcd
 raft = Raft
 
 # raft-about = Raft is a consensus algorithm, a set of rules by which computers agree on the order of all changes. They elect a leader, and a change counts once the leader knows that most of them have it.
-raft-about = Raft est un algorithme de consensus : des règles par lesquelles des ordinateurs s’accordent sur l’ordre des modifications. Ils élisent un leader, et une modification compte dès qu’il sait que la plupart l’ont.
+raft-about = Raft est un algorithme de consensus : des règles par lesquelles des ordinateurs s’accordent sur l’ordre des modifications. Ils élisent un leader, et une modification compte dès qu’il sait que la plupart d’entre eux l’ont reçue.
 
 # raft-forms = Raft
 raft-forms = Raft
@@ -38,7 +38,7 @@ committed-forms = valider, valide, valident, validé, validée, validées, valid
 node = Nœud
 
 # node-about = A node is one participant in a cluster, the group of computers that keep the same data, like one of several librarians. They are called n1, n2 and so on, and a click on one crashes or restarts it.
-node-about = Un nœud est, tel un bibliothécaire parmi d’autres, membre d’un cluster, un groupe d’ordinateurs qui gardent les mêmes données. Ils s’appellent n1, n2 et ainsi de suite ; un clic sur l’un d’eux le met en panne ou le redémarre.
+node-about = Un nœud est, tel un bibliothécaire parmi d’autres, membre d’un cluster, un groupe d’ordinateurs qui gardent les mêmes données. Les nœuds s’appellent n1, n2 et ainsi de suite ; un clic sur l’un d’eux le met en panne ou le redémarre.
 
 # node-forms = node, nodes, cluster
 node-forms = nœud, nœuds, cluster
@@ -60,6 +60,24 @@ follower-about = Un suiveur est un nœud qui reçoit ses entrées du leader, tel
 
 # follower-forms = follower, followers
 follower-forms = suiveur, suiveurs
+
+# primary = Primary (Redis)
+primary = Primaire (Redis)
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = Le primaire est le serveur Redis qui exécute les écritures. Il répond aussitôt à son client, et transmet ensuite chaque modification à ses réplicas.
+
+# redis-replica = Replica (Redis)
+redis-replica = Réplica (Redis)
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = Dans Redis, un réplica garde une copie des données du primaire, qui peut être en retard. Si le primaire tombe, les sentinelles qui le surveillent promeuvent l’un des réplicas.
+
+# looking = Looking for a leader (ZooKeeper)
+looking = En quête d’un leader (ZooKeeper)
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = Ce serveur ZooKeeper n’a pas de leader : il ne sert donc aucun client, et échange des votes avec les autres jusqu’à ce qu’une majorité en choisisse un.
 
 # candidate = Candidate
 candidate = Candidat
@@ -124,17 +142,41 @@ timer-about = Le délai d’élection est le temps qu’un suiveur attend sans n
 # timer-forms = timer, timers, election timeout
 timer-forms = minuteur, minuteurs, délai d’élection, délais d’élection
 
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = Attente d’une sentinelle (Redis)
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = Chaque nœud Redis a une sentinelle, un programme qui surveille le primaire. L’anneau se remplit tant que le primaire se tait et, une fois qu’il est plein, cette sentinelle tient le primaire pour arrêté.
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = Attente d’un suiveur (ZooKeeper)
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = L’anneau se remplit tant qu’un suiveur ZooKeeper est sans nouvelles de son leader. Une fois l’anneau plein, le suiveur abandonne et cherche un autre leader.
+
 # votes = Votes
 votes = Voix obtenues
 
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = La jauge compte les voix d’un candidat, et son trait marque la majorité. Chaque nœud vote au plus une fois par mandat.
 
+# refused-vote = Refused vote
+refused-vote = Vote refusé
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = Ce nœud a refusé sa voix à un candidat, car son propre journal est plus à jour. Des cadres signalent les dernières entrées, celles qu’il a comparées.
+
 # acknowledgements = The leader's count
 acknowledgements = Décompte du leader
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = La jauge compte les nœuds qui ont confirmé une entrée ou une lecture, leader compris, et son trait marque la majorité. Elle passe au vert quand le leader peut poursuivre.
+
+# faulty = Faulty disk or clock
+faulty = Disque ou horloge en défaut
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = Cette étiquette dit ce qui ne va pas sur l’ordinateur du nœud. Un disque lent met plus de temps à stocker une modification, un disque plein ne peut pas la stocker du tout, et une horloge qui dérive fait tourner les minuteurs trop vite ou trop lentement.
 
 # client = Client
 client = Client
@@ -161,7 +203,7 @@ messages-about = Les lignes sont des connexions réseau, et les formes qui les p
 heartbeat = Heartbeat
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = Un heartbeat est le message régulier du leader qui retient les suiveurs de lancer une élection. Les petits points mobiles sont les heartbeats et leurs réponses.
+heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Les petits points mobiles sont les heartbeats et leurs réponses.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = heartbeat, heartbeats
@@ -224,7 +266,7 @@ read-index-forms = ReadIndex
 lost = Message perdu
 
 # lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = Ce message n’arrive pas, par exemple parce que la connexion est coupée ou que son destinataire est en panne.
+lost-about = Ce message n’arrive pas, par exemple parce que son lien est coupé ou que son destinataire est en panne.
 
 # flagged = Held, delayed or duplicated message
 flagged = Message retenu, retardé ou dupliqué
@@ -479,7 +521,7 @@ wait-about = Il se passe peu de choses pendant ce temps, donc le diagramme l’a
 network-change = Changement dans le réseau
 
 # network-change-about = At this moment, links are cut or restored.
-network-change-about = À cet instant, des connexions sont coupées ou rétablies.
+network-change-about = À cet instant, des liens sont coupés ou rétablis.
 
 # transition = Change of role
 transition = Changement de rôle

@@ -10,7 +10,7 @@ write = Écrire { $value }
 election = L’élection
 
 # read = Reading { $key }
-read = La lecture de { $key }
+read = Lire { $key }
 
 # recovery = { $node }'s recovery
 recovery = La reprise de { $node }

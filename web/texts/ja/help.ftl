@@ -94,8 +94,8 @@ words = その他の用語
 # explain = Explain the picture
 explain = 図の見方
 
-# hint = Point at anything to learn what it means, or use the question mark.
-hint = ポインターを合わせるか「？」を押すと、意味が分かります。
+# hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = 図の一部にポインターを合わせるか「？」をクリックすると、意味が分かります。
 
 # legend = Legend
 legend = 凡例

@@ -61,6 +61,24 @@ follower-about = フォロワーは、館長の変更を書き写す司書のよ
 # follower-forms = follower, followers
 follower-forms = フォロワー
 
+# primary = Primary (Redis)
+primary = プライマリ（Redis）
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = プライマリは、書き込みを実行するRedisサーバーです。クライアントにすぐ応答し、変更は後からレプリカに伝えます。
+
+# redis-replica = Replica (Redis)
+redis-replica = レプリカ（Redis）
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = Redisのレプリカはプライマリのデータのコピーを持ちますが、その内容は遅れることがあります。プライマリが故障すると、監視しているSentinelがレプリカの1台を昇格させます。
+
+# looking = Looking for a leader (ZooKeeper)
+looking = リーダーを探索中（ZooKeeper）
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = このZooKeeperサーバーにはリーダーがいないため、クライアントには応答せず、過半数が1台に合意するまで他のサーバーと票を交換します。
+
 # candidate = Candidate
 candidate = 候補者
 
@@ -124,17 +142,41 @@ timer-about = 選挙タイムアウトは、リーダーから連絡のないフ
 # timer-forms = timer, timers, election timeout
 timer-forms = 選挙タイマー, 選挙タイムアウト, タイマー
 
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = Sentinelの待ち時間（Redis）
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = Redisの各ノードには、プライマリを監視するプログラムであるSentinelがあります。リングはプライマリが沈黙している間に満ちていき、いっぱいになると、このSentinelはプライマリがダウンしたと見なします。
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = フォロワーの待ち時間（ZooKeeper）
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = リングは、ZooKeeperのフォロワーにリーダーから連絡がない間に満ちていきます。いっぱいになると、フォロワーは見切りをつけて別のリーダーを探します。
+
 # votes = Votes
 votes = 得票数
 
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = メーターは候補者の得票数を、線は過半数を示します。各ノードの投票は1つの任期に1回までです。
 
+# refused-vote = Refused vote
+refused-vote = 投票の拒否
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = このノードは、自分のログの方が新しいため、候補者への投票を拒否しました。枠は、比較した末尾のエントリを示します。
+
 # acknowledgements = The leader's count
 acknowledgements = リーダーの集計
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = メーターはエントリや読み取りを確認したノードの数（リーダーを含む）を、線は過半数を示します。リーダーが先に進めるようになると緑になります。
+
+# faulty = Faulty disk or clock
+faulty = ディスクや時計の異常
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = このラベルは、ノードのコンピューターの異常を示します。低速なディスクは変更の保存に時間がかかり、満杯のディスクはまったく保存できません。時計がドリフトすると、タイマーが速すぎたり遅すぎたりします。
 
 # client = Client
 client = クライアント
@@ -155,7 +197,7 @@ node-menu-about = 3つの点から、一時停止、孤立、リーダーの引�
 messages = 線とメッセージ
 
 # messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = 線はネットワーク接続、その上を動く図形はメッセージです。ノードはメッセージでしか他のノードの様子を知れません。
+messages-about = 線はネットワーク接続、その上を動く図形はメッセージです。ノードはメッセージでしか他のノードの様子を知ることができません。
 
 # heartbeat = Heartbeat
 heartbeat = ハートビート
@@ -368,7 +410,7 @@ catalog-forms = カタログ
 key = キー
 
 # key-about = A key is the name under which a value is stored, such as the shelf /shelf/4.
-key-about = キーは、棚/shelf/4など、値を保存するときの名前です。
+key-about = キーは値を保存するときの名前で、たとえば棚を表す/shelf/4です。
 
 # value = Value
 value = 値

@@ -71,7 +71,7 @@ each-of-many = { $count }件の書き込み
 committed = 過半数が保存したので、{ $entry }はコミットされました。
 
 # inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
-inherited = { $leader }が当選時に持っていて、その後自分のタームのエントリをコミットしたので、{ $entry }もコミットされました。
+inherited = { $leader }が当選時に持っていて、その後自分の任期のエントリをコミットしたので、{ $entry }もコミットされました。
 
 # repeated = { CAPITAL($entry) } is committed, because it was requested again.
 repeated = 要求が再送されたので、{ $entry }はコミットされました。
@@ -173,7 +173,7 @@ leads-now = 現在のリーダーは{ $leader }です。
 gap = 機能するリーダーがいなかった時間は{ $time }です。
 
 # deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
-deposed = { $node }が大きいタームで復帰して{ $leader }を退任させましたが、PreVoteがあれば防げました。
+deposed = { $node }が大きい任期で復帰して{ $leader }を退任させましたが、PreVoteがあれば防げました。
 
 # full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
 full-disk = { $leader }はリーダーですが、ディスクが満杯で次の書き込みを保存できません。
@@ -191,7 +191,7 @@ outdated-logs = { $nodes }はログが古く、当選できませんでした。
 no-promise = クライアントはOKを受け取っていないので、約束は破られていません。
 
 # message-outdated = { CAPITAL($message) } has reached { $to }, and changed nothing, because its term is outdated.
-message-outdated = { $message }は{ $to }に届きましたが、タームが古いので何も変わりませんでした。
+message-outdated = { $message }は{ $to }に届きましたが、任期が古いので何も変わりませんでした。
 
 # client-waits = A client is still waiting for its answer.
 client-waits = まだ応答を待っているクライアントがあります。

@@ -41,7 +41,7 @@ vote = { $nodes }の{ $count }台が{ $candidate }に投票します。
 refuse-for-log = { $nodes }の{ $count }台は、自分のログのほうが新しいので{ $candidate }を拒否します。
 
 # rival = { $node } also starts an election for term { $term }.
-rival = { $node }もターム{ $term }の選挙を始めます。
+rival = { $node }も任期{ $term }の選挙を始めます。
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = ハートビートが過半数に届かなくなったため、そちら側の選挙タイマーは進み続けます。

@@ -59,7 +59,7 @@ changed-rules = 変更後の規則に従う
 start-as-learner = 投票権なしで起動
 
 # term-or-no-quorum = sees a higher term, or no longer hears from a quorum
-term-or-no-quorum = 大きいタームを見る、または過半数の応答が途絶える
+term-or-no-quorum = 大きい任期を見る、または過半数の応答が途絶える
 
 # cut-off = cut off
 cut-off = 分断

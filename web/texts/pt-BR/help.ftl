@@ -94,8 +94,8 @@ words = Outros termos
 # explain = Explain the picture
 explain = Explicar a figura
 
-# hint = Point at anything to learn what it means, or use the question mark.
-hint = Aponte para algo para saber o que significa, ou use o ponto de interrogação.
+# hint = Point at a part of the picture to learn what it means, or click the question mark.
+hint = Aponte para uma parte da figura para saber o que significa, ou clique no ponto de interrogação.
 
 # legend = Legend
 legend = Legenda

@@ -61,6 +61,24 @@ follower-about = Um seguidor é um nó que recebe suas entradas do líder, como 
 # follower-forms = follower, followers
 follower-forms = seguidor, seguidores
 
+# primary = Primary (Redis)
+primary = Primário (Redis)
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = O primário é o servidor Redis que executa as escritas. Ele responde ao cliente na hora e só depois repassa cada mudança às suas réplicas.
+
+# redis-replica = Replica (Redis)
+redis-replica = Réplica (Redis)
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = No Redis, uma réplica guarda uma cópia dos dados do primário, que pode ficar atrasada. Se o primário falhar, os sentinelas que o vigiam promovem uma das réplicas.
+
+# looking = Looking for a leader (ZooKeeper)
+looking = Procurando um líder (ZooKeeper)
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = Este servidor ZooKeeper está sem líder, então não atende clientes e troca votos com os outros até que a maioria escolha um.
+
 # candidate = Candidate
 candidate = Candidato
 
@@ -119,10 +137,22 @@ term-forms = mandato, mandatos
 timer = Timer de eleição
 
 # timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = O timeout de eleição é quanto um seguidor espera sem notícias de um líder antes de se candidatar. O anel se enche com esse tempo e recomeça a cada contato do líder.
+timer-about = O timeout de eleição é quanto tempo um seguidor espera sem notícias de um líder antes de se candidatar. O anel se enche durante essa espera e recomeça a cada contato do líder.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = timer, timers, timeout de eleição, timeouts de eleição
+
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = Espera de um sentinela (Redis)
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = Cada nó do Redis tem um sentinela, um programa que vigia o primário. O anel se enche enquanto o primário está em silêncio e, quando se completa, este sentinela considera o primário fora do ar.
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = Espera de um seguidor (ZooKeeper)
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = O anel se enche enquanto um seguidor do ZooKeeper não tem notícias do seu líder. Quando o anel se completa, o seguidor desiste e procura outro líder.
 
 # votes = Votes
 votes = Votos
@@ -130,11 +160,23 @@ votes = Votos
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = O medidor conta os votos de um candidato, e o traço marca a maioria. Cada nó vota no máximo uma vez por mandato.
 
+# refused-vote = Refused vote
+refused-vote = Voto negado
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = Este nó negou seu voto a um candidato, pois seu próprio log está mais atualizado. As molduras marcam as últimas entradas, que ele comparou.
+
 # acknowledgements = The leader's count
 acknowledgements = Contagem do líder
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = O medidor conta os nós que confirmaram uma entrada ou leitura, incluindo o líder, e o traço marca a maioria. Ele fica verde quando o líder pode prosseguir.
+
+# faulty = Faulty disk or clock
+faulty = Disco ou relógio com defeito
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = Este rótulo diz o que há de errado com o computador do nó. Um disco lento demora mais para gravar uma mudança, um disco cheio não consegue gravá-la, e um relógio com desvio faz os timers correrem rápido ou devagar demais.
 
 # client = Client
 client = Cliente
@@ -236,7 +278,7 @@ flagged-about = Duas barras marcam uma mensagem retida; um relógio, uma atrasad
 queue = Mensagens em espera
 
 # queue-about = These messages have reached a paused node, which will handle them when it resumes.
-queue-about = Estas mensagens chegaram a um nó pausado, que vai tratá-las quando voltar.
+queue-about = Estas mensagens chegaram a um nó pausado, que vai tratá-las quando for retomado.
 
 # changed-link = Changed link
 changed-link = Enlace alterado
@@ -443,7 +485,7 @@ match-index-about = O ponto marca o matchIndex, o maior índice até o qual o l�
 variables = Variáveis de um nó
 
 # variables-about = currentTerm is the latest term that a node has seen, and votedFor is its vote in that term. commitIndex is the last entry that it knows to be committed, and lastApplied is the last that it has applied.
-variables-about = currentTerm é o último mandato que o nó viu, e votedFor, seu voto nele. commitIndex é a última entrada que ele sabe estar efetivada, e lastApplied, a última que aplicou.
+variables-about = currentTerm é o último mandato que o nó viu, e votedFor, seu voto nesse mandato. commitIndex é a última entrada que ele sabe estar efetivada, e lastApplied, a última que aplicou.
 
 # arrival = Message just received
 arrival = Mensagem recém-recebida

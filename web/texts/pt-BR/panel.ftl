@@ -186,7 +186,7 @@ welcome-redis = Um deles, o primário, faz cada mudança e depois a repassa aos 
 welcome-one = Ele tem a única cópia, então ninguém pode assumir se ele cair.
 
 # welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = O etcd guarda uma cópia do catálogo em cada computador. O Raft as mantém iguais.
+welcome-briefly = O etcd copia um catálogo para cada computador. O Raft mantém as cópias iguais.
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor executa o seu programa em uma rede simulada.

@@ -10,7 +10,7 @@ write = Escrita de { $value }
 election = A eleição
 
 # read = Reading { $key }
-read = A leitura de { $key }
+read = Leitura de { $key }
 
 # recovery = { $node }'s recovery
 recovery = A recuperação de { $node }

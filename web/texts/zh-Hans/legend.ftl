@@ -11,7 +11,7 @@ etcd-forms = etcd
 raft = Raft
 
 # raft-about = Raft is a consensus algorithm, a set of rules by which computers agree on the order of all changes. They elect a leader, and a change counts once the leader knows that most of them have it.
-raft-about = Raft 是一种共识算法，即让多台电脑就所有变更的顺序达成一致的规则。它们选出领导者，领导者得知多数电脑已有某项变更，它才算数。
+raft-about = Raft 是一种共识算法，即让多台电脑就所有变更的顺序达成一致的规则。它们选出领导者，领导者得知多数电脑已有某项变更，该变更才算数。
 
 # raft-forms = Raft
 raft-forms = Raft
@@ -60,6 +60,24 @@ follower-about = 跟随者是从领导者接收条目的节点，好比抄录馆
 
 # follower-forms = follower, followers
 follower-forms = 跟随者
+
+# primary = Primary (Redis)
+primary = 主节点（Redis）
+
+# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = 主节点是执行写入的 Redis 服务器。它立即答复客户端，之后才把每项变更传给从节点。
+
+# redis-replica = Replica (Redis)
+redis-replica = 从节点（Redis）
+
+# redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
+redis-replica-about = 在 Redis 中，从节点保存主节点数据的副本，这份副本可能落后。如果主节点出故障，监视它的哨兵会把一个从节点提升为主节点。
+
+# looking = Looking for a leader (ZooKeeper)
+looking = 正在寻找领导者（ZooKeeper）
+
+# looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
+looking-about = 这台 ZooKeeper 服务器没有领导者，所以不为客户端服务，而是与其他服务器交换选票，直到多数派选定一个领导者。
 
 # candidate = Candidate
 candidate = 候选者
@@ -124,17 +142,41 @@ timer-about = 选举超时是跟随者收不到领导者消息时，成为候选
 # timer-forms = timer, timers, election timeout
 timer-forms = 选举计时器, 选举超时, 计时器
 
+# sentinel-timer = A sentinel's wait (Redis)
+sentinel-timer = 哨兵的等待（Redis）
+
+# sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
+sentinel-timer-about = 每个 Redis 节点都有一个哨兵，即监视主节点的程序。主节点没有动静时，圆环逐渐填满；一旦填满，这个哨兵就认为主节点已下线。
+
+# silence-timer = A follower's wait (ZooKeeper)
+silence-timer = 跟随者的等待（ZooKeeper）
+
+# silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
+silence-timer-about = ZooKeeper 的跟随者收不到领导者的消息时，圆环逐渐填满。一旦填满，跟随者就不再等待，转而寻找新的领导者。
+
 # votes = Votes
 votes = 选票
 
 # votes-about = The meter counts the votes that a candidate has received, and its bar marks a majority. Each node votes at most once per term.
 votes-about = 计量条显示候选者的得票数，标线表示多数派。每个节点在一个任期内至多投一票。
 
+# refused-vote = Refused vote
+refused-vote = 拒绝投票
+
+# refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
+refused-vote-about = 这个节点拒绝给候选者投票，因为它自己的日志比候选者的新。外框标出它所比较的末尾条目。
+
 # acknowledgements = The leader's count
 acknowledgements = 领导者的计数
 
 # acknowledgements-about = The meter counts the nodes that have confirmed an entry or a read, including the leader, and its bar marks a majority. It turns green when the leader can go ahead.
 acknowledgements-about = 计量条显示已确认某个条目或读取的节点数（含领导者），标线表示多数派。领导者可以继续时，它会变绿。
+
+# faulty = Faulty disk or clock
+faulty = 磁盘或时钟故障
+
+# faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
+faulty-about = 这个标签说明节点所在的电脑出了什么问题。磁盘慢，保存变更就更费时；磁盘已满，就完全无法保存；时钟漂移则会让计时器走得过快或过慢。
 
 # client = Client
 client = 客户端
@@ -215,7 +257,7 @@ proposal-about = 提议是跟随者转发的客户端写入，因为只有领导
 read-index = 向领导者询问
 
 # read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = 跟随者在答复读取前，先问领导者日志提交到了哪里，这叫 ReadIndex（R）。租约的问题（L）也要问领导者。
+read-index-about = 跟随者在答复读取前，先问领导者日志提交到了哪里，这叫 ReadIndex（R）。有关租约的询问（L）也发给领导者。
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex

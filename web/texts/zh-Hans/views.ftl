@@ -92,7 +92,7 @@ crash = 使其崩溃
 restart = 使其重启
 
 # crash-hint = click to crash it, down arrow to read or write, Shift+Enter for more
-crash-hint = 点击使其崩溃，按下方向键读写，按 Shift+Enter 查看更多
+crash-hint = 点击使其崩溃，按向下键读写，按 Shift+Enter 查看更多
 
 # restart-hint = click to restart it, Shift+Enter for more
 restart-hint = 点击使其重启，按 Shift+Enter 查看更多

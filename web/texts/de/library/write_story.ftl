@@ -20,7 +20,7 @@ acknowledged = { $count ->
 decided = { $nodes } quittiert: eine Mehrheit, also ist die Karte gültig
 
 # decided-by-disk = { $nodes }'s own drawer completes a majority, so it is final
-decided-by-disk = Mit der Schublade von { $nodes } eine Mehrheit: gültig
+decided-by-disk = Die Schublade von { $nodes } bringt die Mehrheit: gültig
 
 # committed = { $nodes } declares it final
 committed = { $nodes } erklärt die Karte für gültig

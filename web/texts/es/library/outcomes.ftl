@@ -54,3 +54,42 @@ current = Ese es el último valor definitivo.
 
 # majority = Only the side with { $nodes } can make cards final.
 majority = Solo el lado de { $nodes } puede dejar fichas en firme.
+
+# deposed = { $node } returned with a later tenure and made { $leader } hand back the keys, which asking around first would have prevented.
+deposed = { $node } volvió con un periodo posterior y obligó a { $leader } a devolver las llaves, algo que se habría evitado tanteando antes.
+
+# leads-all = { $leader } is still in charge, and reaches every librarian.
+leads-all = { $leader } sigue al mando y llega a todos los bibliotecarios.
+
+# repeated = { CAPITAL($entry) } is final, because it was requested again.
+repeated = Queda en firme { $entry }, porque se repitió la petición.
+
+# vanished = { CAPITAL($entry) } is lost, because no librarian has its card.
+vanished = Se ha perdido { $entry }, porque ningún bibliotecario tiene su ficha.
+
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, who is away, and no librarian has its card.
+sent-to-crashed = Se ha perdido { $entry }: se envió a { $node }, que está ausente, y ningún bibliotecario tiene su ficha.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } makes a card of its own tenure final.
+awaits-entry = { CAPITAL($entry) } sigue sin decidirse hasta que { $leader } deje en firme una ficha de su propio periodo.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next final card would rule it out.
+doomed = { CAPITAL($entry) } sigue sin decidirse, pero le falta a { $leader } y se perdería con su próxima ficha definitiva.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is with { $nodes }, and survives if the next head librarian to make a card final has it.
+awaits-quorum = { CAPITAL($entry) } sigue sin decidirse: está en manos de { $nodes } y sobrevive si el próximo jefe que deje algo en firme tiene esa ficha.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a head librarian.
+under-way = { CAPITAL($entry) } sigue sin decidirse, porque aún puede llegar a un jefe.
+
+# untold = Its reader cannot know that it succeeded.
+untold = Su lector no puede saber que tuvo éxito.
+
+# minority = Without a majority, { $nodes } can win no election, although every election begins a new tenure.
+minority = Sin mayoría, toda elección de { $nodes } fracasa, aunque cada una abre un periodo nuevo.
+
+# unaware = { $node } still believes that it is the head librarian.
+unaware = { $node } aún cree que es el bibliotecario jefe.
+
+# client-waits = A reader is still waiting for an answer.
+client-waits = Un lector sigue esperando una respuesta.

@@ -54,3 +54,42 @@ current = C’est la dernière valeur définitive.
 
 # majority = Only the side with { $nodes } can make cards final.
 majority = Seul le côté de { $nodes } peut rendre des fiches définitives.
+
+# deposed = { $node } returned with a later tenure and made { $leader } hand back the keys, which asking around first would have prevented.
+deposed = { $node } est revenu avec un mandat plus récent et a forcé { $leader } à rendre les clés, ce qu’un sondage préalable aurait évité.
+
+# leads-all = { $leader } is still in charge, and reaches every librarian.
+leads-all = { $leader } reste chef et joint tous les bibliothécaires.
+
+# repeated = { CAPITAL($entry) } is final, because it was requested again.
+repeated = { CAPITAL($entry) } est définitive, car la demande a été répétée.
+
+# vanished = { CAPITAL($entry) } is lost, because no librarian has its card.
+vanished = { CAPITAL($entry) } est perdue, car aucun bibliothécaire n’a sa fiche.
+
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, who is away, and no librarian has its card.
+sent-to-crashed = { CAPITAL($entry) } est perdue : son destinataire { $node } est absent, et aucun bibliothécaire n’a sa fiche.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } makes a card of its own tenure final.
+awaits-entry = { CAPITAL($entry) } reste en suspens jusqu’à ce que { $leader } rende définitive une fiche de son mandat.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next final card would rule it out.
+doomed = { CAPITAL($entry) } reste en suspens, mais manque à { $leader }, dont la prochaine fiche définitive l’exclurait.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is with { $nodes }, and survives if the next head librarian to make a card final has it.
+awaits-quorum = { CAPITAL($entry) } reste en suspens chez { $nodes }, et survit si le prochain chef à rendre une fiche définitive la détient.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a head librarian.
+under-way = { CAPITAL($entry) } reste en suspens, car la demande peut encore parvenir à un chef.
+
+# untold = Its reader cannot know that it succeeded.
+untold = Son lecteur ne peut pas savoir que sa demande a abouti.
+
+# minority = Without a majority, { $nodes } can win no election, although every election begins a new tenure.
+minority = Sans majorité, toute élection de { $nodes } échoue, mais chacune ouvre un nouveau mandat.
+
+# unaware = { $node } still believes that it is the head librarian.
+unaware = { $node } se croit toujours le chef.
+
+# client-waits = A reader is still waiting for an answer.
+client-waits = Un lecteur attend toujours une réponse.

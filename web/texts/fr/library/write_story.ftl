@@ -149,7 +149,7 @@ ahead-learning = Les adjoints apprennent qu’elle est définitive
 ahead-timeout = Un adjoint postule
 
 # ahead-votes = An applicant wins if a majority votes for it
-ahead-votes = Un candidat gagne si une majorité vote pour lui
+ahead-votes = Un postulant gagne si une majorité vote pour lui
 
 # ahead-confirmation = A majority confirms the head librarian
 ahead-confirmation = Une majorité confirme le chef

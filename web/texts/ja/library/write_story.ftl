@@ -5,7 +5,7 @@ asked = 利用者が{ $nodes }に渡す
 forwarded = { $node }が館長に回す
 
 # appended = { $nodes } writes { $entry } on card { $index }
-appended = { $nodes }が{ $entry }をカード{ $index }として記入
+appended = { $nodes }が{ $entry }をカード{ $index }に記入
 
 # acknowledged = { $count ->
 #     [one] { $nodes } sends a receipt

@@ -54,3 +54,42 @@ current = Esse é o valor definitivo mais recente.
 
 # majority = Only the side with { $nodes } can make cards final.
 majority = Só o lado de { $nodes } pode tornar fichas definitivas.
+
+# deposed = { $node } returned with a later tenure and made { $leader } hand back the keys, which asking around first would have prevented.
+deposed = { $node } voltou com uma gestão posterior e fez { $leader } devolver as chaves, o que uma sondagem prévia teria evitado.
+
+# leads-all = { $leader } is still in charge, and reaches every librarian.
+leads-all = { $leader } segue no comando e alcança todos os bibliotecários.
+
+# repeated = { CAPITAL($entry) } is final, because it was requested again.
+repeated = Agora { $entry } vale em definitivo, pois o pedido foi repetido.
+
+# vanished = { CAPITAL($entry) } is lost, because no librarian has its card.
+vanished = A biblioteca perdeu { $entry }, pois nenhum bibliotecário tem essa ficha.
+
+# sent-to-crashed = { CAPITAL($entry) } is lost: it was sent to { $node }, who is away, and no librarian has its card.
+sent-to-crashed = A biblioteca perdeu { $entry }: o destinatário { $node } está ausente, e nenhum bibliotecário tem essa ficha.
+
+# awaits-entry = { CAPITAL($entry) } is undecided until { $leader } makes a card of its own tenure final.
+awaits-entry = { CAPITAL($entry) } fica em aberto até que { $leader } torne definitiva uma ficha da própria gestão.
+
+# doomed = { CAPITAL($entry) } is undecided, but { $leader } lacks it, so its next final card would rule it out.
+doomed = { CAPITAL($entry) } está em aberto, mas falta a { $leader } e se perderia com sua próxima ficha definitiva.
+
+# awaits-quorum = { CAPITAL($entry) } is undecided: it is with { $nodes }, and survives if the next head librarian to make a card final has it.
+awaits-quorum = { CAPITAL($entry) } está em aberto: está com { $nodes } e sobrevive se o próximo chefe a tornar algo definitivo tiver essa ficha.
+
+# under-way = { CAPITAL($entry) } is undecided, because it may still reach a head librarian.
+under-way = { CAPITAL($entry) } está em aberto, pois ainda pode chegar a um chefe.
+
+# untold = Its reader cannot know that it succeeded.
+untold = Seu leitor não tem como saber que deu certo.
+
+# minority = Without a majority, { $nodes } can win no election, although every election begins a new tenure.
+minority = Sem maioria, toda eleição de { $nodes } fracassa, embora cada uma inicie uma nova gestão.
+
+# unaware = { $node } still believes that it is the head librarian.
+unaware = { $node } ainda acredita que é o bibliotecário-chefe.
+
+# client-waits = A reader is still waiting for an answer.
+client-waits = Um leitor ainda espera uma resposta.

@@ -68,7 +68,7 @@ retried = { $nodes } anota a segunda tentativa do leitor na ficha { $index }
 superseded = { $nodes } torna definitiva uma ficha conflitante, e esta se perde
 
 # stood-for = { $nodes } applies for tenure { $term }
-stood-for = { $nodes } se candidata para a gestão { $term }
+stood-for = { $nodes } se candidata à gestão { $term }
 
 # won = { $nodes } becomes head librarian
 won = { $nodes } se torna o chefe
@@ -98,10 +98,10 @@ had-index = { $nodes } já arquivou a ficha { $index }
 awaited-index = { $nodes } espera para arquivar a ficha { $index }
 
 # found = The reader is told: { $value }
-found = O leitor ouve: { $value }
+found = O leitor recebe: { $value }
 
 # found-stale = The reader is told: { $value }, which is out of date
-found-stale = O leitor ouve: { $value }, um dado desatualizado
+found-stale = O leitor recebe: { $value }, um dado desatualizado
 
 # restarted = { $nodes } returns with its cards up to number { $index }
 restarted = { $nodes } volta com suas fichas até a { $index }

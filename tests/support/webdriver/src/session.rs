@@ -43,17 +43,21 @@ impl Session {
             origins: Mutex::default(),
             downloads: temporary_path("downloads"),
         };
-        // Otherwise the headless shell saves files in its working directory, and a full browser in the user's own folder.
-        let mut wanted = capabilities.clone();
-        wanted["goog:chromeOptions"]["prefs"]["download.default_directory"] =
-            json!(session.downloads);
         let response = session
-            .post("", &json!({ "capabilities": { "alwaysMatch": wanted } }))
+            .post(
+                "",
+                &json!({ "capabilities": { "alwaysMatch": capabilities } }),
+            )
             .context("the browser did not start")?;
         let id = response["sessionId"]
             .as_str()
             .context("the session has no ID")?;
         session.url = format!("{}/{id}", session.url);
+        if capabilities["browserName"] == "chrome" {
+            // A full browser would save files in the user's own folder. The headless shell ignores the preference for another one.
+            let behaviour = json!({ "behavior": "allow", "downloadPath": session.downloads });
+            session.developer_tools("Browser.setDownloadBehavior", &behaviour)?;
+        }
         Ok(session)
     }
 

@@ -99,8 +99,10 @@ fn the_drawer_is_remembered_also_for_a_merged_tab_and_an_unknown_one_is_ignored(
         page.reload()?;
         page.wait_for_attribute("tab-events", "aria-pressed", "true")?;
         for (merged, tab) in [("tab-streams", "tab-tables"), ("tab-time", "tab-events")] {
-            page.session()
-                .run(&format!("localStorage['glassraft.tab'] = '{merged}'"), &[])?;
+            page.session().run(
+                &format!("localStorage['glassraft.drawer'] = '{merged}'"),
+                &[],
+            )?;
             page.reload()?;
             page.wait_for_attribute(tab, "aria-pressed", "true")?;
         }

@@ -236,3 +236,16 @@ fn the_first_step_of_the_course_has_few_controls_and_no_unexplained_terms() -> R
         Ok(())
     })
 }
+
+#[test]
+fn a_link_to_a_pause_shows_what_the_client_has_just_been_told() -> Result<()> {
+    with_page("pause-reply", "#scene=a-stale-read&pause=3", |page| {
+        wait_for_pause(page, 3)?;
+        let clients = "[...document.querySelectorAll('[data-testid=client]')]";
+        page.wait_for(
+            "the stale value",
+            &format!("{clients}.some(it => it.textContent.includes('dune'))"),
+        )
+        .map(drop)
+    })
+}

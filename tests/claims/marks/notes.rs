@@ -161,6 +161,7 @@ fn check_heading(rendered: &Rendered<'_>) -> Result<(), String> {
         let is_so = match count {
             "" => shown == total || !rendered.peek(".names.services").is_empty(),
             "The catalogs are empty." => total == 0,
+            "more keys under Enlarge" => shown < total,
             _ if count.contains("Kubernetes") => rendered.frame.has_kubernetes(),
             _ if count.starts_with("each node's value")
                 || count.starts_with(&format!("{total} key")) =>

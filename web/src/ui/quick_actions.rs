@@ -113,7 +113,8 @@ fn QuickActions() -> Html {
             if picture == Picture::Logs {
                 <Button test_id="edit-logs" label={texts::what_if::edit()} onclick={store.on_click(TableCommand::EditLogs)} />
             }
-            if picture == Picture::Sequence {
+            // Until the first layout, there is no picture to save.
+            if picture == Picture::Sequence && width > 0.0 {
                 <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} />
             }
             if picture == Picture::Sequence { <RoutineSwitch /> }

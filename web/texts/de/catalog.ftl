@@ -7,6 +7,9 @@ about-briefly = die Werte jedes Knotens
 # some-keys = { $shown } of { $total } keys
 some-keys = { $shown } von { $total } Schlüsseln
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = mehr unter „Vergrößern“
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys }; die Unterschiede betreffen { $differing }
 

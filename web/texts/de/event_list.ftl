@@ -90,3 +90,6 @@ go-there = Zu diesem Ereignis
 
 # heartbeats = Include heartbeats
 heartbeats = Mit Heartbeats
+
+# rows = rows { $rows }
+rows = Zeilen { $rows }

@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = etcd ist ein Key-Value-Store, der seine Daten mit Raft repliziert. Es hält also Kopien eines Katalogs auf mehreren Rechnern, damit einer davon ausfallen darf.
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = etcd hält Kopien eines Katalogs auf mehreren Rechnern, damit einer davon ausfallen darf. Fachlich gesagt ist es ein Key-Value-Store, der seine Daten mit Raft repliziert.
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = Diese Verbindung hat eigene Einstellungen, kann also langsa
 # cut-link = Cut link
 cut-link = Getrennte Verbindung
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen, sodass Nachrichten verloren gehen.
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen, sodass Nachrichten verloren gehen. Über die drei Punkte neben einem Knoten kannst du eine seiner Verbindungen trennen.
 
 # partition = Partition
 partition = Partition
@@ -337,8 +337,8 @@ entry-term-about = t1 bedeutet, dass der Eintrag vom Leader von Term 1 stammt, d
 # no-op = No-op entry
 no-op = No-op-Eintrag
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = Ein No-op, kurz für „no operation“, ist ein Eintrag ohne Befehl und ändert daher keine Daten. Ein neuer Leader hängt einen an, um zu committen, was frühere Leader offen ließen.
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = Ein No-op, kurz für „no operation“, ist ein Eintrag ohne Befehl und ändert daher keine Daten. Jeder neue Leader fügt seinem Log einen hinzu, um abzuschließen, was frühere Leader offen ließen.
 
 # no-op-forms = no-op
 no-op-forms = No-op, No-op-Eintrag
@@ -391,8 +391,8 @@ subject-about = Ein Rahmen markiert die Einträge, von denen der Text handelt od
 # applied = Last applied entry
 applied = Zuletzt angewendeter Eintrag
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = Anwenden heißt, einen committeten Eintrag auf dem Katalog auszuführen. Der kleine Pfeil markiert den letzten, den dieser Knoten angewendet hat.
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = Der kleine Pfeil markiert den letzten Eintrag, dessen Änderung dieser Knoten in seinem Katalog vorgenommen hat. In Raft heißt das, einen committeten Eintrag anzuwenden.
 
 # applied-forms = apply, applies, applied
 applied-forms = anwenden, anwendet, angewendet, anzuwenden, wendet
@@ -528,6 +528,12 @@ transition = Rollenwechsel
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = Jeder Pfeil sagt, was einen Knoten von einer Rolle zur anderen bringt.
+
+# views = The four views
+views = Die vier Ansichten
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = Du kannst denselben Lauf auch anders betrachten. Logs stellt die Logs untereinander, Sequenz zeichnet die Nachrichten über die Zeit, und Rollen zeigt, wie ein Knoten Leader wird.
 
 # form = Add or change a book
 form = Buch hinzufügen oder ändern

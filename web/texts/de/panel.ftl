@@ -185,8 +185,8 @@ welcome-redis = Einer, der Primary, führt jede Änderung aus und gibt sie danac
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Nur er hat die Daten, also kann niemand übernehmen, wenn er ausfällt.
 
-# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = etcd kopiert einen Katalog auf jeden Rechner. Raft hält diese Kopien gleich.
+# welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
+welcome-briefly = etcd kopiert einen Bücherkatalog auf jeden Rechner. Raft hält die Kopien gleich.
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Jeder Server führt dein Programm in einem simulierten Netz aus.

@@ -7,8 +7,8 @@ number = Frage { $number } von { $questions }
 # before = The story so far
 before = Was bisher geschah
 
-# comes-back = review it tomorrow under Learn
-comes-back = morgen unter „Lernen“ üben
+# comes-back = question saved under Learn
+comes-back = Frage unter „Lernen“ gemerkt
 
 # to-question = Back to question
 to-question = Zurück zur Frage

@@ -19,6 +19,7 @@ kind-filter = Show only events of this kind
 all-kinds = all kinds
 type-filter = Show only messages of this type
 heartbeats = Include heartbeats
+rows = rows { $rows }
 all-types = all messages
 
 # Kinds

@@ -6,7 +6,7 @@
 ## Words
 
 etcd = etcd
-etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
+etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
 etcd-forms = etcd
 raft = Raft
 raft-about = Raft is a consensus algorithm, a set of rules by which computers agree on the order of all changes. They elect a leader, and a change counts once the leader knows that most of them have it.
@@ -108,7 +108,7 @@ queue-about = These messages have reached a paused node, which will handle them 
 changed-link = Changed link
 changed-link-about = This connection has its own settings, so it may be slower or lose more messages than the others.
 cut-link = Cut link
-cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
+cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 partition = Partition
 partition-about = A partition is a network fault that separates groups of nodes, so that they cannot hear each other. Drag a node away from the others to make one.
 partition-forms = partition, partitioned
@@ -127,7 +127,7 @@ entry-forms = entry, entries, appends
 entry-term = An entry's term
 entry-term-about = The label t1 means that the leader of term 1, the period that began with the first election, created the entry. Each term has its own colour.
 no-op = No-op entry
-no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
+no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-forms = no-op
 uncommitted = Entry that is not yet committed
 uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
@@ -145,7 +145,7 @@ snapshot-forms = snapshot, snapshots
 subject = Framed entry
 subject-about = A frame marks the entries that the text is about, or that a node is comparing.
 applied = Last applied entry
-applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
+applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-forms = apply, applies, applied
 
 ## Catalogs
@@ -200,6 +200,8 @@ network-change = Change in the network
 network-change-about = At this moment, links are cut or restored.
 transition = Change of role
 transition-about = Each arrow says what makes a node change from one role to another.
+views = The four views
+views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
 
 ## Controls, which only the search points at
 

@@ -3,7 +3,7 @@
 again = Review
 number = Question { $number } of { $questions }
 before = The story so far
-comes-back = review it tomorrow under Learn
+comes-back = question saved under Learn
 
 # Its buttons
 to-question = Back to question

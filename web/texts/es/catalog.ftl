@@ -7,6 +7,9 @@ about-briefly = los valores de cada nodo
 # some-keys = { $shown } of { $total } keys
 some-keys = { $shown } de { $total } claves
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = más claves en Ampliar
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys }; los nodos difieren en { $differing }
 

@@ -90,3 +90,6 @@ go-there = Ir a este evento
 
 # heartbeats = Include heartbeats
 heartbeats = Incluir latidos
+
+# rows = rows { $rows }
+rows = filas { $rows }

@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = etcd es un almacén clave-valor que replica sus datos con Raft. Es decir, guarda copias de un catálogo en varias máquinas, para poder prescindir de una de ellas.
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = etcd guarda copias de un catálogo en varias máquinas, para poder prescindir de una de ellas. En términos técnicos, es un almacén clave-valor que replica sus datos con Raft.
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = Esta conexión tiene ajustes propios, así que puede ser m�
 # cut-link = Cut link
 cut-link = Enlace cortado
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = Esta conexión está rota en uno o ambos sentidos, así que los mensajes se pierden en ella.
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = Esta conexión está rota en uno o ambos sentidos, así que los mensajes se pierden en ella. Los tres puntos junto a un nodo permiten cortar uno de sus enlaces.
 
 # partition = Partition
 partition = Partición
@@ -337,8 +337,8 @@ entry-term-about = La etiqueta t1 indica que la entrada la creó el líder del m
 # no-op = No-op entry
 no-op = Entrada no-op
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = Una entrada no-op («ninguna operación») no lleva comando, así que no cambia ningún dato. Un líder nuevo añade una para confirmar lo que los anteriores dejaron pendiente.
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = Una entrada no-op («ninguna operación») no lleva comando, así que no cambia ningún dato. Cada líder nuevo añade una a su log para resolver lo que los anteriores dejaron pendiente.
 
 # no-op-forms = no-op
 no-op-forms = no-op
@@ -391,8 +391,8 @@ subject-about = Un marco señala las entradas de las que habla el texto o que un
 # applied = Last applied entry
 applied = Última entrada aplicada
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = Aplicar es ejecutar una entrada confirmada sobre el catálogo. La flechita marca la última entrada que este nodo ha aplicado.
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = La flechita marca la última entrada cuyo cambio ha hecho este nodo en su catálogo. En Raft, eso se llama aplicar una entrada confirmada.
 
 # applied-forms = apply, applies, applied
 applied-forms = aplicar, aplica, aplican, aplicó, aplicado, aplicada, aplicadas
@@ -528,6 +528,12 @@ transition = Cambio de rol
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = Cada flecha dice qué lleva a un nodo de un rol a otro.
+
+# views = The four views
+views = Las cuatro vistas
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = Puedes ver la misma ejecución de otras maneras. Logs pone los logs uno debajo de otro, Secuencia dibuja los mensajes en el tiempo y Roles muestra cómo un nodo llega a líder.
 
 # form = Add or change a book
 form = Añadir o cambiar un libro

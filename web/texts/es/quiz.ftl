@@ -7,8 +7,8 @@ number = Pregunta { $number } de { $questions }
 # before = The story so far
 before = Lo ocurrido hasta ahora
 
-# comes-back = review it tomorrow under Learn
-comes-back = repásala mañana en Aprender
+# comes-back = question saved under Learn
+comes-back = pregunta guardada en Aprender
 
 # to-question = Back to question
 to-question = Volver a la pregunta

@@ -7,6 +7,9 @@ about-briefly = les valeurs de chaque nœud
 # some-keys = { $shown } of { $total } keys
 some-keys = clés : { $shown } sur { $total }
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = autres clés dans Agrandir
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys } ; les nœuds diffèrent sur { $differing }
 

@@ -90,3 +90,6 @@ go-there = Aller à cet événement
 
 # heartbeats = Include heartbeats
 heartbeats = Avec les heartbeats
+
+# rows = rows { $rows }
+rows = lignes { $rows }

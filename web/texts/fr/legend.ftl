@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = etcd est une base clé-valeur qui réplique ses données avec Raft. Autrement dit, il garde des copies d’un catalogue sur plusieurs ordinateurs, pour pouvoir se passer de l’un d’eux.
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = etcd garde des copies d’un catalogue sur plusieurs ordinateurs, pour pouvoir se passer de l’un d’eux. En termes techniques, c’est une base clé-valeur qui réplique ses données avec Raft.
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = Cette connexion a ses propres réglages et peut donc être 
 # cut-link = Cut link
 cut-link = Lien coupé
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = Cette connexion est rompue dans un sens ou dans les deux, si bien que des messages s’y perdent.
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = Cette connexion est rompue dans un sens ou dans les deux, si bien que des messages s’y perdent. Les trois points à côté d’un nœud permettent de couper l’un de ses liens.
 
 # partition = Partition
 partition = Partition
@@ -337,8 +337,8 @@ entry-term-about = L’étiquette t1 indique une entrée créée par le leader d
 # no-op = No-op entry
 no-op = Entrée no-op
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = Une no-op, pour « no operation », est une entrée sans commande, qui ne modifie aucune donnée. Un nouveau leader en ajoute une pour valider ce que ses prédécesseurs ont laissé inachevé.
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = Une no-op, pour « no operation », est une entrée sans commande, qui ne modifie aucune donnée. Chaque nouveau leader en ajoute une à son journal pour régler ce que ses prédécesseurs ont laissé inachevé.
 
 # no-op-forms = no-op
 no-op-forms = no-op
@@ -391,8 +391,8 @@ subject-about = Un cadre signale les entrées dont parle le texte, ou qu’un n�
 # applied = Last applied entry
 applied = Dernière entrée appliquée
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = Appliquer, c’est exécuter une entrée validée sur le catalogue. La petite flèche signale la dernière que ce nœud a appliquée.
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = La petite flèche signale la dernière entrée dont ce nœud a reporté la modification dans son catalogue. Dans Raft, cela s’appelle appliquer une entrée validée.
 
 # applied-forms = apply, applies, applied
 applied-forms = appliquer, applique, appliquent, appliqué, appliquée, appliquées
@@ -528,6 +528,12 @@ transition = Changement de rôle
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = Chaque flèche indique ce qui fait passer un nœud d’un rôle à un autre.
+
+# views = The four views
+views = Les quatre vues
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = Vous pouvez voir la même exécution autrement. Journaux place les journaux l’un sous l’autre, Séquence trace les messages dans le temps, et Rôles montre comment un nœud devient leader.
 
 # form = Add or change a book
 form = Ajouter ou changer un livre

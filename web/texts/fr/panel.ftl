@@ -185,8 +185,8 @@ welcome-redis = L’un d’eux, le primaire, fait chaque modification, puis la t
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Lui seul détient les données, donc rien ne peut prendre le relais s’il tombe.
 
-# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = etcd copie un catalogue sur chaque ordinateur. Raft garde ces copies identiques.
+# welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
+welcome-briefly = etcd copie un catalogue de livres sur chaque machine. Raft garde ces copies identiques.
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Chaque serveur exécute votre programme sur un réseau simulé.

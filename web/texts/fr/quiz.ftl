@@ -7,8 +7,8 @@ number = Question { $number } sur { $questions }
 # before = The story so far
 before = Ce qui précède
 
-# comes-back = review it tomorrow under Learn
-comes-back = à revoir demain dans Apprendre
+# comes-back = question saved under Learn
+comes-back = question gardée dans Apprendre
 
 # to-question = Back to question
 to-question = Retour à la question

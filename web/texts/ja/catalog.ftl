@@ -7,6 +7,9 @@ about-briefly = 各ノードの値
 # some-keys = { $shown } of { $total } keys
 some-keys = { $total }キー中{ $shown }件
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = 他のキーは「拡大」で
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys }、ノード間の相違は{ $differing }
 

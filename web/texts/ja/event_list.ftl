@@ -90,3 +90,6 @@ go-there = このイベントへ移動
 
 # heartbeats = Include heartbeats
 heartbeats = ハートビートを含める
+
+# rows = rows { $rows }
+rows = 行 { $rows }

@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = etcdは、Raftでデータを複製するキーバリューストアです。1つのカタログのコピーを複数のコンピューターに置くので、1台欠けても動きます。
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = etcdは1つのカタログのコピーを複数のコンピューターに置くので、1台欠けても動きます。専門的に言えば、Raftでデータを複製するキーバリューストアです。
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = この接続には個別の設定があり、他より遅�
 # cut-link = Cut link
 cut-link = 切断されたリンク
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = この接続は片方向または双方向で切れていて、メッセージが失われます。
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = この接続は片方向または双方向で切れていて、メッセージが失われます。ノード横の3つの点から、そのリンクを切断できます。
 
 # partition = Partition
 partition = 分断
@@ -337,8 +337,8 @@ entry-term-about = t1は、任期1（最初の選挙で始まった期間）の�
 # no-op = No-op entry
 no-op = no-opエントリ
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = no-op（no operationの略）はコマンドのないエントリで、データを変更しません。新しいリーダーが、以前のリーダーのやり残しをコミットするために追加します。
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = no-op（no operationの略）はコマンドのないエントリで、データを変更しません。新しいリーダーは、以前のリーダーのやり残しを片付けるために、これをログに追加します。
 
 # no-op-forms = no-op
 no-op-forms = no-op
@@ -391,8 +391,8 @@ subject-about = 枠は、説明の対象や、ノードが比較中のエント�
 # applied = Last applied entry
 applied = 最後に適用したエントリ
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = 適用とは、コミット済みのエントリをカタログ上で実行することです。小さな矢印は、このノードが最後に適用したエントリを示します。
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = 小さな矢印は、このノードがカタログに反映した最後のエントリを示します。Raftでは、これをコミット済みエントリの適用と呼びます。
 
 # applied-forms = apply, applies, applied
 applied-forms = 適用
@@ -528,6 +528,12 @@ transition = 役割の変化
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = 各矢印は、ノードの役割が変わるきっかけを示します。
+
+# views = The four views
+views = 4つのビュー
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = 同じ実行を別の形でも見られます。「ログ」はログを上下に並べ、「シーケンス」はメッセージを時間に沿って描き、「役割」はノードがリーダーになるまでを示します。
 
 # form = Add or change a book
 form = 本の追加や変更

@@ -185,8 +185,8 @@ welcome-redis = そのうち1台のプライマリが変更を行い、後から
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = 他にコピーがないので、故障しても代わりはいません。
 
-# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = etcdは各コンピューターにカタログのコピーを置き、Raftで内容を揃えます。
+# welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
+welcome-briefly = etcdは各コンピューターに本のカタログのコピーを置き、Raftで内容を揃えます。
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = 各サーバーは、模擬ネットワーク上であなたのプログラムを実行します。

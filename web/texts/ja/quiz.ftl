@@ -7,8 +7,8 @@ number = 問題{ $number }/{ $questions }
 # before = The story so far
 before = ここまでの経緯
 
-# comes-back = review it tomorrow under Learn
-comes-back = 明日「学ぶ」で復習
+# comes-back = question saved under Learn
+comes-back = 問題を「学ぶ」に保存
 
 # to-question = Back to question
 to-question = 問題に戻る

@@ -7,6 +7,9 @@ about-briefly = os valores de cada nó
 # some-keys = { $shown } of { $total } keys
 some-keys = { $shown } de { $total } chaves
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = mais chaves em Ampliar
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys }; os nós diferem em { $differing }
 

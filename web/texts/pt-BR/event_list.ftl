@@ -90,3 +90,6 @@ go-there = Ir a este evento
 
 # heartbeats = Include heartbeats
 heartbeats = Incluir heartbeats
+
+# rows = rows { $rows }
+rows = linhas { $rows }

@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = O etcd é um banco chave-valor que replica seus dados com o Raft. Ou seja, guarda cópias de um catálogo em vários computadores, para poder funcionar sem um deles.
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = O etcd guarda cópias de um catálogo em vários computadores, para poder funcionar sem um deles. Em termos técnicos, é um banco chave-valor que replica seus dados com o Raft.
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = Esta conexão tem ajustes próprios, então pode ser mais l
 # cut-link = Cut link
 cut-link = Enlace cortado
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = Esta conexão está rompida em um ou nos dois sentidos, então as mensagens se perdem nela.
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = Esta conexão está rompida em um ou nos dois sentidos, então as mensagens se perdem nela. Os três pontos ao lado de um nó permitem cortar um dos seus enlaces.
 
 # partition = Partition
 partition = Partição
@@ -337,8 +337,8 @@ entry-term-about = O rótulo t1 indica que a entrada foi criada pelo líder do m
 # no-op = No-op entry
 no-op = Entrada no-op
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = Uma entrada no-op (“nenhuma operação”) não tem comando, então não altera dados. Um novo líder anexa uma para efetivar o que os anteriores deixaram pendente.
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = Uma entrada no-op (“nenhuma operação”) não tem comando, então não altera dados. Todo novo líder acrescenta uma ao seu log para resolver o que os anteriores deixaram pendente.
 
 # no-op-forms = no-op
 no-op-forms = no-op
@@ -391,8 +391,8 @@ subject-about = Uma moldura marca as entradas de que o texto fala ou que um nó 
 # applied = Last applied entry
 applied = Última entrada aplicada
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = Aplicar é executar no catálogo uma entrada efetivada. A setinha marca a última entrada que este nó aplicou.
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = A setinha marca a última entrada cuja alteração este nó fez no seu catálogo. No Raft, isso se chama aplicar uma entrada efetivada.
 
 # applied-forms = apply, applies, applied
 applied-forms = aplicar, aplica, aplicam, aplicou, aplicado, aplicada, aplicadas
@@ -528,6 +528,12 @@ transition = Mudança de papel
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = Cada seta diz o que leva um nó de um papel a outro.
+
+# views = The four views
+views = As quatro visões
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = Você pode ver a mesma execução de outras formas. Logs põe os logs um abaixo do outro, Sequência desenha as mensagens ao longo do tempo e Papéis mostra como um nó se torna líder.
 
 # form = Add or change a book
 form = Adicionar ou alterar um livro

@@ -185,8 +185,8 @@ welcome-redis = Um deles, o primário, faz cada mudança e depois a repassa aos 
 # welcome-one = It has the only copy, so nothing can take over if it fails.
 welcome-one = Ele tem a única cópia, então ninguém pode assumir se ele cair.
 
-# welcome-briefly = etcd keeps a copy of one catalog on each computer. Raft keeps these copies alike.
-welcome-briefly = O etcd copia um catálogo para cada computador. O Raft mantém as cópias iguais.
+# welcome-briefly = etcd copies a catalog of books to each computer. Raft keeps these copies alike.
+welcome-briefly = O etcd copia um catálogo de livros para cada máquina. O Raft mantém as cópias iguais.
 
 # welcome-program = Each server runs your program on a simulated network.
 welcome-program = Cada servidor executa o seu programa em uma rede simulada.

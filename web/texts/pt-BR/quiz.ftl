@@ -7,8 +7,8 @@ number = Pergunta { $number } de { $questions }
 # before = The story so far
 before = O que aconteceu até aqui
 
-# comes-back = review it tomorrow under Learn
-comes-back = revise amanhã em Aprender
+# comes-back = question saved under Learn
+comes-back = pergunta salva em Aprender
 
 # to-question = Back to question
 to-question = Voltar à pergunta

@@ -7,6 +7,9 @@ about-briefly = 各节点的值
 # some-keys = { $shown } of { $total } keys
 some-keys = { $total } 个键中的 { $shown } 个
 
+# out-of-sight = more keys under Enlarge
+out-of-sight = 其余的键见“放大”
+
 # differing = { $keys }; the nodes differ on { $differing }
 differing = { $keys }；节点间有 { $differing }不一致
 

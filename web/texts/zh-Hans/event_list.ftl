@@ -90,3 +90,6 @@ go-there = 跳到此事件
 
 # heartbeats = Include heartbeats
 heartbeats = 包含心跳
+
+# rows = rows { $rows }
+rows = 行 { $rows }

@@ -1,8 +1,8 @@
 # etcd = etcd
 etcd = etcd
 
-# etcd-about = etcd is a key-value store that replicates its data with Raft. In other words, it keeps copies of one catalog on several computers, so that it can do without one of them.
-etcd-about = etcd 是用 Raft 复制数据的键值存储。它把同一份目录的副本存在多台电脑上，少了一台也能工作。
+# etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
+etcd-about = etcd 把同一份目录的副本存在多台电脑上，少了一台也能工作。用术语来说，它是用 Raft 复制数据的键值存储。
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -289,8 +289,8 @@ changed-link-about = 这条连接有单独的设置，可能比其他连接更�
 # cut-link = Cut link
 cut-link = 切断的链路
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it.
-cut-link-about = 这条连接单向或双向中断，消息会在这里丢失。
+# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-about = 这条连接单向或双向中断，消息会在这里丢失。点节点旁的三个点，可以切断它的某条链路。
 
 # partition = Partition
 partition = 分区
@@ -337,8 +337,8 @@ entry-term-about = t1 表示条目由任期 1（从第一次选举开始的时�
 # no-op = No-op entry
 no-op = 空操作条目
 
-# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. A new leader appends one in order to commit what earlier leaders have left unfinished.
-no-op-about = 空操作（no-op）是不含命令的条目，不改变数据。新领导者追加它，是为了提交前任未完成的条目。
+# no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-about = 空操作（no-op）是不含命令的条目，不改变数据。每位新领导者都在日志里加上一条，以了结前任未完成的工作。
 
 # no-op-forms = no-op
 no-op-forms = 空操作, no-op
@@ -391,8 +391,8 @@ subject-about = 外框标出文字所讲的条目，或节点正在比较的条�
 # applied = Last applied entry
 applied = 最后应用的条目
 
-# applied-about = To apply is to execute a committed entry on the catalog. The small arrow marks the last entry that this node has applied.
-applied-about = 应用就是在目录上执行已提交的条目。小箭头标出这个节点最后应用的条目。
+# applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-about = 小箭头标出这个节点最后一个已反映到目录里的条目。在 Raft 中，这叫作应用已提交的条目。
 
 # applied-forms = apply, applies, applied
 applied-forms = 应用到, 已应用, 应用了
@@ -528,6 +528,12 @@ transition = 角色转换
 
 # transition-about = Each arrow says what makes a node change from one role to another.
 transition-about = 每个箭头说明节点因何从一种角色转为另一种。
+
+# views = The four views
+views = 四种视图
+
+# views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
+views-about = 同一次运行还可以换种方式看。“日志”把各节点的日志上下排列，“时序”按时间画出消息，“角色”展示节点如何成为领导者。
 
 # form = Add or change a book
 form = 添加或修改图书

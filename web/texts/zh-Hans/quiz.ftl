@@ -7,8 +7,8 @@ number = 第 { $number }/{ $questions } 题
 # before = The story so far
 before = 前情提要
 
-# comes-back = review it tomorrow under Learn
-comes-back = 明天到“学习”中复习
+# comes-back = question saved under Learn
+comes-back = 题目已存入“学习”
 
 # to-question = Back to question
 to-question = 返回题目

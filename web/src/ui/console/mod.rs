@@ -137,9 +137,12 @@ fn Entries() -> Html {
             view.setup.system_kind(),
         )
     });
+    let examples = words::systems::examples(system)
+        .split_inclusive("·  ")
+        .map(|example| html! { <span>{ example }</span> });
     html! {
         <>
-            <p class="welcome" hidden={!entries.is_empty()}>{ words::systems::examples(system) }</p>
+            <p class="welcome" hidden={!entries.is_empty()}>{ for examples }</p>
             { for entries.iter().map(|entry| html! {
                 <OneEntry key={entry.id.0} entry={PtrEq(Rc::clone(entry))} paused={paused && !goes_on && entry.exit.is_none()}
                     reads={reader == Some(entry.id)} />

@@ -51,7 +51,8 @@ pub(crate) fn Events() -> Html {
     });
     let (from, to) = rows.seen;
     let total = listed.total;
-    let showing = (total > 0).then(|| phrase!(texts::panel::Showing, from, to, total).text());
+    let showing = (total > 0)
+        .then(|| texts::event_list::rows(phrase!(texts::panel::Showing, from, to, total)).text());
     let dropped =
         (context.dropped > 0).then(|| texts::views::events_dropped(context.dropped).text());
     html! {

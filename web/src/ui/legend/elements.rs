@@ -115,6 +115,10 @@ const SELECTORS: &[(Mark, &str)] = &[
     (Mark::CurrentStep, ".step-ring"),
     (Mark::Wait, ".sequence .band"),
     (Mark::Transition, ".transition"),
+    (
+        Mark::Views,
+        ".picture-switch:has([aria-pressed]), .next-picture",
+    ),
     (Mark::Form, "[data-testid=own-value]"),
     (
         Mark::Read,

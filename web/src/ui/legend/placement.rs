@@ -26,9 +26,11 @@ pub(super) fn place(card: Size, mark: Area, important: &[Area], window: Size) ->
         width,
         height,
     });
+    // A mark that is a mere line has no area of its own.
+    let ring = Area::around(mark.middle(), mark.width + GAP_PX, mark.height + GAP_PX);
     let cost = |area: Area| {
         (
-            overlap(area, mark),
+            overlap(area, ring),
             important
                 .iter()
                 .map(|other| overlap(area, *other))
@@ -51,6 +53,27 @@ fn overlap(one: Area, other: Area) -> f64 {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_card_does_not_cover_a_line_near_the_bottom() {
+        let (card, window) = (
+            Size {
+                width: 300.0,
+                height: 170.0,
+            },
+            Size {
+                width: 390.0,
+                height: 664.0,
+            },
+        );
+        let line = Area {
+            x: 150.0,
+            y: 600.0,
+            width: 0.0,
+            height: 6.0,
+        };
+        assert!(place(card, line, &[], window).y + card.height < line.y);
+    }
 
     #[test]
     fn a_card_stays_in_a_small_window_and_off_its_mark() {

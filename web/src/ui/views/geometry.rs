@@ -13,7 +13,7 @@ pub(crate) struct Area {
 }
 
 impl Area {
-    pub(super) fn around(middle: Point, width: f64, height: f64) -> Self {
+    pub(crate) fn around(middle: Point, width: f64, height: f64) -> Self {
         Self {
             x: middle.x - width / 2.0,
             y: middle.y - height / 2.0,

@@ -374,7 +374,7 @@ fn first_view(session: &Session) -> View {
         end: session.visible_end(),
         window_start: session.window_start(),
         frame: throttled.frame.clone(),
-        replies: Rc::default(),
+        replies: Rc::clone(&session.playback.picture().replies),
         entries: Rc::default(),
         input_reader: None,
         files: Rc::default(),

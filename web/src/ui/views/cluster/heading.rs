@@ -45,6 +45,11 @@ fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<Stri
     match total {
         _ if keys.are_services => Vec::new(),
         0 => vec![texts::views::no_keys().to_owned()],
+        // The only row is for a key that is still being written, and “0 of 1 keys” would read as if the others were gone.
+        _ if shown == 0 && !is_enlarged => vec![
+            catalog::out_of_sight().to_owned(),
+            format!("{shown}/{total}"),
+        ],
         _ if shown == total && !is_enlarged => vec![
             catalog::about().to_owned(),
             if invites_tap {
@@ -115,8 +120,10 @@ pub(super) fn Heading(props: &HeadingProps) -> Html {
         let y = px(row.card - measures.heading / 2.0);
         html! {
             <g>
-                <rect class="band" x={px(layout.labels - 2.0)} y={px(row.card - measures.heading + 2.0)}
-                    width={px(layout.right() - layout.labels + 4.0)} height={px(measures.heading - 4.0)} />
+                if !layout.needs.hides_logs {
+                    <rect class="band" x={px(layout.labels - 2.0)} y={px(row.card - measures.heading + 2.0)}
+                        width={px(layout.right() - layout.labels + 4.0)} height={px(measures.heading - 4.0)} />
+                }
                 <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(title_font)}>{ title }</text>
                 <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary.clone() }</text>
                 if let Some((top, bottom)) = subject.map(|key| key.span) {

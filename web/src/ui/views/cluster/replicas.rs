@@ -8,7 +8,7 @@ use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;
 use glassraft_lessons::paper::configuration_entries;
 use glassraft_raft::has_majority;
-use glassraft_run::NodeFrame;
+use glassraft_run::{Asked, NodeFrame};
 use glassraft_world::SystemKind;
 
 use crate::session::View;
@@ -78,8 +78,16 @@ pub(crate) fn meter_of(view: &View, node: NodeId) -> Option<Replicas> {
     let is_done =
         stop.is_none() && running.all(|other| has_entry(&other) && other.applied_index() >= index);
     let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
+    // Beside the answer to a later read, a green meter would seem to be about that.
+    let has_read_since = || {
+        frame
+            .exchanges()
+            .back()
+            .is_some_and(|last| last.asked == Asked::Read)
+    };
     let has_ended = index <= leader.commit
         && (view.outcome().is_some()
+            || stop.is_none() && has_read_since()
             || view.phase().is_some_and(|phase| phase.stage == Stage::Rest));
     if is_done
         || has_ended

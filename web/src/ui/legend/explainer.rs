@@ -123,7 +123,8 @@ impl State {
 
     fn show(&self, explained: Option<Explained>) {
         self.timer.take();
-        if self.open.replace(explained.clone()) != explained {
+        let previous = self.open.replace(explained);
+        if previous != *self.open.borrow() {
             self.render.force_update();
         }
     }

@@ -136,8 +136,8 @@ term-forms = Term, Terms
 # timer = Election timer
 timer = Election-Timer
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = Der Election-Timeout gibt an, wie lange ein Follower ohne Nachricht eines Leaders wartet, bevor er kandidiert. Der Ring füllt sich in dieser Zeit und beginnt von vorn, wenn sich der Leader meldet.
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = Der Ring zeigt den Election-Timeout, also wie lange ein Follower ohne Nachricht eines Leaders wartet, bevor er kandidiert. Er füllt sich in dieser Zeit und beginnt von vorn, wenn sich der Leader meldet.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = Timer, Election-Timer, Election-Timeout, Election-Timeouts

@@ -136,8 +136,8 @@ term-forms = mandato, mandatos
 # timer = Election timer
 timer = Temporizador de elección
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = El timeout de elección es el tiempo que espera un seguidor sin noticias de un líder antes de hacerse candidato. El anillo se llena durante esa espera y vuelve a empezar con cada contacto del líder.
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = El anillo muestra el timeout de elección, el tiempo que espera un seguidor sin noticias de un líder antes de hacerse candidato. Se llena durante esa espera y vuelve a empezar con cada contacto del líder.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = temporizador, temporizadores, timeout de elección, timeouts de elección

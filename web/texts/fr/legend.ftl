@@ -136,8 +136,8 @@ term-forms = mandat, mandats
 # timer = Election timer
 timer = Minuteur d’élection
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = Le délai d’élection est le temps qu’un suiveur attend sans nouvelles d’un leader avant de se porter candidat. L’anneau se remplit pendant ce temps et repart de zéro dès que le leader se manifeste.
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = L’anneau montre le délai d’élection, le temps qu’un suiveur attend sans nouvelles d’un leader avant de se porter candidat. Il se remplit pendant ce temps et repart de zéro dès que le leader se manifeste.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = minuteur, minuteurs, délai d’élection, délais d’élection

@@ -136,8 +136,8 @@ term-forms = 任期
 # timer = Election timer
 timer = 選挙タイマー
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = 選挙タイムアウトは、リーダーから連絡のないフォロワーが立候補するまで待つ時間です。リングは時間とともに満ち、連絡が来るたびに最初に戻ります。
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = リングは選挙タイムアウト、つまりリーダーから連絡のないフォロワーが立候補するまで待つ時間を示します。時間とともに満ち、連絡が来るたびに最初に戻ります。
 
 # timer-forms = timer, timers, election timeout
 timer-forms = 選挙タイマー, 選挙タイムアウト, タイマー

@@ -136,8 +136,8 @@ term-forms = mandato, mandatos
 # timer = Election timer
 timer = Timer de eleição
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = O timeout de eleição é quanto tempo um seguidor espera sem notícias de um líder antes de se candidatar. O anel se enche durante essa espera e recomeça a cada contato do líder.
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = O anel mostra o timeout de eleição, que é quanto tempo um seguidor espera sem notícias de um líder antes de se candidatar. Ele se enche durante essa espera e recomeça a cada contato do líder.
 
 # timer-forms = timer, timers, election timeout
 timer-forms = timer, timers, timeout de eleição, timeouts de eleição

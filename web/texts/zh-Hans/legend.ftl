@@ -136,8 +136,8 @@ term-forms = 任期
 # timer = Election timer
 timer = 选举计时器
 
-# timer-about = The election timeout is how long a follower waits without hearing from a leader before it becomes a candidate for the post. The ring fills as that time passes, and starts again whenever the leader gets in touch.
-timer-about = 选举超时是跟随者收不到领导者消息时，成为候选者之前等待的时间。圆环随时间填满，领导者每次联系都让它重新开始。
+# timer-about = The ring shows the election timeout, which is how long a follower waits without hearing from a leader before it becomes a candidate for the post. It fills as that time passes, and starts again whenever the leader gets in touch.
+timer-about = 圆环表示选举超时，即跟随者收不到领导者消息时，成为候选者之前等待的时间。它随时间填满，领导者每次联系都让它重新开始。
 
 # timer-forms = timer, timers, election timeout
 timer-forms = 选举计时器, 选举超时, 计时器

@@ -34,7 +34,9 @@ pub(crate) fn upward_dependencies(sources: &Sources) -> Vec<String> {
         if folder == "core" || INSIDERS.iter().any(|top| file.starts_with(top)) {
             continue;
         }
-        let own = folder.strip_prefix("core/").and_then(height);
+        let own = folder
+            .strip_prefix("core/")
+            .and_then(|path| height(path.rsplit('/').next()?));
         let named = text
             .lines()
             .filter_map(|line| line.strip_prefix("glassraft-"));
@@ -110,7 +112,7 @@ mod tests {
     fn only_lower_crates_may_be_used() {
         for (file, line, is_allowed) in [
             (
-                "core/redis/Cargo.toml",
+                "core/systems/redis/Cargo.toml",
                 "glassraft-world.workspace = true",
                 true,
             ),
@@ -120,7 +122,7 @@ mod tests {
                 true,
             ),
             (
-                "core/redis/Cargo.toml",
+                "core/systems/redis/Cargo.toml",
                 "glassraft-etcd.workspace = true",
                 false,
             ),

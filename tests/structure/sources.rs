@@ -63,7 +63,11 @@ impl Sources {
                 sources.0.insert(name.to_owned(), text.to_owned());
             }
         }
-        assert!(crates.contains_key("core/etcd"), "{:?}", crates.keys());
+        assert!(
+            crates.contains_key("core/systems/etcd"),
+            "{:?}",
+            crates.keys()
+        );
         crates
     }
 

@@ -15,7 +15,7 @@ pub fn inputs() -> [PathBuf; 4] {
         "docs",
         "web/texts",
         "common/corpus/questions.txt",
-        "core/raft/src/changes",
+        "core/systems/raft/src/changes",
     ]
     .map(|folder| root().join(folder))
 }

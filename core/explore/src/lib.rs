@@ -10,7 +10,7 @@
 //! # The method
 //! Real nodes make every decision, but each only once: the states of single nodes and their inputs are numbered, and
 //! the reactions are kept in a table. Whatever affects a node's future must therefore be part of its summary in
-//! `core/raft/src/stepper/`. A state of the cluster is then a few numbers, and the search is breadth first over
+//! `core/systems/raft/src/stepper/`. A state of the cluster is then a few numbers, and the search is breadth first over
 //! one representative of all states that differ only in the names of the nodes. States that differ only in their
 //! delayed messages take their other steps together.
 //!

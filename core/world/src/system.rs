@@ -3,7 +3,7 @@
 //! # Adding a system
 //! The world knows about events, but not about any particular server. It calls nodes through the traits `Parts`, `Message`, `System`,
 //! `ProgramHandler` and `Node` (here, and in `simulation.rs` and `nodes/host.rs`), and everything above it
-//! reads events. A new system begins as a copy of the crate `core/redis/`:
+//! reads events. A new system begins as a copy of the crate `core/systems/redis/`:
 //!
 //! 1. Write its servers as state machines: a message, a client's command, a timer or a finished disk write goes in,
 //!    effects come out. The system's `node.rs` calls them for the world, and carries out the effects. Shared helpers,

@@ -10,7 +10,7 @@ use glassraft_tests::hardships::{trials, worse_than};
 use glassraft_tests::harmful::{is_fair_start, shows, smaller, violated};
 use glassraft_world::promises::Promise;
 
-const RUNS: &str = include_str!("../../../core/lessons/src/harm/runs.txt");
+const RUNS: &str = include_str!("../../../core/teaching/lessons/src/harm/runs.txt");
 
 fn harmful() -> impl Iterator<Item = (RuleChange, Harm, Script)> {
     let all = RuleChange::ALL.iter().copied();

@@ -141,8 +141,8 @@ fn the_numbers_of_states_are_those_of_a_search() {
             format!("{change}: {} {fingerprint}", large(change, fingerprint))
         });
         let text = format!("{HEADING}{}\n", Vec::from_iter(lines).join("\n"));
-        let path =
-            Path::new(env!("CARGO_MANIFEST_DIR")).join("../core/lessons/src/harm/searched.txt");
+        let path = Path::new(env!("CARGO_MANIFEST_DIR"))
+            .join("../core/teaching/lessons/src/harm/searched.txt");
         return fs::write(path, text).unwrap();
     }
     for &change in RuleChange::ALL {

@@ -26,7 +26,7 @@ macro_rules! scenes {
     ($folder:literal: $($name:literal),+ $(,)?) => {
         &[$(BuiltInScene {
             name: $name,
-            source: include_str!(concat!("../../../../docs/", $folder, "/", $name, ".md")),
+            source: include_str!(concat!("../../../../../docs/", $folder, "/", $name, ".md")),
         }),+]
     };
 }

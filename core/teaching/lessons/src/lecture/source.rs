@@ -19,7 +19,7 @@ macro_rules! lecture {
     ($name:literal) => {
         BuiltInLecture {
             name: $name,
-            source: include_str!(concat!("../../../../docs/lectures/", $name, ".md")),
+            source: include_str!(concat!("../../../../../docs/lectures/", $name, ".md")),
         }
     };
 }

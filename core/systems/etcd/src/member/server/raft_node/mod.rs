@@ -9,8 +9,8 @@
 //! The crate draws election timeouts from the thread's generator and visits peers in hash order. A member therefore sets
 //! each timeout to a function of (seed, node, term), and sorts its messages.
 //!
-//! Outside this crate, an update also concerns `core/consul/src/server/raft_node.rs`,
-//! `core/raft/src/adjusted/`, `core/raft/src/changes/levers.rs`, and
+//! Outside this crate, an update also concerns `core/systems/consul/src/server/raft_node.rs`,
+//! `core/systems/raft/src/adjusted/`, `core/systems/raft/src/changes/levers.rs`, and
 //! `election.rs` and `copy.rs` in `core/world/src/raft_log/`.
 
 mod reads;

@@ -13,7 +13,7 @@ macro_rules! tasks {
     ($($name:literal),+ $(,)?) => {
         &[$(BuiltInTask {
             name: $name,
-            source: include_str!(concat!("../../../../docs/tasks/", $name, ".md")),
+            source: include_str!(concat!("../../../../../docs/tasks/", $name, ".md")),
         }),+]
     };
 }

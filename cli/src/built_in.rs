@@ -10,7 +10,7 @@ use glassraft_lessons::scene::{Scene, SceneSource, built_in_scenes, exercises};
 use glassraft_lessons::task::{Task, TaskSource, built_in_tasks};
 use glassraft_world::SystemKind;
 
-use crate::list::Item;
+use crate::list_option::Item;
 
 /// The fewest letters that are taken for a part of a name.
 const MIN_PART_CHARS: usize = 5;

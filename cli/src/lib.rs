@@ -13,48 +13,27 @@
 //! students' programs as nodes, and `grade/` grades them. Beside this folder, `cli/recorder/` has the Go code that
 //! `glassraft record` adds to a lab, and `cli/fixtures/` starts clusters for test suites.
 
+mod app_files;
 mod arguments;
 mod backup;
 mod built_in;
-mod check;
-mod class;
-mod diagnose;
+mod commands;
 mod embedded;
-mod exec;
-mod experiment;
-mod explore;
-mod files;
-mod grade;
 mod help;
 mod input;
 mod interrupt;
-mod lecture;
 mod lecture_file;
-mod lesson;
-mod link;
-mod list;
-mod live;
-mod logs;
-mod man;
-mod manual;
-mod open;
-mod open_files;
+mod list_option;
+mod open_file_limit;
 mod output;
-mod page;
-mod practice;
 mod programs;
 mod progress;
 mod promises;
-mod record;
 mod roster;
-mod run;
 mod save;
-mod search;
 mod server;
-mod soak;
-mod task;
-mod timing;
 mod token;
+mod voting;
 
 use std::ffi::OsString;
 use std::io::Write as _;
@@ -65,6 +44,10 @@ use clap::error::ErrorKind;
 use clap::{ArgAction, ArgMatches, Command};
 
 use arguments::{effective_words, explain, switch, with_help, with_help_subcommand};
+use commands::{
+    app, check, class, diagnose, exec, experiment, explore, grade, lesson, link, live, logs, man,
+    manual, open, practice, record, run, search, soak, task, timing,
+};
 pub use embedded::{Embedded, Files};
 
 /// The exit status for invalid input.
@@ -88,7 +71,7 @@ const COMMANDS: [Subcommand; 23] = [
     (diagnose::command, diagnose::diagnose),
     (soak::command, soak::soak),
     (grade::command, grade::grade),
-    (lecture::command, lecture::class),
+    (class::command, class::class),
     (open::command, open::open),
     (live::command, live::live),
     (link::link_command, link::link),
@@ -109,7 +92,7 @@ const COMMANDS: [Subcommand; 23] = [
 /// Runs the command line of this process.
 pub fn main(embedded: Embedded) -> ExitCode {
     embedded.install();
-    open_files::raise_limit();
+    open_file_limit::raise_limit();
     run_command().unwrap_or_else(|error| {
         let _stderr_closed = writeln!(std::io::stderr(), "glassraft: {error:#}");
         ExitCode::from(INVALID_INPUT)
@@ -126,7 +109,7 @@ fn program() -> Command {
          its options, run `glassraft help SUBCOMMAND'.",
     );
     let version = switch("version").short('V').action(ArgAction::Version);
-    with_help(general.args(page::options()))
+    with_help(general.args(app::options()))
         .bin_name("glassraft")
         .no_binary_name(true)
         .version(env!("CARGO_PKG_VERSION"))
@@ -168,7 +151,7 @@ fn run_command() -> anyhow::Result<ExitCode> {
             return run(own);
         }
     }
-    page::page(&matches)
+    app::page(&matches)
 }
 
 /// The help that the last of these words asks for.

@@ -12,9 +12,10 @@ use tokio::net::{TcpListener, TcpStream};
 use tokio::task::JoinSet;
 use tokio_rustls::TlsAcceptor;
 
+use crate::open_file_limit::report_if_exhausted;
+
 use super::authority::Corrected;
 use super::websites::refuse_websites;
-use crate::open_files::report_if_exhausted;
 
 /// The maximum number of connections to a node. Further ones are closed at once.
 const MAX_CONNECTIONS: usize = 1_000;

@@ -1,4 +1,4 @@
-//! What a phone sends, and what it is told. Its side is written in JavaScript: `cli/src/class/phone/script.js`.
+//! What a phone sends, and what it is told. Its side is written in JavaScript: `cli/src/voting/phone/script.js`.
 
 use serde::{Deserialize, Serialize};
 

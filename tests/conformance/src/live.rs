@@ -19,7 +19,7 @@ use tonic::transport::{Channel, Endpoint};
 use codec::BytesCodec;
 
 /// The codec of the program itself, which has no library.
-#[path = "../../../cli/src/live/codec.rs"]
+#[path = "../../../cli/src/commands/live/codec.rs"]
 mod codec;
 
 /// The longest wait for a response.

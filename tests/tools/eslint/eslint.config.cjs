@@ -6,7 +6,7 @@ const globals = require('globals');
 // These files are older than the linter. Every new file is checked, so do not add to this list.
 const UNCHECKED = [
   'cli/fixtures/glassraft/glassraft.mjs',
-  'cli/src/class/phone/script.js',
+  'cli/src/voting/phone/script.js',
   'cli/tests/programs/challenges.js',
   'tests/browser/viewports.js',
   'tests/clients/example.test.mjs',

@@ -1,0 +1,90 @@
+//! `glassraft experiment`: measures many failovers or writes.
+
+mod drive;
+mod json;
+mod options;
+mod report;
+
+use std::process::ExitCode;
+
+use clap::ArgMatches;
+use glassraft_experiments::{Kind, Preset, Summary, csv_header, csv_rows};
+use glassraft_share::link;
+
+use crate::arguments::{BaseUrl, Strict};
+use crate::list_option::{self, Item};
+use crate::output::Output;
+use drive::Driver;
+pub(crate) use options::command;
+use options::{Format, Options};
+
+/// Runs the trials, and prints their results. It keeps the measures of only one series at a time.
+///
+/// # Errors
+/// The experiment is unknown, or a setting is invalid.
+pub(crate) fn experiment(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
+    if matches.get_flag("list") {
+        return list_option::print(&items(), matches);
+    }
+    let (base, mut has_unfinished) = (BaseUrl::read(matches), false);
+    let options = Options::read(matches)?;
+    let (experiment, all) = (&options.experiment, options.experiment.series());
+    let mut driver = Driver::new(all.len(), experiment.trials(), options.jobs);
+    let summaries = all
+        .iter()
+        .map(|series| (series, Summary::of(&driver.measure(series))))
+        .inspect(|(_, summary)| has_unfinished |= summary.unfinished > 0);
+    let mut output = Output::new();
+    match (options.link, options.format) {
+        (Some(trial), _) => {
+            for series in &all {
+                writeln!(
+                    output,
+                    "{}",
+                    base.or_bare(&link::encode(series.open(trial).run.recording())?)
+                );
+            }
+        }
+        (None, Format::Text) => {
+            let text = report::report(experiment, summaries, &base);
+            driver.progress.clear();
+            write!(output, "{text}");
+        }
+        (None, Format::Json) => {
+            let document = json::json(experiment, summaries);
+            driver.progress.clear();
+            writeln!(output, "{document:#}");
+        }
+        (None, Format::Csv) => {
+            write!(output, "{}", csv_header(experiment.kind()));
+            for series in &all {
+                let measures = driver.measure(series);
+                has_unfinished |= measures.iter().any(|it| it.time_us.is_none());
+                driver.progress.clear();
+                write!(output, "{}", csv_rows(series, &measures));
+                if !output.flush()? {
+                    break;
+                }
+            }
+        }
+    }
+    output.flush()?;
+    Ok(Strict::Failed.when(has_unfinished).status(matches))
+}
+
+fn items() -> Vec<Item> {
+    let kinds = Kind::ALL.map(|kind| (kind.name(), report::heading(kind)));
+    let presets = Preset::ALL.map(|preset| {
+        let title = match preset {
+            Preset::Figure16Top => "The paper's failovers with more and more randomness",
+            Preset::Figure16Bottom => "The paper's failovers with longer and longer timeouts",
+        };
+        (preset.name(), title)
+    });
+    let item = |(name, title): (&str, &str)| Item {
+        name: name.to_owned(),
+        kind: "experiment",
+        title: title.to_owned(),
+    };
+    kinds.into_iter().chain(presets).map(item).collect()
+}

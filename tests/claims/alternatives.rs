@@ -14,7 +14,7 @@ use rand_pcg::Pcg64;
 use regex::Regex;
 
 use crate::session::{Store, View};
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 use super::endings::{caption, whole_caption};
 use super::played::{Findings, check_shown};

@@ -5,7 +5,7 @@ use glassraft_world::SystemKind;
 
 use crate::session::Store;
 use crate::ui::current_caption;
-use crate::words::write_story::{heading, line};
+use crate::words::story_lines::{heading, line};
 
 use super::conclude;
 use super::played::{Findings, check_shown};

@@ -9,7 +9,7 @@ use glassraft_run::check::RunObserver;
 use glassraft_world::promises::Promise;
 
 use crate::model::{Item, Mistake, parsed};
-use crate::words::changes::{HarmStory, conditions, harm_lesson, harm_task, vote_lesson};
+use crate::words::rule_changes::{HarmStory, conditions, harm_lesson, harm_task, vote_lesson};
 
 use super::played::{Findings, Scope, check_run};
 use super::{conclude, seeds, tables};

@@ -6,7 +6,7 @@ use glassraft_lessons::scene::{Picture, SceneSource, built_in_scenes};
 use scraper::{ElementRef, Html};
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::marks::element::{attribute, has, inside, text, texts};
 

@@ -6,7 +6,7 @@ use scraper::Html;
 
 use crate::model::{Item, Topic, parsed};
 use crate::session::{LessonView, Store};
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 use super::marks::element::texts;
 

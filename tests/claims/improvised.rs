@@ -12,9 +12,10 @@ use rand::{Rng, SeedableRng};
 use rand_pcg::Pcg64;
 
 use crate::session::{Store, View};
-use crate::ui::views::still::SCREENS;
-use crate::ui::{current_caption, views::meter_of};
-use crate::words::raft::{Rule, explain_stop};
+use crate::ui::cluster::views::meter_of;
+use crate::ui::cluster::views::still::SCREENS;
+use crate::ui::current_caption;
+use crate::words::rules::{Rule, explain_stop};
 use crate::words::systems::first_key;
 
 use super::played::{Findings, check_picture, check_shown};

@@ -14,7 +14,7 @@ use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
 
 use crate::session::{LessonView, Store};
-use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS};
 
 use super::marks;
 

@@ -7,7 +7,7 @@ use glassraft_world::{Setup, SystemKind};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 use super::marks::{self, element::texts};
 

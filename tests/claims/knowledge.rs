@@ -7,7 +7,7 @@ use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 use super::endings::{SYSTEMS, caption};
 use super::{marks, seeds};

@@ -10,7 +10,7 @@ use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_world::{Action, EventId, Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::marks;
 

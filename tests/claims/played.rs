@@ -16,8 +16,8 @@ use glassraft_world::{Action, EventId, SystemKind, Workload};
 
 use crate::session::Store;
 use crate::texts::Voice;
+use crate::ui::cluster::views::still::{self, SCREENS, Screen};
 use crate::ui::current_caption;
-use crate::ui::views::still::{self, SCREENS, Screen};
 use crate::words;
 
 use super::lectures::lecture;

@@ -10,8 +10,8 @@ use scraper::Html;
 
 use crate::model::{TableDraft, TableTopic};
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS};
-use crate::words::{changes, what_if};
+use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::words::{log_table, rule_changes};
 
 use super::marks::element::texts;
 
@@ -111,7 +111,7 @@ fn the_keys_of_figure_12_are_projected_wherever_its_text_names_them() {
 fn both_entries_of_a_repeated_request_have_labels() {
     for change in [RuleChange::NoDuplicateFilter, RuleChange::FilterOnArrival] {
         let pauses = projected(
-            SceneSource::Text(changes::harm_lesson(change).unwrap()),
+            SceneSource::Text(rule_changes::harm_lesson(change).unwrap()),
             ".cell text",
         );
         for labels in pauses {
@@ -133,7 +133,7 @@ fn the_replay_with_the_correct_rule_goes_as_far_as_its_text() {
     let mut checked = 0;
     for lesson in RuleChange::ALL
         .iter()
-        .filter_map(|change| changes::harm_lesson(*change))
+        .filter_map(|change| rule_changes::harm_lesson(*change))
     {
         let (_, replay) = lesson.rsplit_once("\n## ").unwrap();
         let Some(last) = told.captures_iter(replay).last() else {
@@ -171,7 +171,7 @@ fn the_settings_of_a_table_are_told_in_sentences() {
         ),
     ] {
         let lesson =
-            what_if::vote_lesson(&TableDraft::new(table, 1).answered, &[TableTopic::Reach]);
+            log_table::vote_lesson(&TableDraft::new(table, 1).answered, &[TableTopic::Reach]);
         assert!(
             lesson.contains(&format!("of an entry. {sentences}\n")),
             "{lesson}"
@@ -183,7 +183,7 @@ fn the_settings_of_a_table_are_told_in_sentences() {
 fn best_guess(asked: &[RuleChange]) -> usize {
     let mut counts = [0; 4];
     for change in asked {
-        let lesson = changes::vote_lesson(*change);
+        let lesson = rule_changes::vote_lesson(*change);
         let mut answers = lesson.lines().filter(|line| line.starts_with("- ["));
         counts[answers.position(|line| line.starts_with("- [x]")).unwrap()] += 1;
     }

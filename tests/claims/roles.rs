@@ -12,7 +12,7 @@ use glassraft_world::{Event, EventId, EventKind, MessageKind, Setup};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 use super::endings::SYSTEMS;
 use super::marks::element::texts;

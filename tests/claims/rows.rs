@@ -12,9 +12,9 @@ use regex::Regex;
 use scraper::Html;
 
 use crate::session::Store;
+use crate::ui::cluster::views::still::{self, SCREENS, Screen};
 use crate::ui::current_caption;
-use crate::ui::views::still::{self, SCREENS, Screen};
-use crate::words::raft::Group;
+use crate::words::rules::Group;
 
 use super::marks::{self, element::texts};
 

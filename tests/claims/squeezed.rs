@@ -6,7 +6,7 @@ use glassraft_lessons::scene::{Picture, SceneSource};
 use regex::Regex;
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS};
+use crate::ui::cluster::views::still::{self, SCREENS};
 
 /// A lesson with a write under way, and then with a partition and a crash.
 fn busy(system: &str, nodes: u8, write: &str) -> Store {

@@ -9,7 +9,8 @@ use glassraft_sample::sample_with;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::{current_caption, views::meter_of};
+use crate::ui::cluster::views::meter_of;
+use crate::ui::current_caption;
 
 use super::played::{Findings, check_shown};
 use super::{conclude, sampled_seeds};

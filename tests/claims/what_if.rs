@@ -10,7 +10,7 @@ use regex::Regex;
 use crate::model::{Answered, Asked, Figure, Ring, TableDraft, TableTopic};
 use crate::session::Store;
 use crate::texts::Phrase;
-use crate::words::what_if::{
+use crate::words::log_table::{
     StoryPanels, beside_row, cards, example_lesson, examples, headline, repair_lesson, vote_lesson,
     vote_topics,
 };

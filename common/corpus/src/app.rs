@@ -14,7 +14,7 @@ const EXPERIMENTS: [(&str, &str); 3] = [
     ("data-centres", "centres"),
 ];
 
-/// The questions in `questions.ftl` that only end a fault, or reword another one for Redis.
+/// The questions in `what_happens_if.ftl` that only end a fault, or reword another one for Redis.
 const DEPENDENT_QUESTIONS: [&str; 7] = [
     "restart",
     "resume",
@@ -65,7 +65,7 @@ fn experiments(language: &Language) -> Vec<Entry> {
 
 fn what_ifs(language: &Language) -> Result<Vec<Entry>> {
     let (texts, search) = (
-        language.plain_messages("questions"),
+        language.plain_messages("what_happens_if"),
         language.plain_messages("search_actions"),
     );
     let read = |message: &str| {
@@ -89,7 +89,7 @@ fn what_ifs(language: &Language) -> Result<Vec<Entry>> {
             )
         })
     };
-    Ok(sources::read("web/texts/en/questions.ftl")?
+    Ok(sources::read("web/texts/en/what_happens_if.ftl")?
         .lines()
         .filter_map(read)
         .collect())

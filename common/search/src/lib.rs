@@ -8,7 +8,7 @@
 //!
 //! The files in `words/` list the synonyms and rewordings, the words that say little, and those that belong to our subject.
 //!
-//! A result is an address, so the app and the program share one index. `web/src/ui/search/actions.rs` decides what
+//! A result is an address, so the app and the program share one index. `web/src/ui/shared/search/actions.rs` decides what
 //! `#action=NAME` does at the shown moment, and `#mark=ID` points at something that `legend.ftl` explains.
 
 mod entry;

@@ -17,14 +17,14 @@
 //!    `tests/structure/manifests.rs`, and to the numbers
 //!    in links (`core/share/src/wire/settings.rs`).
 //! 6. Add its texts: `web/texts/en/systems.ftl` has what differs between the systems, and
-//!    `web/layers/words/src/systems.rs` chooses from it.
+//!    `web/layers/words/src/cluster/systems.rs` chooses from it.
 //! 7. Record the real one, and compare: `tests/native/systems/redis/` and `tests/native/systems/zookeeper/` repeat sessions line by line, and
 //!    failovers in the recorded order.
 //!
 //! The nodes of etcd's alternatives talk over TCP (`KEEPS_CONNECTIONS`): a cut or lossy link delays their messages
 //! and never reorders them.
 //!
-//! A lesson can play on several systems, each in a run of its own. `web/src/ui/systems/` shows them side by side.
+//! A lesson can play on several systems, each in a run of its own. `web/src/ui/learn/side_by_side/` shows them side by side.
 
 use std::fmt::Debug;
 

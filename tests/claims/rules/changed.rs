@@ -8,7 +8,7 @@ use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::{Args, Pattern};
 use crate::words::paper::configuration;
-use crate::words::raft::{Note, Reasoning, Rule};
+use crate::words::rules::{Note, Reasoning, Rule};
 
 use super::facts::Facts;
 use super::sentences::{names, with_parts};

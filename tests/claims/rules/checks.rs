@@ -5,7 +5,7 @@ use glassraft_raft::configuration_of;
 use glassraft_run::NodeState;
 use glassraft_world::{MessageKind as Kind, ProgressState};
 
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::facts::Facts;
 

@@ -2,7 +2,7 @@
 
 use glassraft_world::{MessageKind as Kind, RaftMessage};
 
-use crate::words::fields::{Field, of};
+use crate::words::message_fields::{Field, of};
 
 use super::facts::Facts;
 

@@ -1,7 +1,7 @@
 //! The rule that is shown for a step of Raft explains what the node really did.
 //!
 //! The judge reads an explanation as a user does, as rules and texts, and holds it to the events and frames of the run.
-//! It shares no code with `words::raft`.
+//! It shares no code with `words::rules`.
 //!
 //! # Modules
 //! - `facts`: what a node got, had and did in a step;
@@ -37,8 +37,8 @@ use glassraft_world::{EventId, MessageKind, SystemKind};
 
 use crate::session::Store;
 use crate::ui::current_caption;
-use crate::words::keyed;
-use crate::words::raft::{Group, Note, Reasoning, Rule, explain, uncommitted};
+use crate::words::keyed_writes;
+use crate::words::rules::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
 use super::{sampled_seeds, seeds, tables, whole_paper};
 use facts::{Facts, History};
@@ -370,7 +370,7 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         let plain = explain(&step, &view.setup).sentence;
         let is_told = current_caption(&view)
             == Some(if view.names_keys() {
-                keyed::step(plain, &step)
+                keyed_writes::step(plain, &step)
             } else {
                 plain
             });

@@ -6,7 +6,7 @@ use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind as Kind, ProgressState, SystemKind};
 
-use crate::words::raft::Note;
+use crate::words::rules::Note;
 
 use super::facts::Facts;
 use super::sentences::{names_message, with_parts};

@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_lessons::paper::queries;
 use glassraft_world::{MessageKind as Kind, PeerProgress};
 
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::facts::Facts;
 

@@ -8,7 +8,7 @@ use glassraft_world::{Action, EventId, EventKind, MessageKind, NodeEvent, Packet
 
 use crate::claims::marks::element::{after_key, ensure, is_part_of, node_in, text};
 use crate::claims::named::is_configuration;
-use crate::ui::views::text_em;
+use crate::ui::cluster::views::text_em;
 
 use super::diagram::{Diagram, event_in, numbers};
 

@@ -17,7 +17,7 @@ use glassraft_world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::lectures::lecture;
 use super::{programs, tables};

@@ -8,49 +8,48 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser;
 use crate::model::{ManualPage, Notice, PageDialog, PageView, Screen, Tab};
 use crate::session::{
     LearnCommand, LectureCommand, LessonView, SessionCommand, Store, View, use_store, use_view,
 };
-use crate::texts;
-use crate::ui::assignment::AssignmentPage;
-use crate::ui::changes::{AllChanges, ChangeAlone, ChangePage};
-use crate::ui::class::{ForPhones, Join};
-use crate::ui::client::{self, Request};
-use crate::ui::dated;
-use crate::ui::drawer::Drawer;
+use crate::ui::cluster::client::{self, Request};
+use crate::ui::cluster::legend::Explainer;
+use crate::ui::cluster::playback::Playback;
+use crate::ui::cluster::quick_actions::ViewsWithActions;
+use crate::ui::cluster::rules::Catalogue;
+use crate::ui::cluster::tools::drawer::Drawer;
+use crate::ui::cluster::views::is_mesh;
+use crate::ui::cluster::what_happens_if::QuestionsDialog;
 use crate::ui::exam::ExamPage;
-use crate::ui::experiment::{ExperimentPage, TrialBar};
-use crate::ui::explore::ExplorePage;
+use crate::ui::exam::explore::ExplorePage;
+use crate::ui::exam::log_table::{AnswersPanel, TableEditor, TableWithAnswers};
+use crate::ui::exam::practice::Practice;
+use crate::ui::exam::rule_changes::{AllChanges, ChangeAlone, ChangePage};
+use crate::ui::exam::timing::TimingPage;
+use crate::ui::learn::assignment::AssignmentPage;
+use crate::ui::learn::experiment::{ExperimentPage, TrialBar};
+use crate::ui::learn::lab_trace::TracePage;
+use crate::ui::learn::side_by_side::SideBySide;
 use crate::ui::learn::{LearnPage, StorageWarning};
-use crate::ui::legend::Explainer;
-use crate::ui::playback::Playback;
-use crate::ui::practice::Practice;
-use crate::ui::questions::QuestionsDialog;
-use crate::ui::quick_actions::ViewsWithActions;
-use crate::ui::rules::Catalogue;
-use crate::ui::search::Search;
-use crate::ui::sessions::Sessions;
-use crate::ui::share::Share;
-use crate::ui::speaker::Speaker;
-use crate::ui::systems::SideBySide;
+use crate::ui::shared::dates;
+use crate::ui::shared::search::Search;
+use crate::ui::shared::sessions::Sessions;
+use crate::ui::shared::share::Share;
+use crate::ui::shared::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
 use crate::ui::teach::TeachPage;
-use crate::ui::timing::TimingPage;
-use crate::ui::trace::TracePage;
-use crate::ui::views::is_mesh;
-use crate::ui::what_if::{AnswersPanel, TableEditor, TableWithAnswers};
-use crate::ui::widgets::{Button, Dialog, PtrEq, density_class, phrase_html};
+use crate::ui::teach::class::{ForPhones, Join};
+use crate::ui::teach::speaker::Speaker;
+use crate::{browser, texts};
 
-use super::attached::Attached;
-use super::embedded::Embedded;
-use super::header::Header;
-use super::help::Help;
-use super::keys::{KeyAction, key_action, shown_notice};
-use super::language::InLanguage;
-use super::outline::Outline;
-use super::presenting::{Blank, Presenting};
-use super::side_panel::Panel;
+use super::cluster::embedded::Embedded;
+use super::cluster::real_etcd::real_cluster::Attached;
+use super::cluster::side_panel::Panel;
+use super::shared::header::Header;
+use super::shared::help::Help;
+use super::shared::language::InLanguage;
+use super::shared::shortcuts::{KeyAction, key_action, shown_notice};
+use super::teach::outline::Outline;
+use super::teach::presenting::{Blank, Presenting};
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct AppProps {
@@ -311,7 +310,7 @@ fn NoticeBar() -> Html {
         };
         html! {
             <div class="notice" role="alert">
-                <p data-testid="notice">{ phrase_html(&dated::notice(&notice)) }</p>
+                <p data-testid="notice">{ phrase_html(&dates::notice(&notice)) }</p>
                 if let Some((test_id, label, command)) = offer {
                     <button type="button" data-testid={test_id} onclick={store.on_click(command)}>{ label }</button>
                 }

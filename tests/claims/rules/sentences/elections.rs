@@ -6,7 +6,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::reading::{Claim, is_named, items, names_message, node};
 

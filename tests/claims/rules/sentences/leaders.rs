@@ -5,7 +5,7 @@ use glassraft_world::{MessageKind as Kind, ProgressState};
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::reading::{Claim, names, node};
 

@@ -9,7 +9,7 @@ mod whole_paper;
 use std::sync::LazyLock;
 
 use crate::claims::claim::{Args, Pattern};
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::facts::Facts;
 use elections::{OF_CANDIDATES, OF_VOTERS};

@@ -6,7 +6,7 @@ use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::reading::{Claim, items, names, names_message, node};
 

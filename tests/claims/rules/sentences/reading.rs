@@ -7,7 +7,7 @@ use glassraft_world::MessageKind as Kind;
 use crate::claims::claim::Args;
 use crate::claims::named::is_entry;
 use crate::claims::rules::facts::Facts;
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 /// The words, the deciding rules, and the condition. The judge first replaces the name of the node that takes the step
 /// by `X`, and that of the sender by `Y`, so the words also say who is who.

@@ -6,7 +6,7 @@ use glassraft_world::MessageKind as Kind;
 use crate::claims::moment::is_majority;
 use crate::claims::named::is_configuration;
 use crate::claims::rules::facts::Facts;
-use crate::words::raft::Rule;
+use crate::words::rules::Rule;
 
 use super::reading::Claim;
 

@@ -1,7 +1,7 @@
 //! What the app shows below its header.
 //!
 //! Moving to another screen adds an entry to the browser's history, whereas acting in a run only rewrites the address. A
-//! run that makes way for a lesson waits in `web/session/src/session/store/shelf.rs`.
+//! run that makes way for a lesson waits in `web/session/src/session/store/previous_runs.rs`.
 
 use std::rc::Rc;
 

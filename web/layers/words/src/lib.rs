@@ -1,68 +1,29 @@
 //! Which of the [`texts`] tells what has happened, and what a thing is called.
 
-mod actions;
-pub mod ask;
-pub mod backup;
-pub mod changes;
-mod clients;
-mod elections;
-mod events;
-pub mod experiment;
-pub mod explanation;
-pub mod explore;
-mod facts;
-pub mod fields;
-pub mod form;
-pub mod futures;
-pub mod keyed;
-pub mod knowledge;
-pub mod kubernetes;
-pub mod learn;
-pub mod legend;
-#[cfg(test)]
-mod lesson_list;
-pub mod lessons;
-mod log;
-pub mod menu;
-mod milestones;
-mod narrated;
-mod notice;
-pub mod outcome;
-pub mod panel;
-pub mod paper;
-pub mod phases;
-pub mod plan;
-pub mod playback;
-pub mod practice;
-mod program;
-pub mod promises;
-pub mod questions;
-pub mod raft;
-pub mod real_cluster;
-pub mod roles;
-pub mod search;
-mod sentences;
-mod servers;
-pub mod sessions;
+mod cluster;
+mod exam;
+mod learn;
 mod shared;
-pub mod situation;
-pub mod stops;
-pub mod systems;
-mod tampering;
-mod text;
-pub mod video;
-pub mod views;
-pub mod what_if;
-pub mod workloads;
-pub mod write_story;
+mod teach;
 
 use glassraft_model as model;
 use glassraft_texts as texts;
 
 pub use crate::texts::{Phrase, Piece};
-pub use facts::{ClientStatus, EntryCopies, NodeFacts};
-pub use narrated::sentence;
-pub use notice::notice;
-pub use program::message_event;
-pub use situation::after;
-pub use text::{beginning, clipped, ending, readable, shortened, size, with_key};
+pub use cluster::captions::facts::{ClientStatus, EntryCopies, NodeFacts};
+pub use cluster::captions::narrated::sentence;
+pub use cluster::captions::situation::after;
+pub use cluster::captions::{keyed_writes, outcome, paper, phases, situation, stops, story_lines};
+pub use cluster::programs::program::message_event;
+pub use cluster::programs::{violation, workloads};
+pub use cluster::real_etcd::{backup, real_cluster};
+pub use cluster::{
+    ask, futures, knowledge, kubernetes, legend, menu, message_fields, panel, playback, promises,
+    roles, rules, systems, views, what_happens_if,
+};
+pub use exam::{explore, log_table, practice, rule_changes};
+pub use learn::{course, experiment, lessons};
+pub use shared::notice::notice;
+pub use shared::user_text::{beginning, clipped, ending, readable, shortened, size, with_key};
+pub use shared::{form, search, sessions, video};
+pub use teach::lecture_parts;

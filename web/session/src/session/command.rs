@@ -19,11 +19,11 @@ use crate::model::{
 };
 use crate::texts::Voice;
 
-use super::class::ClassCommand;
-use super::client_form::FormCommand;
+use super::cluster::client_form::FormCommand;
 use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};
-use super::lecture::{LectureCommand, PlanCommand};
-use super::open_trace::TraceSource;
+use super::learn::lab_trace::TraceSource;
+use super::teach::class::ClassCommand;
+use super::teach::lecture::{LectureCommand, PlanCommand};
 
 /// A command of the user.
 #[derive(Clone, Debug, PartialEq)]

@@ -3,7 +3,7 @@
 use crate::model::{Notice, Prompt};
 
 use super::command::{LearnCommand, SessionCommand, TraceCommand};
-use super::lecture::LectureCommand;
+use super::teach::lecture::LectureCommand;
 
 #[derive(Clone, Copy)]
 pub(super) struct Properties {

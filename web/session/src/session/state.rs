@@ -16,20 +16,20 @@ use glassraft_world::{Action, Setup, SetupError};
 use crate::model::Notice;
 use crate::texts::Voice;
 
-use super::caches::Caches;
-use super::coursework::Coursework;
-use super::findings::Findings;
-use super::futures_state::FuturesState;
-use super::origin::Origin;
-use super::picture::Picture;
-use super::playback::Playback;
-use super::remote::Remote;
-use super::stepping_state::SteppingState;
-use super::timeline::TimelineWindow;
-use super::undo_stack::UndoStack;
+use super::cluster::futures_state::FuturesState;
+use super::cluster::live::followed_cluster::Remote;
+use super::cluster::time::branch_findings::Findings;
+use super::cluster::time::playback::Playback;
+use super::cluster::time::shown_moment::Picture;
+use super::cluster::time::stepping_state::SteppingState;
+use super::cluster::time::timeline::TimelineWindow;
+use super::cluster::time::wait::WaitStatus;
+use super::cluster::undo_stack::UndoStack;
+use super::learn::coursework::Coursework;
+use super::shared::caches::Caches;
+use super::shared::origin::Origin;
+use super::shared::work::Work;
 use super::view::{FollowedCluster, JudgedOperations, ThrottledView, Violation};
-use super::wait::WaitStatus;
-use super::work::Work;
 
 /// The name of the first branch of a run.
 pub(super) const FIRST_BRANCH: &str = "main";

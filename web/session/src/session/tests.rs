@@ -11,7 +11,7 @@ use glassraft_world::{EventId, Setup};
 
 use crate::model::{Item, QuizQuestion, Speed};
 
-use super::glide::GlideTarget;
+use super::cluster::time::step_animation::GlideTarget;
 use super::state::Session;
 
 fn fresh() -> Session {

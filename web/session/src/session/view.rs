@@ -27,19 +27,19 @@ use crate::model::{
 };
 use crate::texts::{Phrase, Voice};
 
-use super::captions::Caption;
-use super::class::ClassState;
-use super::comparison::BranchFindings;
+use super::cluster::captions::latest_sentence::Caption;
+use super::cluster::captions::stop_and_story::Insight;
+use super::cluster::replies::ClientReply;
+use super::cluster::time::branch_comparison::BranchFindings;
+use super::cluster::time::timeline::TimelineWindow;
+use super::cluster::time::wait::WaitStatus;
+use super::cluster::undo_stack::Ending;
 use super::exam::ExamState;
-use super::insight::Insight;
-use super::lecture::LectureState;
-use super::lesson_view::LessonView;
-use super::open_trace::OpenTrace;
-use super::replies::ClientReply;
-use super::task_progress::TaskView;
-use super::timeline::TimelineWindow;
-use super::undo_stack::Ending;
-use super::wait::WaitStatus;
+use super::learn::lab_trace::OpenTrace;
+use super::learn::lesson_view::LessonView;
+use super::learn::task_progress::TaskView;
+use super::teach::class::ClassState;
+use super::teach::lecture::LectureState;
 
 /// Everything that the page shows.
 #[derive(Clone)]

@@ -8,12 +8,12 @@ use yew::prelude::*;
 use crate::model::{Progress, Topic};
 use crate::session::{AssignmentCommand, Store, use_store, use_view};
 use crate::texts;
-use crate::ui::experiment::experiments_tile;
-use crate::ui::widgets::{FileButton, Hub, OnFile, Tile};
+use crate::ui::learn::experiment::experiments_tile;
+use crate::ui::shared::widgets::{FileButton, Hub, OnFile, Tile};
 
-use super::next::Next;
-use super::result::quiz_result;
-use super::saving::save_button;
+use super::next_step::Next;
+use super::progress_file::save_button;
+use super::quiz_result::quiz_result;
 use super::topics::topic_tile;
 
 #[component]

@@ -8,8 +8,8 @@ use yew::prelude::*;
 use crate::model::Quiz;
 use crate::session::{LessonView, QuestionState, SessionCommand, Store, View, use_store, use_view};
 use crate::texts::{self, phrase};
-use crate::ui::lessons::{paragraphs, question_html, remember_html, use_fitted_text};
-use crate::ui::widgets::use_lost_focus;
+use crate::ui::learn::lessons::{paragraphs, question_html, remember_html, use_fitted_text};
+use crate::ui::shared::widgets::use_lost_focus;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct QuizPanelProps {

@@ -7,7 +7,7 @@ use crate::session::{LearnCommand, Store};
 use crate::texts::{learn, phrase};
 use crate::words;
 
-use super::next::detail;
+use super::next_step::detail;
 
 pub(crate) fn topic_tile(store: &Store, progress: &Progress, topic: Topic) -> Html {
     let all = topic.items().count();
@@ -15,10 +15,10 @@ pub(crate) fn topic_tile(store: &Store, progress: &Progress, topic: Topic) -> Ht
     html! {
         <section class="tile" data-topic={topic.id()} data-testid={format!("topic-{}", topic.id())}>
             <header>
-                <h3>{ words::learn::topic(topic) }</h3>
+                <h3>{ words::course::topic(topic) }</h3>
                 if done > 0 { <span>{ phrase!(learn::ShareDone, done, all).text() }</span> }
             </header>
-            if let Some(terms) = words::learn::terms(topic) { <p class="topic-terms">{ terms }</p> }
+            if let Some(terms) = words::course::terms(topic) { <p class="topic-terms">{ terms }</p> }
             if topic == Topic::Systems { <p>{ learn::systems_note() }</p> }
             if topic == Topic::Rules { <p>{ learn::rules_note() }</p> }
             <ol class="path-items">{ for topic.items().map(|item| row(store, progress, item)) }</ol>

@@ -1,50 +1,13 @@
 //! The destination *Teach*: lectures, class voting, homework, sheets of questions, and a teacher's own files.
 
-mod files;
-mod voting;
+pub(crate) mod class;
+pub(crate) mod outline;
+mod own_files;
+mod page;
+mod presenter_keys;
+pub(crate) mod presenting;
+pub(crate) mod slide;
+pub(crate) mod speaker;
+mod start_voting;
 
-use std::rc::Rc;
-
-use glassraft_lessons::lecture::{BuiltInLecture, LectureSource, built_in_lectures};
-use yew::prelude::*;
-
-use crate::model::ManualPage;
-use crate::session::{PlanCommand, use_store};
-use crate::texts::{self, teach};
-use crate::ui::practice::SheetMaker;
-use crate::ui::tasks::Homework;
-use crate::ui::widgets::{DialogButton, Hub, Tile, labelled_manual_link};
-
-#[component]
-pub(crate) fn TeachPage() -> Html {
-    let store = use_store();
-    let row = |lecture: &'static BuiltInLecture| {
-        let open = PlanCommand::Open(Rc::new(LectureSource::BuiltIn(lecture)));
-        html! {
-            <button type="button" class="playable" data-testid={format!("lecture-{}", lecture.name)}
-                onclick={store.on_click(open)}>{ texts::lessons::lecture_title(lecture) }</button>
-        }
-    };
-    html! {
-        <Hub name="teach" headline={teach::headline()}>
-            <Tile title={texts::plan::lectures()} note={texts::plan::lectures_note()}>
-                { for built_in_lectures().map(row) }
-                { labelled_manual_link(ManualPage::Slides, teach::slides()) }
-            </Tile>
-            <voting::Voting />
-            <Tile title={teach::homework()} note={teach::homework_note()} manual={ManualPage::Homework}>
-                <DialogButton test_ids={["check-homework", "homework-dialog"]} label={texts::homework::title()}
-                    manual={ManualPage::HandIns}>
-                    <Homework />
-                </DialogButton>
-            </Tile>
-            <Tile title={teach::sheets()} note={teach::sheets_note()}>
-                <DialogButton test_ids={["practice-sheet", "sheet-dialog"]} label={texts::practice::sheet()}
-                    manual={ManualPage::Practice}>
-                    <SheetMaker />
-                </DialogButton>
-            </Tile>
-            { files::tile(&store) }
-        </Hub>
-    }
-}
+pub(crate) use page::TeachPage;

@@ -7,21 +7,21 @@ use glassraft_run::{Frame, Run};
 use glassraft_world::SystemKind;
 
 use crate::model::{Advance, Mistake, Notice, PageView, Progress, Prompt, Screen};
-use crate::session::work::LessonOpening;
+use crate::session::shared::work::LessonOpening;
 
 /// What a command can depend on, apart from the state of the tools.
-pub(in crate::session) struct ExamContext<'a> {
-    pub(in crate::session) screen: &'a Screen,
-    pub(in crate::session) page: PageView,
-    pub(in crate::session) progress: &'a Progress,
-    pub(in crate::session) system: SystemKind,
-    pub(in crate::session) frame: &'a Frame,
+pub(crate) struct ExamContext<'a> {
+    pub(crate) screen: &'a Screen,
+    pub(crate) page: PageView,
+    pub(crate) progress: &'a Progress,
+    pub(crate) system: SystemKind,
+    pub(crate) frame: &'a Frame,
     /// The number that chooses the next question.
-    pub(in crate::session) random: u64,
+    pub(crate) random: u64,
 }
 
 /// What the store has to do for an exam tool. If one effect fails, those after it are dropped.
-pub(in crate::session) enum ExamEffect {
+pub(crate) enum ExamEffect {
     /// Move to this screen.
     Show(Screen),
     /// Give the shown screen these contents, without moving.
@@ -49,7 +49,7 @@ impl ExamEffect {
 }
 
 /// The tool to which a lesson leads back, if a tool has opened it.
-pub(in crate::session) fn screen_behind(lesson: &Screen) -> Option<Screen> {
+pub(crate) fn screen_behind(lesson: &Screen) -> Option<Screen> {
     Some(match lesson.clone() {
         Screen::ExploreLesson(query) => Screen::Explore(query),
         Screen::ChangeLesson(mistake) => Screen::Change(mistake),

@@ -6,8 +6,8 @@ use crate::model::{CommandError, Screen, Searched, TableDraft};
 
 use super::command::{ExamCommand, ExploreCommand};
 use super::effect::{ExamContext, ExamEffect};
-use super::tables::TableEditor;
-use super::{changes, practice};
+use super::log_table::TableEditor;
+use super::{practice, rule_changes};
 
 #[derive(Clone, Default)]
 pub struct ExamState {
@@ -26,7 +26,7 @@ impl ExamState {
         self.searched.as_ref()
     }
 
-    pub(in crate::session) fn execute(
+    pub(crate) fn execute(
         &mut self,
         command: ExamCommand,
         context: &ExamContext,
@@ -34,7 +34,7 @@ impl ExamState {
         Ok(match command {
             ExamCommand::Practice(asked) => practice::execute(asked, context),
             ExamCommand::Table(table) => self.editor.execute(table, context)?,
-            ExamCommand::Change(change) => changes::execute(change, &mut self.editor),
+            ExamCommand::Change(change) => rule_changes::execute(change, &mut self.editor),
             ExamCommand::Explore(explore) => Vec::from_iter(self.explore(explore, context.screen)),
         })
     }
@@ -56,7 +56,7 @@ impl ExamState {
 
     /// Opens the table in the whole fragment of an address, or else the practice in the fragment that links read. `None`
     /// if the address names neither.
-    pub(in crate::session) fn open_address(
+    pub(crate) fn open_address(
         &mut self,
         whole: &str,
         fragment: &str,
@@ -70,21 +70,21 @@ impl ExamState {
     }
 
     /// Loads the table if the screen that is about to be shown needs it.
-    pub(in crate::session) fn prepare_for(&mut self, screen: &Screen) {
+    pub(crate) fn prepare_for(&mut self, screen: &Screen) {
         if matches!(screen, Screen::Exam | Screen::Table) {
             self.editor.load();
         }
     }
 
     /// Takes the table that a lesson asks about, if it has one.
-    pub(in crate::session) fn adopt_table(&mut self, table: Option<Rc<TableDraft>>) {
+    pub(crate) fn adopt_table(&mut self, table: Option<Rc<TableDraft>>) {
         if let Some(draft) = table {
             self.editor = TableEditor::of(draft);
         }
     }
 
     /// The address of the table. A vote is shared as its table with covered answers.
-    pub(in crate::session) fn table_fragment(&self, screen: &Screen) -> Option<String> {
+    pub(crate) fn table_fragment(&self, screen: &Screen) -> Option<String> {
         self.editor.fragment(*screen == Screen::TableVote)
     }
 }

@@ -6,8 +6,8 @@ use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{ClassOrder, ClassReport, CommandError, Notice, PageView};
-use crate::session::class::{ClassCommand, ClassEffect};
 use crate::session::command::SessionCommand;
+use crate::session::teach::class::{ClassCommand, ClassEffect};
 use crate::session::view::View;
 
 use super::Store;

@@ -11,10 +11,10 @@ use crate::browser;
 use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
 use crate::session::command::SessionCommand;
 use crate::session::command_properties::Properties;
-use crate::session::lecture::LectureCommand;
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
+use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::{QuestionState, View};
-use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 
 use super::Store;

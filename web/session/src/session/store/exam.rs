@@ -12,10 +12,10 @@ use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::{CommandError, Mistake, Screen, Tab};
-use crate::session::class::ClassCommand;
 use crate::session::exam::{ExamCommand, ExamContext, ExamEffect, ExamState};
-use crate::session::lecture::LectureCommand;
 use crate::session::state::Session;
+use crate::session::teach::class::ClassCommand;
+use crate::session::teach::lecture::LectureCommand;
 use crate::session::view::View;
 
 use super::Store;

@@ -9,8 +9,8 @@ use glassraft_share::{Position, RunStart};
 
 use crate::model::{CommandError, Notice, PageView, Screen, TrialId, WatchedTrial};
 use crate::session::command::ExperimentCommand;
-use crate::session::lecture::{LectureCommand, PlanCommand};
 use crate::session::state::{FIRST_BRANCH, Session};
+use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
 
 use super::Store;

@@ -12,7 +12,7 @@ use yew::Callback;
 use crate::browser;
 use crate::model::{FileError, MAX_FILE_MIB, Notice};
 use crate::session::command::{SessionCommand, TraceCommand};
-use crate::session::open_trace::TraceSource;
+use crate::session::learn::lab_trace::TraceSource;
 
 use super::Store;
 

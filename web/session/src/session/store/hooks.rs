@@ -5,7 +5,7 @@ use std::rc::{Rc, Weak};
 use glassraft_run::{Branch, BranchId};
 use yew::prelude::*;
 
-use crate::session::comparison::BranchFindings;
+use crate::session::cluster::time::branch_comparison::BranchFindings;
 use crate::session::view::View;
 
 use super::{Inner, Listener, Store};

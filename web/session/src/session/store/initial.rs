@@ -12,11 +12,11 @@ use crate::browser;
 use crate::model::{
     CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen, Theme,
 };
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
-use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 
-use super::shelf::OWN_TASK;
+use super::previous_runs::OWN_TASK;
 
 /// A session that is about to be shown.
 pub(super) struct Opened {

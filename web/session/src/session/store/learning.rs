@@ -11,9 +11,9 @@ use crate::browser;
 use crate::model::{Advance, CommandError, Item, Notice, Quiz, QuizKind, Screen};
 use crate::session::command::LearnCommand;
 use crate::session::exam::screen_behind;
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
 use crate::session::view::{QuestionState, View};
-use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::progress::record;

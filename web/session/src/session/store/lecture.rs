@@ -6,10 +6,10 @@ use glassraft_world::SystemKind;
 
 use crate::browser;
 use crate::model::{CommandError, Destination, PageView};
-use crate::session::lecture::{LectureCommand, LectureEffect, Stage, Stop};
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
+use crate::session::teach::lecture::{LectureCommand, LectureEffect, Stage, Stop};
 use crate::session::view::View;
-use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::fresh_session;

@@ -7,8 +7,8 @@ use wasm_bindgen_futures::spawn_local;
 
 use crate::browser;
 use crate::model::{Notice, PageView, Screen};
+use crate::session::cluster::live::followed_cluster::RemoteRequest;
 use crate::session::command::SessionCommand;
-use crate::session::remote::RemoteRequest;
 use crate::session::state::Session;
 use crate::storage::SessionStorage;
 

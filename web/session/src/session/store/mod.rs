@@ -20,12 +20,12 @@ mod plan;
 mod progress;
 mod saving;
 mod setting_aside;
-mod shelf;
 // Natively, this crate is only compiled for its own tests and for those of the components.
+mod lab_trace;
+mod previous_runs;
 #[cfg(not(target_family = "wasm"))]
 mod still;
 mod studio;
-mod trace;
 
 pub use hooks::{use_branches, use_store, use_view};
 pub use language::{load_language, take_wanted_language};
@@ -48,15 +48,15 @@ use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
-use super::class::ClassState;
 use super::command::SessionCommand;
 use super::exam::ExamState;
-use super::lecture::LectureState;
 use super::state::Session;
+use super::teach::class::ClassState;
+use super::teach::lecture::LectureState;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
 use initial::{Opened, initial_session};
-use shelf::{Shelf, key_in_history};
+use previous_runs::{Shelf, key_in_history};
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
 const THROTTLE_MS: f64 = 100.0;

@@ -9,7 +9,7 @@ use crate::session::view::View;
 
 use super::Store;
 use super::initial::fresh_session;
-use super::shelf::RunKey;
+use super::previous_runs::RunKey;
 
 /// What has an entry of its own in the history.
 #[derive(PartialEq)]

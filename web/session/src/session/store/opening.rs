@@ -19,17 +19,17 @@ use crate::model::{
     Screen, SearchRequest, SessionToOpen, Tab, TaskOwner, TaskToOpen,
 };
 use crate::session::command::{SessionCommand, TraceCommand};
-use crate::session::lecture::{LectureCommand, PlanCommand};
-use crate::session::open_trace::TraceSource;
+use crate::session::learn::lab_trace::TraceSource;
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
+use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
-use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::{Opened, empty_recording, open_fragment, served_file, setup_of};
 use super::navigation::reconnect;
+use super::previous_runs::key_in_history;
 use super::progress::record;
-use super::shelf::key_in_history;
 
 impl Store {
     /// Opens a scene: on its system, or on several side by side.

@@ -7,7 +7,7 @@ use glassraft_lessons::lecture::LectureSource;
 use crate::browser;
 use crate::model::{CommandError, PageView, Plan};
 use crate::session::command::SessionCommand;
-use crate::session::lecture::{LectureCommand, PlanCommand};
+use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
 
 use super::Store;

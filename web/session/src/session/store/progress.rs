@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::model::{Advance, PageView, QuizAnswer};
-use crate::session::coursework::Coursework;
+use crate::session::learn::coursework::Coursework;
 use crate::session::view::View;
 use crate::storage::store_advance;
 

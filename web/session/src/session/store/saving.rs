@@ -8,12 +8,12 @@ use crate::browser;
 use crate::model::{Notice, PageView, SavedAt, Screen, SessionSummary, TaskOwner};
 use crate::session::command::SessionCommand;
 use crate::session::exam::timing_fragment;
+use crate::session::shared::work::Work;
 use crate::session::state::Session;
 use crate::session::view::View;
-use crate::session::work::Work;
 use crate::storage::Fingerprint;
 
-use super::shelf::OWN_TASK;
+use super::previous_runs::OWN_TASK;
 use super::{RunLink, Store};
 
 impl Session {

@@ -6,13 +6,13 @@ use glassraft_lessons::scene::SceneSource;
 
 use crate::browser;
 use crate::model::{CommandError, Notice, PageView, PictureChoice, Screen, SessionToOpen};
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
 use crate::session::view::View;
-use crate::session::work::LessonOpening;
 
 use super::Store;
 use super::initial::{first_drawer, open_fragment, stored_voice};
-use super::shelf::{KeptRun, RunKey, Shelf};
+use super::previous_runs::{KeptRun, RunKey, Shelf};
 
 /// Where the tab notes how to find the user's run, so that it survives a reload during a lesson.
 const OWN_RUN_KEY: &str = "glassraft.own-run";

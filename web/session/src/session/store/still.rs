@@ -12,9 +12,9 @@ use glassraft_share::RunStart;
 use glassraft_world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Speed};
-use crate::session::narration::narrate;
+use crate::session::cluster::captions::narration::narrate;
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::{FIRST_BRANCH, Session};
-use crate::session::work::LessonOpening;
 use crate::texts::Voice;
 use crate::words::systems::{first_key, write_line};
 

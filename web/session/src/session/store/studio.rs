@@ -8,12 +8,12 @@ use glassraft_share::{Position, link};
 
 use crate::browser;
 use crate::model::{CommandError, PageView, Speed};
-use crate::session::lesson_view::LessonView;
+use crate::session::learn::lesson_view::LessonView;
+use crate::session::shared::video::{self, AHEAD_US, Shot, Video};
+use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
-use crate::session::video::{self, AHEAD_US, Shot, Video};
 use crate::session::view::View;
-use crate::session::work::LessonOpening;
-use crate::words::plan::Staging;
+use crate::words::lecture_parts::Staging;
 
 use super::{Store, update};
 

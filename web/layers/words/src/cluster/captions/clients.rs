@@ -1,0 +1,110 @@
+//! Sentences about what clients ask for and hear.
+
+use glassraft_base::NodeId;
+use glassraft_base::etcd_api::{Error, lock_name};
+use glassraft_explanation::narration::{Sentence, Subject};
+
+use crate::cluster::kubernetes;
+use crate::shared::names::{deleted, entry, key, lease_id, typed, value};
+use crate::texts::{Phrase, Piece, Voice, clients, phrase};
+
+pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
+    match sentence {
+        Sentence::Requested {
+            node,
+            subject,
+            down,
+        } => requested(voice, *node, subject, *down),
+        Sentence::Responded {
+            node,
+            read: Some(read),
+            ..
+        } => match &read.value {
+            Some(found) => phrase!(clients::Finds, voice, node, value = value(found)),
+            None => clients::finds_nothing(voice, *node),
+        },
+        Sentence::Responded {
+            node, succeeded, ..
+        } => match succeeded {
+            None => clients::hears(voice, *node),
+            Some(true) => clients::hears_success(voice, *node),
+            Some(false) => clients::hears_failure(voice, *node),
+        },
+        Sentence::RequestFailed {
+            node,
+            error,
+            unknown,
+        } => failed(*node, error, *unknown),
+        Sentence::LeaseExpired { node, lease } => {
+            phrase!(clients::LeaseExpired, voice, lease = lease_id(*lease), node)
+        }
+        Sentence::StartedKeepAlive { node, lease } => {
+            phrase!(clients::KeepsAlive, voice, lease = lease_id(*lease), node)
+        }
+        Sentence::StartedWatch {
+            node,
+            key: watched,
+            from,
+        } => match (lock_name(watched), from) {
+            // Readers of the library do not queue.
+            (Some(lock), _) if voice == Voice::Technical => {
+                phrase!(clients::Queues, node, lock = key(lock))
+            }
+            (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node),
+            (_, from) => phrase!(
+                clients::WatchesFrom,
+                voice,
+                key = key(watched),
+                node,
+                revision = from
+            ),
+        },
+        Sentence::ReceivedWatchEvents {
+            node,
+            changes,
+            revision,
+        } => phrase!(clients::SeesChanges, voice, node, revision, changes),
+        Sentence::StreamBroke { node } => clients::stream_broke(voice, *node),
+        Sentence::StreamEnded { node, error } => {
+            phrase!(clients::StreamEnded, voice, node, error = error.to_string())
+        }
+        _ => Phrase::default(),
+    }
+}
+
+fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phrase {
+    match (subject, subject.value()) {
+        (Subject::Object(object), _) if voice == Voice::Technical => {
+            kubernetes::requested(node, object, down)
+        }
+        (Subject::Object(object), _) => phrase!(
+            clients::Writes,
+            voice,
+            node,
+            value = Piece::Strong(object.head.name.clone()),
+            down
+        ),
+        (_, Some(written)) => phrase!(clients::Writes, voice, node, value = value(written), down),
+        (Subject::Range(of), _) => phrase!(clients::Reads, voice, key = key(of), node, down),
+        (Subject::Delete(of), _) => phrase!(clients::Deletes, voice, node, key = deleted(of), down),
+        _ => phrase!(
+            clients::Asks,
+            voice,
+            node,
+            command = typed(subject),
+            entry = entry(voice, subject),
+            down
+        ),
+    }
+}
+
+fn failed(node: NodeId, error: &Error, is_unknown: bool) -> Phrase {
+    let message = Piece::Code(error.message());
+    match error {
+        _ if !is_unknown => phrase!(clients::Failed, node, error = message),
+        Error::Timeout | Error::TimeoutDueToLeaderFail | Error::TimeoutDueToConnectionLost => {
+            phrase!(clients::NodeGivesUp, node, error = message)
+        }
+        _ => clients::gives_up(node),
+    }
+}

@@ -1,0 +1,170 @@
+//! Steps in which a node comes to a rule that the user has changed.
+//!
+//! The reasons of Figure 2 do not hold for such a step, so it shows no check, and only tells what the node has done.
+
+use glassraft_base::Role;
+use glassraft_raft::{RuleChange, RuleChanges};
+use glassraft_run::RaftStep;
+use glassraft_world::{MessageKind, Ruling};
+
+use crate::cluster::captions::paper::configuration;
+use crate::texts::{Phrase, phrase, raft_rules, rule_changes, told};
+
+use super::reasoning::{Check, Note, Reasoning, change, entries, vote_of};
+use super::rule::Rule;
+
+/// `None` if no change has had a say in the step.
+pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
+    let changed = step.reached;
+    let rule = changed.iter().find_map(Rule::of_change)?;
+    let descriptions = changed
+        .iter()
+        .map(|it| Phrase::from(told(&it.description())));
+    let (node, members) = (step.node, &step.after.configuration);
+    let is_ruled = |ruling| step.rulings.contains(&ruling);
+    let sentences = [
+        reaction(step),
+        snapshot(step),
+        effect(step, changed),
+        (*members != step.before.configuration).then(|| configuration(node, members)),
+        is_ruled(Ruling::QueryAnswered).then(|| rule_changes::answers_query(node)),
+        is_ruled(Ruling::Resigned).then(|| rule_changes::steps_down(node)),
+    ];
+    let told_so_far = sentences.into_iter().flatten().reduce(Phrase::then);
+    let values = values(step);
+    Some(Reasoning {
+        title: title.clone(),
+        checks: vec![Check { rule, values }],
+        deciding: Some(rule),
+        sentence: told_so_far.unwrap_or_else(|| raft_rules::title_as_sentence(title.clone())),
+        note: descriptions.reduce(Phrase::then).map(Note::Broken),
+        changed,
+    })
+}
+
+/// Whether a node leaves out a check, also where that makes no difference.
+pub(super) fn skips(changes: RuleChanges, rule: Rule) -> bool {
+    match rule {
+        Rule::AppendTerm => changes.contains(RuleChange::AcceptOldLeader),
+        Rule::VoteTerm => changes.contains(RuleChange::VoteInOldTerm),
+        Rule::OneVote => changes.contains(RuleChange::VoteTwice),
+        _ => false,
+    }
+}
+
+/// How the node has dealt with a message.
+fn reaction(step: &RaftStep) -> Option<Phrase> {
+    let (node, packet) = (step.node, step.received()?.packet);
+    if step.after.role().is_none() && !step.before.machine.disk_full && !is_interrupted(step) {
+        return Some(rule_changes::halts(node));
+    }
+    let is_silent = step.sent.is_empty() && step.waiting.is_empty();
+    if is_silent && (&step.before, &step.progress_before) == (&step.after, &step.progress_after) {
+        return Some(phrase!(rule_changes::Ignores, node, from = packet.from));
+    }
+    let (from, agrees) = (packet.from, !step.reply()?.packet.reject);
+    Some(match packet.kind {
+        MessageKind::VoteRequest if agrees => {
+            phrase!(
+                rule_changes::Votes,
+                node,
+                candidate = from,
+                term = step.after.term
+            )
+        }
+        MessageKind::VoteRequest => {
+            raft_rules::title_as_sentence(phrase!(raft_rules::Refuses, pre = false, node, from))
+        }
+        MessageKind::Snapshot => return None,
+        _ => phrase!(rule_changes::Answers, node, from, accepts = agrees),
+    })
+}
+
+/// Whether the node has crashed with only one of the two writes of a snapshot on its disk.
+fn is_interrupted(step: &RaftStep) -> bool {
+    step.rulings.contains(&Ruling::SnapshotInterrupted)
+}
+
+fn snapshot(step: &RaftStep) -> Option<Phrase> {
+    let (node, index) = (step.node, step.after.snapshot_index);
+    if is_interrupted(step) {
+        return Some(rule_changes::interrupted(node));
+    }
+    (step.after.role().is_some() && index != step.before.snapshot_index)
+        .then(|| phrase!(rule_changes::Saves, node, index))
+}
+
+/// The most important thing that the step has changed.
+fn effect(step: &RaftStep, changed: RuleChanges) -> Option<Phrase> {
+    let (node, before, after, term) = (step.node, &step.before, &step.after, step.after.term);
+    let (was_last, last) = (before.last_index(), after.last_index());
+    let differs = (after.first_index..=was_last.max(last))
+        .find(|index| before.entry(*index) != after.entry(*index));
+    let is_new = (before.role(), before.term) != (after.role(), term);
+    let is_about_timer = changed
+        .iter()
+        .any(|it| Rule::of_change(it) == Some(Rule::Timeout));
+    Some(match (after.role(), differs) {
+        (Some(Role::Leader), _) if is_new => phrase!(rule_changes::Leads, node, term),
+        (Some(Role::Candidate), _) if is_new => phrase!(rule_changes::Stands, node, term),
+        _ if after.commit > before.commit.max(after.snapshot_index) => {
+            let entries = entries(&(before.commit + 1..=after.commit));
+            phrase!(rule_changes::Commits, node, entries)
+        }
+        _ if after.applied > before.applied.max(after.snapshot_index) => {
+            let entries = entries(&(before.applied + 1..=after.applied));
+            phrase!(raft_rules::Applies, node, entries)
+        }
+        (_, Some(first)) if first > last => {
+            phrase!(
+                rule_changes::Deletes,
+                node,
+                entries = entries(&(first..=was_last))
+            )
+        }
+        (Some(_), Some(first)) => {
+            phrase!(
+                rule_changes::Writes,
+                node,
+                entries = entries(&(first..=last))
+            )
+        }
+        _ if before.vote.is_some() && after.vote.is_none() && term <= before.term => {
+            rule_changes::forgets(node)
+        }
+        (Some(_), _)
+            if is_about_timer
+                && step.received().is_some()
+                && after.election_timer != before.election_timer =>
+        {
+            rule_changes::resets(node)
+        }
+        _ => return None,
+    })
+}
+
+fn values(step: &RaftStep) -> Vec<String> {
+    let (before, after) = (&step.before, &step.after);
+    let vote = (before.vote != after.vote).then(|| {
+        format!(
+            "votedFor {} → {}",
+            vote_of(before.vote),
+            vote_of(after.vote)
+        )
+    });
+    let matched = step.progress_after.iter().filter_map(|now| {
+        let (peer, earlier) = (now.peer(), step.progress(now.peer()).0?);
+        change(
+            &format!("matchIndex[{peer}]"),
+            earlier.match_index(),
+            now.match_index(),
+        )
+    });
+    let own = [
+        change("currentTerm", before.term, after.term),
+        vote,
+        change("lastIndex", before.last_index(), after.last_index()),
+        change("commitIndex", before.commit, after.commit),
+    ];
+    own.into_iter().flatten().chain(matched).collect()
+}

@@ -1,0 +1,279 @@
+//! Elections, as voters and candidates see them.
+
+use glassraft_base::{NodeId, Role, TimerKind};
+use glassraft_raft::configuration_of;
+use glassraft_run::RaftTrigger;
+use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
+
+use crate::cluster::message_fields;
+use crate::texts::{Phrase, list, phrase, raft_rules};
+
+use super::reasoning::{Note, Walk, change, compare, electorates, vote_of};
+use super::rule::Rule;
+use super::state::both_majorities;
+
+/// With CheckQuorum, a node that knows a leader does not answer a candidate of a later term (thesis §4.2.3). The
+/// paper's Raft does the same when its members change (§6).
+pub(super) fn lease(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
+    let packet = &message.packet;
+    let asks = matches!(
+        packet.kind,
+        MessageKind::VoteRequest | MessageKind::PreVoteRequest
+    );
+    let is_ignored = asks && !message.is_transfer && walk.step.reply().is_none();
+    let leader = walk.before.leader.filter(|_| is_ignored)?;
+    let rule = if walk.is_paper() {
+        Rule::Disregard
+    } else {
+        Rule::Lease
+    };
+    walk.decide(rule, [format!("leaderId {leader}")]);
+    walk.departs(raft_rules::note_lease());
+    let (node, from, name) = (walk.node, packet.from, message_fields::name(packet.kind)?);
+    Some(if leader == node {
+        phrase!(raft_rules::IgnoresAsLeader, node, from, name)
+    } else {
+        phrase!(raft_rules::IgnoresCandidate, node, from, name, leader)
+    })
+}
+
+/// A request for a vote or a pre-vote whose term is not earlier than the node's.
+pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let is_granted = !walk.step.reply()?.packet.reject;
+    let (node, from, term) = (walk.node, packet.from, u64::from(packet.term));
+    let (pre, current) = (packet.kind == MessageKind::PreVoteRequest, walk.before.term);
+    let refuses = phrase!(raft_rules::Refuses, pre, node, from);
+    commit_by_vote(walk);
+    if pre {
+        walk.departs(raft_rules::note_pre_vote());
+    }
+    // A later term begins without a vote and without a leader.
+    let vote = walk.before.vote.filter(|_| term == current);
+    let leader = walk.before.leader.filter(|_| term == current);
+    match (vote, leader) {
+        _ if pre && term > current => {
+            let later = format!("term {term} > currentTerm {current}");
+            walk.pass(Rule::LaterPreVote, [later]);
+        }
+        (Some(vote), _) if vote == from => {
+            let same = format!("votedFor {vote} = candidateId {from}");
+            walk.pass(Rule::OneVote, [same]);
+        }
+        (Some(vote), _) => {
+            let other = format!("votedFor {vote} ≠ candidateId {from}");
+            walk.decide(Rule::OneVote, [other]);
+            let own = vote == node;
+            return Some(phrase!(raft_rules::RefusesVoted, refuses, own, vote, term));
+        }
+        (None, _) => {
+            walk.pass(Rule::OneVote, [format!("votedFor {}", vote_of(None))]);
+            if let Some(leader) = leader.filter(|_| !walk.is_paper()) {
+                walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
+                walk.departs(raft_rules::note_known_leader());
+                return Some(phrase!(raft_rules::RefusesLed, refuses, leader, term));
+            }
+        }
+    }
+    let refusal = compare_logs(walk, packet, refuses);
+    if is_granted {
+        return Some(phrase!(raft_rules::Grants, pre, node, from, term));
+    }
+    // Consul has timers of its own.
+    if term > current && walk.setup.system_kind() == SystemKind::Etcd {
+        walk.departs(raft_rules::note_timer_reset());
+    }
+    Some(refusal)
+}
+
+/// Returns the sentence for the case that the voter's log is more up to date.
+fn compare_logs(walk: &mut Walk<'_>, packet: &Packet, refuses: Phrase) -> Phrase {
+    let (from, last) = (packet.from, walk.before.last_index());
+    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
+    let Some(own) = walk.before.term_at(last).or((last == 0).then_some(0)) else {
+        // A frame does not have the term of the last compacted entry.
+        let known = [
+            format!("lastLogTerm {term}"),
+            format!("lastLogIndex {index}"),
+        ];
+        walk.decide(Rule::UpToDate, known);
+        return phrase!(raft_rules::RefusesSnapshot, refuses, from);
+    };
+    let terms = compare(("lastLogTerm", term), (&format!("log[{last}].term"), own));
+    if term != own {
+        walk.decide(Rule::UpToDate, [terms]);
+        return phrase!(raft_rules::RefusesLastTerm, refuses, from, own, term);
+    }
+    let lengths = compare(("lastLogIndex", index), ("lastIndex", last));
+    walk.decide(Rule::UpToDate, [terms, lengths]);
+    phrase!(raft_rules::RefusesShorter, refuses, term, own = last, index)
+}
+
+/// Only runs that were recorded before votes lost their commit index do this.
+fn commit_by_vote(walk: &mut Walk<'_>) {
+    if walk.after.commit > walk.before.commit
+        && walk.after.role() != Some(Role::Leader)
+        && !walk.is_paper()
+    {
+        walk.note
+            .get_or_insert_with(|| Note::OfCrate(raft_rules::note_commit_by_vote().into()));
+    }
+}
+
+/// A vote, a pre-vote or the refusal of one (`step_candidate` and `poll` of the raft crate).
+pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    let pre = packet.kind == MessageKind::PreVoteResponse;
+    let asking = if pre {
+        Role::PreCandidate
+    } else {
+        Role::Candidate
+    };
+    if walk.before.role() != Some(asking) {
+        walk.decide(Rule::Outdated, []);
+        return Some(match walk.before.role() {
+            Some(Role::Leader) => phrase!(raft_rules::AlreadyLeads, node, from, term),
+            _ => phrase!(raft_rules::NoLongerAsks, node, from),
+        });
+    }
+    commit_by_vote(walk);
+    if walk.after.role() == Some(Role::Follower) {
+        walk.decide(Rule::Defeat, [format!("voteGranted {}", !packet.reject)]);
+        walk.departs(raft_rules::note_defeat());
+        return Some(phrase!(raft_rules::GivesUp, node, from));
+    }
+    if pre {
+        return Some(count_pre_vote(walk, packet));
+    }
+    let mut votes = walk.before.votes.clone();
+    if !packet.reject && !votes.contains(&from) {
+        votes.push(from);
+    }
+    votes.retain(|voter| walk.before.configuration.is_voter(*voter));
+    votes.sort();
+    let has_majority = tally(walk, &votes);
+    let voters = list(votes);
+    if walk.after.role() == Some(Role::Leader) {
+        take_office(walk);
+        return Some(phrase!(raft_rules::Wins, node, term, voters));
+    }
+    (!has_majority).then(|| {
+        if packet.reject {
+            phrase!(raft_rules::MissesVote, node, from)
+        } else {
+            phrase!(raft_rules::GetsVote, node, from, voters)
+        }
+    })
+}
+
+/// No number is shown: a node can ask again in the same term, and a frame does not tell those rounds apart.
+fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    walk.decide(Rule::AskFirst, [format!("voteGranted {}", !packet.reject)]);
+    walk.departs(raft_rules::note_pre_vote());
+    if term > walk.before.term {
+        campaign(walk);
+        walk.deciding = Some(Rule::AskFirst);
+        phrase!(raft_rules::WinsPreVote, node, term)
+    } else if packet.reject {
+        phrase!(raft_rules::MissesPreVote, node, from)
+    } else {
+        phrase!(raft_rules::GetsPreVote, node, from)
+    }
+}
+
+/// Returns whether the votes are a majority.
+fn tally(walk: &mut Walk<'_>, votes: &[NodeId]) -> bool {
+    both_majorities(walk);
+    let mut has_majority = true;
+    let mut values = Vec::new();
+    for (label, voters) in electorates(walk.before) {
+        let count = voters.iter().filter(|voter| votes.contains(voter)).count();
+        let needed = voters.len() / 2 + 1;
+        has_majority &= count >= needed;
+        let sign = if count >= needed { '≥' } else { '<' };
+        values.push(format!("{label}votes {count} {sign} majority {needed}"));
+    }
+    walk.decide(Rule::CountVotes, values);
+    has_majority
+}
+
+fn take_office(walk: &mut Walk<'_>) {
+    let mut peers = walk.step.progress_after.iter();
+    let follower = peers.find(|progress| progress.peer() != walk.node);
+    let values = follower.map(|progress| {
+        let (next, matched) = (progress.next_index(), progress.match_index());
+        [
+            format!("nextIndex[] {next}"),
+            format!("matchIndex[] {matched}"),
+        ]
+    });
+    walk.pass(Rule::TakeOffice, values.into_iter().flatten());
+    if walk
+        .step
+        .written
+        .first()
+        .is_some_and(|entry| configuration_of(entry).is_none())
+    {
+        walk.adds(raft_rules::note_no_op());
+    }
+}
+
+fn campaign(walk: &mut Walk<'_>) {
+    let term = change("currentTerm", walk.before.term, walk.after.term);
+    let vote = format!("votedFor ← {}", walk.node);
+    walk.decide(Rule::Campaign, term.into_iter().chain([vote]));
+}
+
+/// The leader has sent `TimeoutNow`.
+pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
+    let (node, from, term) = (walk.node, packet.from, walk.after.term);
+    (term > u64::from(packet.term)).then_some(())?;
+    walk.pass(Rule::Transfer, []);
+    campaign(walk);
+    walk.deciding = Some(Rule::Transfer);
+    Some(phrase!(raft_rules::TakesOver, node, from, term))
+}
+
+/// What a node that does not lead does by itself, or because the user tells it to.
+pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
+    let (node, term, trigger) = (walk.node, walk.after.term, &walk.step.trigger);
+    let has_timed_out = matches!(trigger, RaftTrigger::Timeout(TimerKind::Election));
+    if has_timed_out {
+        let is_retry = walk.before.role() == Some(Role::Candidate);
+        walk.decide(if is_retry { Rule::Retry } else { Rule::Timeout }, []);
+    }
+    let may_stand = has_timed_out || matches!(trigger, RaftTrigger::Action(_));
+    let stands = may_stand && term > walk.before.term;
+    if stands {
+        campaign(walk);
+    }
+    if walk.after.role() == Some(Role::Leader) {
+        tally(walk, &[node]).then_some(())?;
+        take_office(walk);
+        return Some(phrase!(raft_rules::WinsAlone, node, term));
+    }
+    if stands {
+        return Some(if has_timed_out {
+            phrase!(raft_rules::TimesOut, node, term)
+        } else {
+            phrase!(raft_rules::Campaigns, node, term)
+        });
+    }
+    if let Some(request) = walk
+        .produced(MessageKind::PreVoteRequest)
+        .filter(|_| may_stand)
+    {
+        let next = request.term;
+        walk.decide(Rule::AskFirst, [format!("term {next}")]);
+        walk.departs(raft_rules::note_pre_vote());
+        return Some(if has_timed_out {
+            phrase!(raft_rules::TimesOutAndAsks, node, term = next)
+        } else {
+            phrase!(raft_rules::AsksFirst, node, term = next)
+        });
+    }
+    (has_timed_out && !walk.is_paper()).then(|| {
+        walk.departs(raft_rules::note_unapplied_change());
+        raft_rules::cannot_campaign(node)
+    })
+}

@@ -1,0 +1,215 @@
+//! The explanation of a step, and the record of checks from which it is made.
+
+use std::ops::RangeInclusive;
+
+use glassraft_base::{BrokenRule, NodeId};
+use glassraft_explanation::narration::Subject;
+use glassraft_raft::RuleChanges;
+use glassraft_run::{NodeFrame, RaftStep};
+use glassraft_world::{MessageKind, Packet, Ruling, Setup, SystemKind};
+
+use crate::model::is_made_up;
+use crate::shared::names::value;
+use crate::texts::{Phrase, list, phrase, raft_rules, width};
+
+use super::rule::Rule;
+
+/// A sentence names the values of entries only if there are this few, and if their list is this short.
+const MAX_NAMED_ENTRIES: u64 = 3;
+const MAX_VALUES_WIDTH: usize = 22;
+
+/// Why a node did what it did in a step.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Reasoning {
+    /// What the step begins with. It does not tell the outcome.
+    pub title: Phrase,
+    /// In the order in which the node made them. Each rule occurs at most once.
+    pub checks: Vec<Check>,
+    /// The rule of the check that settled the outcome; `None` if the node made no check.
+    pub deciding: Option<Rule>,
+    /// The outcome with its reason.
+    pub sentence: Phrase,
+    pub note: Option<Note>,
+    /// The changes that have had a say. If there are any, the only check names a changed rule, and nothing is claimed
+    /// about the other rules.
+    pub changed: RuleChanges,
+}
+
+/// A rule that a node has checked or carried out.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Check {
+    pub rule: Rule,
+    /// Comparisons and changes under the paper's names: `log[5].term 2 ≠ prevLogTerm 4`. They are
+    /// the same in every language.
+    pub values: Vec<String>,
+}
+
+/// How a step differs from the paper.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Note {
+    /// The system works this way. In the paper's Raft, this is a variant or an addition to Figure 2.
+    Departure(Phrase),
+    /// The raft crate works this way, whereas the real system does not.
+    OfCrate(Phrase),
+    /// The user has told the node to break a rule.
+    Broken(Phrase),
+}
+
+impl Reasoning {
+    pub fn check(&self, rule: Rule) -> Option<&Check> {
+        self.checks.iter().find(|check| check.rule == rule)
+    }
+}
+
+/// A step, and what has been found out about it so far.
+pub(super) struct Walk<'a> {
+    pub(super) step: &'a RaftStep,
+    pub(super) setup: &'a Setup,
+    pub(super) node: NodeId,
+    pub(super) before: &'a NodeFrame,
+    pub(super) after: &'a NodeFrame,
+    pub(super) checks: Vec<Check>,
+    pub(super) deciding: Option<Rule>,
+    pub(super) note: Option<Note>,
+}
+
+impl<'a> Walk<'a> {
+    pub(super) fn new(step: &'a RaftStep, setup: &'a Setup) -> Self {
+        Self {
+            step,
+            setup,
+            node: step.node,
+            before: &step.before,
+            after: &step.after,
+            checks: Vec::new(),
+            deciding: None,
+            note: None,
+        }
+    }
+
+    /// Records a check after which the node went on.
+    pub(super) fn pass(&mut self, rule: Rule, values: impl IntoIterator<Item = String>) {
+        let values = values.into_iter().collect();
+        self.checks.push(Check { rule, values });
+    }
+
+    /// Records the check that settled the outcome.
+    pub(super) fn decide(&mut self, rule: Rule, values: impl IntoIterator<Item = String>) {
+        self.pass(rule, values);
+        self.deciding = Some(rule);
+    }
+
+    /// Whether the node runs the paper's Raft, in which the departures of the raft crate are undone.
+    pub(super) fn is_paper(&self) -> bool {
+        self.setup.system_kind() == SystemKind::Raft
+    }
+
+    pub(super) fn has_ruled(&self, ruling: Ruling) -> bool {
+        self.step.rulings.contains(&ruling)
+    }
+
+    /// Notes how the raft crate differs from the paper.
+    pub(super) fn departs(&mut self, how: impl Into<Phrase>) {
+        if !self.is_paper() {
+            self.adds(how);
+        }
+    }
+
+    /// There is room for one note: the first, unless a rule is broken.
+    pub(super) fn adds(&mut self, what: impl Into<Phrase>) {
+        self.note
+            .get_or_insert_with(|| Note::Departure(what.into()));
+    }
+
+    pub(super) fn breaks(&mut self, how: &str) {
+        self.note = Some(Note::Broken(how.into()));
+    }
+
+    /// Whether the node breaks a rule according to the options of the run, and to those that it was given later. The
+    /// latter hold from a restart on, and a step does not show whether that has happened.
+    pub(super) fn options_break(&self, rule: BrokenRule) -> [bool; 2] {
+        let first = &self.setup.options;
+        let latest = self.after.next_options.as_deref().unwrap_or(first);
+        [first.breaks(rule), latest.breaks(rule)]
+    }
+
+    /// The first message of a kind that the step produced, whether or not it still waits for the disk.
+    pub(super) fn produced(&self, kind: MessageKind) -> Option<&'a Packet> {
+        let messages = self.step.sent.iter().chain(&self.step.waiting);
+        let mut packets = messages.map(|message| &message.packet);
+        packets.find(|packet| packet.kind == kind)
+    }
+}
+
+/// `commitIndex 3 → 5`, if the value has changed.
+pub(super) fn change(name: &str, before: u64, after: u64) -> Option<String> {
+    (before != after).then(|| format!("{name} {before} → {after}"))
+}
+
+/// `N 4 > commitIndex 3`, with the sign that holds.
+pub(super) fn compare(left: (&str, u64), right: (&str, u64)) -> String {
+    let sign = match left.1.cmp(&right.1) {
+        std::cmp::Ordering::Less => '<',
+        std::cmp::Ordering::Equal => '=',
+        std::cmp::Ordering::Greater => '>',
+    };
+    format!("{} {} {sign} {} {}", left.0, left.1, right.0, right.1)
+}
+
+/// `log[6–10]`.
+pub(super) fn slice(indexes: &RangeInclusive<u64>) -> String {
+    match (indexes.start(), indexes.end()) {
+        (first, last) if first == last => format!("log[{first}]"),
+        (first, last) => format!("log[{first}–{last}]"),
+    }
+}
+
+/// `{n1, n2}`.
+pub(super) fn set<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
+    let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
+    format!("{{{}}}", texts.join(", "))
+}
+
+/// A node's vote, with the paper's word for none.
+pub(super) fn vote_of(vote: Option<NodeId>) -> String {
+    vote.map_or_else(|| "null".to_owned(), |node| node.to_string())
+}
+
+/// The lists of voters of which a decision needs a majority, each with what stands before its values.
+pub(super) fn electorates(node: &NodeFrame) -> Vec<(&'static str, &[NodeId])> {
+    let configuration = &node.configuration;
+    match &configuration.outgoing[..] {
+        [] => vec![("", &configuration.voters)],
+        old => vec![("C_old: ", old), ("C_new: ", &configuration.voters)],
+    }
+}
+
+/// “entries 6 to 10”.
+pub fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
+    let (first, last) = (*indexes.start(), *indexes.end());
+    let count = (last + 1).saturating_sub(first);
+    phrase!(raft_rules::Entries, count, first, last)
+}
+
+/// “entries 6 and 7 (emma and ubik)”, if these entries of the node's log are a few short writes.
+pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> Phrase {
+    let entries = entries(indexes);
+    if indexes.end().saturating_sub(*indexes.start()) >= MAX_NAMED_ENTRIES {
+        return entries;
+    }
+    let written = indexes.clone().map(|index| {
+        let entry = node.entry(index)?;
+        let subject = Subject::of_entry(entry);
+        let bytes = subject.value().filter(|bytes| !bytes.is_empty())?;
+        let is_plain = !matches!(subject, Subject::Object(_)) && !is_made_up(entry);
+        is_plain.then(|| value(bytes))
+    });
+    // A sentence names up to three indexes, so each further digit leaves less room for the values.
+    let further_digits = 3 * (indexes.end().to_string().len() - 1);
+    match written.collect::<Option<Vec<_>>>().map(list) {
+        Some(values) if width(&values.text()) + further_digits <= MAX_VALUES_WIDTH => {
+            phrase!(raft_rules::EntriesWithValues, entries, values)
+        }
+        _ => entries,
+    }
+}

@@ -1,0 +1,225 @@
+//! What a step begins with, and the comparison of terms that every message passes.
+
+use glassraft_base::{Role, TimerKind};
+use glassraft_raft::{Order, RuleChanges};
+use glassraft_run::{RaftStep, RaftTrigger};
+use glassraft_world::{MessageKind, Packet, RaftMessage, Ruling, Setup};
+
+use crate::cluster::captions::paper;
+use crate::cluster::message_fields;
+use crate::texts::{Argument, Phrase, phrase, raft_rules, whole_paper};
+
+use super::reasoning::{Reasoning, Walk};
+use super::rule::Rule;
+use super::{changed, election, follower, leader, members, queries, snapshots, state};
+
+/// Explains a step of a run with this setup.
+pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
+    let mut walk = Walk::new(step, setup);
+    let title = title(&walk);
+    if let Some(reasoning) = changed::explain(step, &title) {
+        return reasoning;
+    }
+    let upheaval = snapshots::stop_or_start(&mut walk).or_else(|| state::stop_or_start(&mut walk));
+    let sentence = upheaval.unwrap_or_else(|| {
+        let outcome = match step.received() {
+            Some(message) => receive(&mut walk, message),
+            None => act(&mut walk),
+        };
+        let applied = state::apply(&mut walk, outcome);
+        let served = queries::serve(&mut walk).or(applied);
+        let reconfigured = members::change(&mut walk).or(served);
+        let told = snapshots::take(&mut walk, reconfigured).or_else(|| state::sync(&mut walk));
+        told.unwrap_or_else(|| without_rule(&mut walk))
+    });
+    // Figure 2 has no rule for a reply that is obsolete, for example, so the sentence alone explains such a step.
+    walk.checks
+        .retain(|check| check.rule.is_of(setup.system_kind()));
+    walk.deciding
+        .take_if(|rule| !rule.is_of(setup.system_kind()));
+    let is_skipped = |rule| Some(rule) != walk.deciding && changed::skips(step.changes, rule);
+    walk.checks.retain(|check| !is_skipped(check.rule));
+    Reasoning {
+        title,
+        changed: RuleChanges::default(),
+        checks: walk.checks,
+        deciding: walk.deciding,
+        sentence,
+        note: walk.note,
+    }
+}
+
+/// After a pause, Consul puts messages aside, and later handles all of them in one step.
+fn without_rule(walk: &mut Walk<'_>) -> Phrase {
+    walk.checks.clear();
+    (walk.deciding, walk.note) = (None, None);
+    let node = walk.node;
+    match walk.step.received() {
+        Some(RaftMessage { packet, .. }) => {
+            let (from, message) = (packet.from, the_message(packet));
+            phrase!(raft_rules::DoesNotAct, node, from, message)
+        }
+        None if walk.is_paper() => {
+            let told = match &walk.step.trigger {
+                RaftTrigger::Action(action) => {
+                    Order::of(action).and_then(|order| paper::order(node, order))
+                }
+                _ => None,
+            };
+            told.unwrap_or_else(|| raft_rules::title_as_sentence(title(walk)))
+        }
+        None => raft_rules::resumes(node),
+    }
+}
+
+fn title(walk: &Walk<'_>) -> Phrase {
+    let node = walk.node;
+    match &walk.step.trigger {
+        RaftTrigger::Message(RaftMessage { packet, .. }) => {
+            let (from, (kind, name)) = (packet.from, kind_and_name(packet));
+            phrase!(raft_rules::TitleReceives, kind, node, from, name)
+        }
+        RaftTrigger::Timeout(TimerKind::Election) => raft_rules::title_timeout(node),
+        RaftTrigger::Timeout(TimerKind::CheckQuorum) => raft_rules::title_quorum(node),
+        RaftTrigger::Synced => raft_rules::title_synced(node),
+        _ if walk.after.role().is_none() => raft_rules::title_down(node),
+        _ if walk.before.role().is_none() => raft_rules::title_start(node),
+        _ if walk.has_ruled(Ruling::QueryReceived) => whole_paper::title_query(node),
+        RaftTrigger::Proposal => raft_rules::title_proposal(node),
+        _ => raft_rules::title_other(node),
+    }
+}
+
+fn kind_and_name(packet: &Packet) -> (Argument, &'static str) {
+    let kind = match packet.kind {
+        MessageKind::Heartbeat => "heartbeat",
+        MessageKind::Proposal | MessageKind::LeaseRequest => "proposal",
+        kind if kind.is_response() => "reply",
+        _ => "other",
+    };
+    let name = message_fields::name(packet.kind).unwrap_or_default();
+    (Argument::Choice(kind), name)
+}
+
+fn the_message(packet: &Packet) -> Phrase {
+    let (kind, name) = kind_and_name(packet);
+    phrase!(raft_rules::TheMessage, kind, name)
+}
+
+/// `None`, here and in all functions for a role, if the node has not acted on the message.
+fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
+    let packet = &message.packet;
+    let (node, from) = (walk.node, packet.from);
+    let (term, current) = (u64::from(packet.term), walk.before.term);
+    let configuration = &walk.before.configuration;
+    let is_member = configuration.is_voter(from) || configuration.learners.contains(&from);
+    let is_reply = packet.kind.is_vote()
+        || matches!(
+            packet.kind,
+            MessageKind::AppendResponse | MessageKind::HeartbeatResponse
+        );
+    if walk.has_ruled(Ruling::VoteDisregarded) {
+        return election::lease(walk, message);
+    }
+    if is_reply && !is_member && !walk.is_paper() {
+        walk.decide(Rule::MembersOnly, []);
+        return Some(phrase!(raft_rules::IgnoresStranger, node, from));
+    }
+    // Forwarded requests of clients have no term.
+    if term == 0 {
+        return act(walk);
+    }
+    if term < current {
+        return Some(earlier_term(walk, packet));
+    }
+    if term > current {
+        if let Some(ignored) = election::lease(walk, message) {
+            return Some(ignored);
+        }
+        // These carry a term that has not begun.
+        let is_trial = packet.kind == MessageKind::PreVoteRequest
+            || packet.kind == MessageKind::PreVoteResponse && !packet.reject;
+        if !is_trial {
+            (walk.after.term >= term).then_some(())?;
+            let later = [format!("term {term} > currentTerm {current}")];
+            walk.decide(Rule::NewerTerm, later);
+            if walk.after.term == term && !is_request(packet.kind) {
+                return Some(match walk.before.role() {
+                    Some(Role::Leader) => phrase!(raft_rules::StepsDown, node, from, term, current),
+                    _ => phrase!(raft_rules::AdoptsTerm, node, from, term, current),
+                });
+            }
+        }
+    } else if let Some(rule) = term_rule(packet.kind) {
+        walk.pass(rule, [format!("term {term} ≥ currentTerm {current}")]);
+    }
+    match packet.kind {
+        MessageKind::Append => follower::append(walk, packet),
+        MessageKind::Heartbeat => follower::heartbeat(walk, packet),
+        MessageKind::Snapshot if walk.is_paper() => snapshots::install(walk, packet),
+        MessageKind::Snapshot => follower::snapshot(walk, packet),
+        MessageKind::ReadIndexResponse => follower::read_index(walk, packet),
+        MessageKind::VoteRequest | MessageKind::PreVoteRequest => election::vote(walk, packet),
+        MessageKind::VoteResponse | MessageKind::PreVoteResponse => election::count(walk, packet),
+        MessageKind::TimeoutNow => election::take_over(walk, packet),
+        MessageKind::AppendResponse => leader::reply(walk, message),
+        _ => act(walk),
+    }
+}
+
+fn is_request(kind: MessageKind) -> bool {
+    term_rule(kind).is_some()
+}
+
+/// The rule by which a request of an earlier term fails.
+fn term_rule(kind: MessageKind) -> Option<Rule> {
+    match kind {
+        MessageKind::Append | MessageKind::Heartbeat => Some(Rule::AppendTerm),
+        MessageKind::VoteRequest | MessageKind::PreVoteRequest => Some(Rule::VoteTerm),
+        MessageKind::Snapshot => Some(Rule::SnapshotTerm),
+        _ => None,
+    }
+}
+
+fn earlier_term(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
+    let (node, from, message) = (walk.node, packet.from, the_message(packet));
+    let (term, current) = (packet.term, walk.before.term);
+    let rule = term_rule(packet.kind).unwrap_or(Rule::Outdated);
+    walk.decide(rule, [format!("term {term} < currentTerm {current}")]);
+    if walk.step.reply().is_none() {
+        if is_request(packet.kind) {
+            walk.departs(raft_rules::note_no_reply());
+        }
+        phrase!(
+            raft_rules::IgnoresOldTerm,
+            node,
+            from,
+            message,
+            term,
+            current
+        )
+    } else if packet.kind == MessageKind::PreVoteRequest {
+        walk.departs(raft_rules::note_pre_vote());
+        phrase!(raft_rules::RefusesOldTerm, node, from, term, current)
+    } else {
+        walk.departs(raft_rules::note_bare_reply());
+        phrase!(
+            raft_rules::RejectsOldTerm,
+            node,
+            from,
+            message,
+            term,
+            current
+        )
+    }
+}
+
+/// A step that no request or reply of Raft has begun is known by what it has changed.
+fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
+    let leads = |role| role == Some(Role::Leader);
+    match (leads(walk.before.role()), leads(walk.after.role())) {
+        (true, true) => leader::act(walk),
+        (true, false) => leader::lose_quorum(walk),
+        (false, _) => election::act(walk),
+    }
+}

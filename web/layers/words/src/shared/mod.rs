@@ -1,0 +1,9 @@
+//! The words that several destinations need.
+
+pub mod form;
+pub(crate) mod names;
+pub(crate) mod notice;
+pub mod search;
+pub mod sessions;
+pub(crate) mod user_text;
+pub mod video;

@@ -1,0 +1,170 @@
+//! What sentences name: values, keys and entries.
+
+use glassraft_base::etcd_api::lock_name;
+use glassraft_base::kubernetes::name_of;
+use glassraft_base::markers::{
+    CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE, REGISTER, SERVER_HEALTH,
+};
+use glassraft_explanation::narration::Subject;
+
+use crate::cluster::kubernetes;
+use crate::shared::user_text::{beginning, readable};
+use crate::texts::{Phrase, Piece, Voice, common, entries, phrase, whole_paper};
+
+/// The maximum length of a key and of a value in a sentence.
+const MAX_KEY_CHARS: usize = 24;
+
+const MAX_VALUE_CHARS: usize = 20;
+
+/// The maximum length of an entry without a value.
+const MAX_ENTRY_CHARS: usize = 24;
+
+/// A value as the picture shows it.
+pub(crate) fn value(value: &[u8]) -> Piece {
+    match value {
+        [] => common::empty_value().into(),
+        value => Piece::Strong(
+            kubernetes::fact(value).unwrap_or_else(|| beginning(value, MAX_VALUE_CHARS)),
+        ),
+    }
+}
+
+/// A name from a student's program, such as the type of a message.
+pub(crate) fn code(name: &str) -> Piece {
+    key(name.as_bytes())
+}
+
+pub(crate) fn key(key: &[u8]) -> Piece {
+    Piece::Code(readable(key, MAX_KEY_CHARS))
+}
+
+/// The key of a lock ends with the identifier of a lease, which says nothing to a reader.
+fn without_lease(key: &[u8]) -> &[u8] {
+    lock_name(key).unwrap_or(key)
+}
+
+/// What a deletion is about: an object of Kubernetes, or a key.
+pub(crate) fn deleted(of: &[u8]) -> Piece {
+    match name_of(of) {
+        Some(name) => Piece::Strong(name.to_owned()),
+        None => key(of),
+    }
+}
+
+/// An entry or a request as a sentence names it: by the value that it writes, unless that is made up.
+pub(crate) fn entry(voice: Voice, subject: &Subject) -> Phrase {
+    if let Some((index, term)) = subject.place() {
+        return phrase!(entries::Placed, index, term);
+    }
+    let command = || typed(subject);
+    match subject {
+        Subject::Object(object) => entries::written(voice, Piece::Strong(object.head.name.clone())),
+        Subject::Put { value: written, .. } => entries::written(voice, value(written)),
+        Subject::Command(of) => match subject.value() {
+            None | Some([]) => without_value(of),
+            Some(written) => entries::written(voice, value(written)),
+        },
+        Subject::Empty(term) => entries::first(voice, *term),
+        Subject::Delete(of) => entries::deletion(voice, deleted(of)),
+        Subject::Range(of) => phrase!(entries::Read, voice, command = command(), key = key(of)),
+        Subject::Txn(of) => phrase!(
+            entries::Transaction,
+            voice,
+            command = command(),
+            key = key(without_lease(of))
+        ),
+        Subject::Compaction(revision) => {
+            phrase!(entries::Compaction, voice, command = command(), revision)
+        }
+        Subject::Grant(ttl) => phrase!(entries::Grant, voice, command = command(), seconds = ttl),
+        Subject::Revoke(lease) => phrase!(
+            entries::Revocation,
+            voice,
+            command = command(),
+            lease = lease_id(*lease)
+        ),
+        Subject::Alarm(is_disarmed) => phrase!(
+            entries::Alarm,
+            voice,
+            command = command(),
+            disarmed = is_disarmed
+        ),
+        Subject::Members => entries::membership(voice).into(),
+        Subject::Address => entries::address(voice).into(),
+        Subject::Other(_) => command().into(),
+    }
+}
+
+/// A command of ZooKeeper or Consul that writes no value.
+fn without_value(command: &str) -> Phrase {
+    match command.split(' ').next() {
+        Some("members") if command.contains('+') => whole_paper::joint_entry().into(),
+        Some("members") => whole_paper::new_entry().into(),
+        Some(CREATE_SESSION) => entries::new_session().into(),
+        Some(CLOSE_SESSION) => entries::end_of_session().into(),
+        Some(REGISTER) if command.contains(SERVER_HEALTH) => {
+            entries::health(command.split(' ').nth(1).unwrap_or_default())
+        }
+        Some(REFUSED_WRITE) => entries::refusal().into(),
+        _ => Piece::Code(beginning(command.as_bytes(), MAX_ENTRY_CHARS)).into(),
+    }
+}
+
+/// An entry in the terms of Raft.
+pub(crate) fn named(subject: &Subject) -> Phrase {
+    entry(Voice::Technical, subject)
+}
+
+/// An entry in the library.
+pub(crate) fn card(subject: &Subject) -> Phrase {
+    entry(Voice::Library, subject)
+}
+
+/// An entry or a request as a command.
+pub(crate) fn typed(subject: &Subject) -> Piece {
+    let command = match subject {
+        Subject::Empty(_) => return entries::empty().into(),
+        Subject::Members => return entries::membership(Voice::Technical).into(),
+        Subject::Address => return entries::address(Voice::Technical).into(),
+        Subject::Object(object) => return kubernetes::purpose(object).into(),
+        Subject::Put { key, .. } => format!("put {}", readable(key, MAX_KEY_CHARS)),
+        Subject::Delete(key) => match name_of(key) {
+            Some(name) => format!("delete {name}"),
+            None => format!("del {}", readable(without_lease(key), MAX_KEY_CHARS)),
+        },
+        Subject::Range(key) => format!("get {}", readable(without_lease(key), MAX_KEY_CHARS)),
+        Subject::Txn(key) => format!("txn {}", readable(without_lease(key), MAX_KEY_CHARS)),
+        Subject::Compaction(revision) => format!("compaction {revision}"),
+        Subject::Grant(ttl) => format!("lease grant {ttl}"),
+        Subject::Revoke(lease) => format!("lease revoke {}", lease_id(*lease)),
+        Subject::Alarm(false) => "alarm".to_owned(),
+        Subject::Alarm(true) => "alarm disarm".to_owned(),
+        Subject::Other(name) => (*name).to_owned(),
+        Subject::Command(_) => readable(
+            subject.typed().unwrap_or_default().as_bytes(),
+            MAX_KEY_CHARS,
+        ),
+    };
+    Piece::Code(command)
+}
+
+/// The identifier of a lease as `etcdctl` prints it.
+pub(crate) fn lease_id(lease: i64) -> String {
+    format!("{lease:016x}")
+}
+
+#[cfg(test)]
+mod tests {
+    use glassraft_world::raft_log::LogEntry;
+
+    use super::*;
+
+    #[test]
+    fn only_an_entry_of_a_table_is_named_by_its_place() {
+        let subject =
+            |index| Subject::of_entry(&LogEntry::command(index, 4, "put z 3.4".to_owned()));
+        assert_eq!(named(&subject(3)).text(), "entry 3 of term 4");
+        assert_eq!(Phrase::from(typed(&subject(3))).text(), "put z 3.4");
+        assert_eq!(named(&subject(5)).text(), "3.4");
+    }
+}

@@ -1,0 +1,3 @@
+//! The words of the destination *Teach*.
+
+pub mod lecture_parts;

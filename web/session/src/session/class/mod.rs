@@ -1,9 +1,0 @@
-//! The class that votes with its phones. The process that serves the page counts the votes.
-
-mod state;
-#[cfg(all(test, not(target_family = "wasm")))]
-mod tests;
-
-pub use state::ClassCommand;
-pub(super) use state::ClassEffect;
-pub(crate) use state::ClassState;

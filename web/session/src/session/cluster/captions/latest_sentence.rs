@@ -1,0 +1,79 @@
+//! The narrator's latest sentence, which is the caption of a paused moment between two stops.
+
+use glassraft_base::Micros;
+use glassraft_explanation::narration::Sentence;
+use glassraft_world::{Action, LinkChange, ProgramEvent};
+
+/// Which of several sentences about the same instant is shown.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+enum Priority {
+    /// A step of a larger operation.
+    Low,
+    Normal,
+    /// A change that the user should not miss.
+    High,
+}
+
+impl Priority {
+    fn of(sentence: &Sentence) -> Self {
+        match sentence {
+            Sentence::Persisted { .. }
+            | Sentence::Voted { .. }
+            | Sentence::MessageLost { .. }
+            | Sentence::Quiet(_) => Self::Low,
+            // What follows matters more than how fast the network and the disks are, or than the order for it.
+            Sentence::Acted { action } if is_setting(action) => Self::Normal,
+            Sentence::Elected { .. }
+            | Sentence::Committed { .. }
+            | Sentence::LostQuorum { .. }
+            | Sentence::Halted { .. }
+            | Sentence::MembershipChanged { .. }
+            | Sentence::RestoredSnapshot { own: false, .. }
+            | Sentence::Acted { .. }
+            | Sentence::Crashed { .. }
+            | Sentence::Restarted { .. }
+            | Sentence::TruncatedLog { .. }
+            | Sentence::CaughtUp { .. }
+            | Sentence::StreamBroke { .. }
+            | Sentence::StreamEnded { .. } => Self::High,
+            _ => Self::Normal,
+        }
+    }
+}
+
+fn is_setting(action: &Action) -> bool {
+    let is_cut = |change: &LinkChange| matches!(change, LinkChange::Cut(_));
+    match action {
+        Action::Link { change, .. } => !is_cut(change),
+        Action::Disk { .. } => true,
+        _ => action.is_order(),
+    }
+}
+
+/// A sentence with its moment.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Caption {
+    pub sentence: Sentence,
+    /// Its virtual time.
+    pub at: Micros,
+    /// The number of events at that moment. The sentence is about the last of them.
+    pub events: u64,
+}
+
+impl Caption {
+    /// Whether the next caption of the same instant is less important: the request that fails because its node has
+    /// crashed, for example. What follows from a commit is as important as the commit, and a new request is no consequence.
+    pub(crate) fn outranks(&self, next: &Self) -> bool {
+        self.at == next.at
+            && !matches!(
+                next.sentence,
+                Sentence::Requested { .. }
+                    | Sentence::Program {
+                        event: ProgramEvent::Typed(_),
+                        ..
+                    }
+            )
+            && !matches!(self.sentence, Sentence::Committed { .. })
+            && Priority::of(&self.sentence) > Priority::of(&next.sentence)
+    }
+}

@@ -1,0 +1,253 @@
+//! The outcome of the user's actions: showing it, stepping to it, and skipping to it.
+
+use std::rc::Rc;
+
+use glassraft_base::Micros;
+use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Outcomes};
+use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
+use glassraft_explanation::story::Stage;
+use glassraft_run::{Run, StepBy};
+use glassraft_world::{Event, EventId};
+
+use crate::model::CommandError;
+use crate::session::cluster::time::step_animation::GlideTarget;
+use crate::session::shared::caches::Caches;
+use crate::session::state::Session;
+
+/// Where a step forwards leads.
+enum Next {
+    Stop(EventId),
+    Outcome(Rc<Outcome>),
+    /// The episode has ended without either.
+    Nothing,
+}
+
+impl Session {
+    /// The outcomes up to the shown moment, and perhaps later ones. `None` until the user has acted, and while a lesson draws its
+    /// own conclusions.
+    pub(crate) fn outcomes(&mut self) -> Option<&Outcomes> {
+        let events = self.playback.frame().events;
+        (self.first_own_event()? < events && self.scripted().is_none()).then(|| {
+            self.caches
+                .outcomes(self.branches.active(), self.branches.run(), events)
+        })
+    }
+
+    pub(crate) fn first_own_event(&self) -> Option<u64> {
+        let first = self.run().action(self.origin.prepared())?.1.events.start;
+        Some(
+            self.coursework
+                .task()
+                .map_or(first, |task| task.prepared.start.events),
+        )
+    }
+
+    /// The outcome of the user's own actions that holds at the shown moment. A video ends before it.
+    pub(crate) fn holding_outcome(&mut self) -> Option<Rc<Outcome>> {
+        let (shown, first) = (self.playback.shown(), self.first_own_event());
+        let holding = self.outcomes()?.at(shown.events, shown.at).cloned();
+        holding.filter(|outcome| Some(outcome.events) > first && !self.playback.is_filmed())
+    }
+
+    pub(crate) fn awaits_outcome(&mut self) -> bool {
+        let shown = self.playback.shown();
+        self.outcomes()
+            .is_some_and(|all| all.is_awaited(shown.events, shown.at))
+    }
+
+    /// Takes a step towards an outcome, and returns whether there was one.
+    pub(crate) fn step_towards_outcome(&mut self, by: StepBy) -> Result<bool, CommandError> {
+        let (shown, branch, trace) = (self.playback.shown(), self.branch(), self.run().trace());
+        let is_between_steps = shown.events >= trace.dropped()
+            && trace
+                .get(EventId(shown.events))
+                .is_none_or(Event::is_first_of_step);
+        if !is_between_steps || !has_own_stops(self.run(), by) || !self.awaits_outcome() {
+            return Ok(false);
+        }
+        self.stepping.begin(&mut self.playback);
+        let mut finder = Finder::new(by, self.playback.frame().clone());
+        let next = self.search(|caches, run| {
+            loop {
+                let stop = finder.next(run.trace(), u64::MAX);
+                let outcomes =
+                    caches.outcomes(branch, run, stop.map_or(run.trace().len(), |id| id.0 + 1));
+                let first = outcomes.all().find(|outcome| outcome.at > shown.at);
+                match (first, stop) {
+                    (Some(outcome), _) if stop.is_none_or(|id| time_of(run, id) >= outcome.at) => {
+                        break Some(Next::Outcome(Rc::clone(outcome)));
+                    }
+                    (_, Some(id)) if by != StepBy::Raft && outcomes.is_detour(id) => {}
+                    (_, Some(id)) => break Some(Next::Stop(id)),
+                    (_, None) => break (!outcomes.is_open()).then_some(Next::Nothing),
+                }
+            }
+        });
+        match next {
+            Next::Stop(id) => self.take_step(|stepping, parts| {
+                Ok(stepping.start_glide(parts, GlideTarget::Forward(by, id)))
+            })?,
+            Next::Outcome(outcome) => self.show_outcome(&outcome),
+            Next::Nothing => return Ok(false),
+        }
+        Ok(true)
+    }
+
+    /// Takes a step back if it leaves an outcome or arrives at one, and returns whether it has.
+    pub(crate) fn step_back_at_outcome(&mut self, by: StepBy) -> Result<bool, CommandError> {
+        let (shown, first) = (self.playback.shown(), self.first_own_event());
+        let last = self
+            .outcomes()
+            .and_then(|all| all.all().rfind(|outcome| outcome.at <= shown.at).cloned());
+        let Some(outcome) =
+            last.filter(|it| Some(it.events) > first && has_own_stops(self.run(), by))
+        else {
+            return Ok(false);
+        };
+        self.stepping.begin(&mut self.playback);
+        let run = self.run();
+        let ends_stop = Stop::around(run, EventId(shown.events - 1))
+            .is_some_and(|stop| stop.is_step && stop.events.end == shown.events);
+        let is_shown = self.playback.picture().told.outcome.is_some()
+            && !(ends_stop && self.playback.present_event().is_some());
+        if is_shown {
+            return if ends_stop {
+                self.go_to(shown.events).map(|()| true)
+            } else {
+                Ok(false)
+            };
+        }
+        let is_next = previous_stop(run, by, shown.events)
+            .is_ok_and(|stop| stop.is_some_and(|id| time_of(run, id) < outcome.at));
+        if is_next {
+            self.show_outcome(&outcome);
+        }
+        Ok(is_next)
+    }
+
+    /// Shows the next outcome. That of a question comes after all of its actions.
+    pub(crate) fn skip_to_outcome(&mut self) {
+        self.finish_step();
+        let (shown, branch) = (self.playback.shown(), self.branch());
+        let last_action = self
+            .run()
+            .action_count()
+            .checked_sub(1)
+            .and_then(|index| self.run().action(index));
+        let acted = last_action
+            .filter(|_| self.is_in_script())
+            .map_or(0, |(_, receipt)| receipt.events.end);
+        let Some(all) = self.outcomes() else {
+            return self.skip_first_election();
+        };
+        if !all.is_awaited(shown.events, shown.at) && acted <= shown.events {
+            if let Some(holding) = all.at(shown.events, shown.at).cloned() {
+                // The user has stepped beyond it, through elections that lead nowhere.
+                self.show_just_after(self.playback.frame().at.max(holding.at - 1));
+            }
+            return;
+        }
+        self.stepping.begin(&mut self.playback);
+        let next = self.search(|caches, run| {
+            let outcomes = caches.outcomes(branch, run, run.trace().len());
+            let first = outcomes
+                .all()
+                .find(|outcome| outcome.at > shown.at && outcome.events >= acted);
+            first
+                .cloned()
+                .map(Next::Outcome)
+                .or((!outcomes.is_open()).then_some(Next::Nothing))
+        });
+        match next {
+            Next::Outcome(outcome) => self.show_outcome(&outcome),
+            _ => self.show_newest(),
+        }
+    }
+
+    /// The first election is not the user's doing and has no outcome, so skipping leads to the rest that follows it.
+    fn skip_first_election(&mut self) {
+        if self.plays_recording()
+            || self.scripted().is_some()
+            || self.follows()
+            || self.run().action_count() > 0
+        {
+            return;
+        }
+        let branch = self.branch();
+        self.search(|caches, run| {
+            let events = run.trace().len();
+            let latest = caches
+                .read_stories(branch, run, events)
+                .phases()
+                .until(events, run.now())
+                .next();
+            latest
+                .is_none_or(|phase| phase.stage == Stage::Rest)
+                .then_some(Next::Nothing)
+        });
+        self.show_newest();
+    }
+
+    /// Looks at the recorded events, and then lets the run continue unless another process drives it.
+    fn search(&mut self, mut find: impl FnMut(&mut Caches, &Run) -> Option<Next>) -> Next {
+        let recorded = find(&mut self.caches, self.branches.run());
+        if recorded.is_some() || self.follows() {
+            return recorded.unwrap_or(Next::Nothing);
+        }
+        self.playback.drop_copy();
+        let (limit, run) = (
+            self.end()
+                + if self.setup().system_kind().is_alternative() {
+                    LONGEST_EPISODE_US + MAX_WAIT_US
+                } else {
+                    MAX_WAIT_US
+                },
+            self.branches.run_mut(),
+        );
+        let found = self
+            .console
+            .advance_until_found(run, limit, |later| find(&mut self.caches, later));
+        self.run_checks();
+        found.unwrap_or(Next::Nothing)
+    }
+
+    /// A replay ends at an event, just before the outcome that follows it. If that outcome is shown, the run catches up, so
+    /// that the next action begins a new episode.
+    pub(crate) fn keep_outcome(&mut self) {
+        if let Some(at) = self
+            .playback
+            .picture()
+            .told
+            .outcome
+            .as_ref()
+            .map(|outcome| outcome.at)
+            && (self.event_count(), self.end() + 1) == (self.playback.frame().events, at)
+        {
+            self.branches.run_mut().advance(at);
+        }
+    }
+
+    fn show_outcome(&mut self, outcome: &Outcome) {
+        self.show_just_after(outcome.at - 1);
+    }
+
+    /// Shows the state after all events of an instant, but not as their stop.
+    fn show_just_after(&mut self, at: Micros) {
+        if self.end() <= at && !self.follows() {
+            self.console
+                .advance_to(self.branches.run_mut(), at + 1, || false);
+        }
+        if let Ok(frame) = self.run().frame_at(at) {
+            let now = if frame.events == self.event_count() {
+                self.end().max(at + 1)
+            } else {
+                at + 1
+            };
+            self.show_frame(frame, Some(now));
+        }
+    }
+}
+
+fn time_of(run: &Run, id: EventId) -> Micros {
+    run.trace().get(id).map_or(0, |event| event.at)
+}

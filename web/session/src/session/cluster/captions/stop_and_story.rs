@@ -1,0 +1,101 @@
+//! What explains the shown moment: its stop and its story.
+
+use std::rc::Rc;
+
+use glassraft_explanation::narration::Sentence;
+use glassraft_explanation::outcome::Outcome;
+use glassraft_explanation::roles::Transition;
+use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
+use glassraft_explanation::story::{Stories, Story};
+use glassraft_explanation::survival::NoReturn;
+use glassraft_run::{Run, StepKind};
+use glassraft_world::EventId;
+
+use crate::session::cluster::time::playback::Playback;
+
+use super::told_phase::ToldPhase;
+
+#[derive(Debug, Default)]
+pub struct Insight {
+    pub story: Option<Story>,
+    /// The recent stories that it has interrupted or followed.
+    pub others: Vec<Story>,
+    /// What the caption, the meter, the message and the rule are about: the stop at the shown moment, or else the one with
+    /// the event of the phase or of the narrator's sentence.
+    pub subject: Option<Rc<Stop>>,
+    /// The subject, if the shown moment is exactly its end.
+    pub stop: Option<Rc<Stop>>,
+    /// The phase, if it is the caption.
+    pub phase: Option<Rc<ToldPhase>>,
+    /// The outcome, once the story has come to it. There is no subject then.
+    pub outcome: Option<Rc<Outcome>>,
+    /// Whether there is one to skip to.
+    pub awaits_outcome: bool,
+    /// How each node has come to its role, the latest first.
+    pub transitions: Vec<Transition>,
+    /// Whether the nodes were started from a table, and none has taken a step since.
+    pub shows_table: bool,
+    /// Whether the user has taken a step in this run.
+    pub has_stepped: bool,
+    /// The points of no return around the shown moment, the nearest first. A lesson has its own marks instead.
+    pub no_return: Vec<NoReturn>,
+    pub(crate) acknowledgements: Vec<Acknowledgement>,
+}
+
+impl Insight {
+    /// A lesson chooses its own moments and asks about them, so it has no stops. `previous` is the last insight in this branch.
+    pub(crate) fn new(
+        run: &Run,
+        playback: &Playback,
+        has_stepped: bool,
+        stories: &Stories,
+        previous: Option<&Self>,
+        is_lesson: bool,
+    ) -> Self {
+        let events = playback.frame().events;
+        let around = |id: EventId| {
+            let known = previous.and_then(|last| last.subject.clone());
+            known
+                .filter(|stop| stop.events.contains(&id.0))
+                .or_else(|| Stop::around(run, id).map(Rc::new))
+        };
+        let present = playback
+            .present_event()
+            .filter(|_| !is_lesson && has_own_stops(run, StepKind::Change.into()));
+        let stop = present
+            .and_then(around)
+            .filter(|stop| stop.is_step && stop.events.end == events);
+        let told = &playback.picture().told;
+        let narrated = || {
+            if let Some(phase) = &told.phase {
+                return phase.stop.clone();
+            }
+            let caption = playback
+                .picture()
+                .caption
+                .as_ref()
+                .filter(|shown| !matches!(shown.sentence, Sentence::Quiet(_)))?;
+            around(EventId(caption.events.checked_sub(1)?))
+        };
+        let outcome = told.outcome.as_ref().filter(|_| stop.is_none()).cloned();
+        let (story, others) = stories.around(outcome.as_ref().map_or(events, |end| end.events));
+        Self {
+            story,
+            others,
+            subject: stop.clone().or_else(narrated).filter(|_| outcome.is_none()),
+            awaits_outcome: (told.awaits_outcome || told.outcome.is_some()) && outcome.is_none(),
+            phase: told.phase.clone(),
+            outcome,
+            stop,
+            shows_table: playback.picture().shows_table(),
+            has_stepped,
+            transitions: stories.transitions().latest(playback.frame()),
+            no_return: if is_lesson {
+                Vec::new()
+            } else {
+                stories.survival().near(events)
+            },
+            acknowledgements: stories.recent(events),
+        }
+    }
+}

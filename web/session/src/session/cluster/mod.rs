@@ -1,0 +1,24 @@
+//! What the user does with the run under *Cluster*, and what its views ask of it.
+
+mod actions;
+pub(crate) mod captions;
+pub(crate) mod client_form;
+mod completion;
+pub(crate) mod event_list;
+mod events;
+mod first_run;
+mod futures;
+pub(crate) mod futures_state;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod futures_tests;
+pub(crate) mod live;
+pub(crate) mod programs;
+pub(crate) mod replies;
+mod seen_by_node;
+mod sequence;
+pub(crate) mod time;
+mod undo;
+pub(crate) mod undo_stack;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod undo_tests;
+mod what_happens_if;

@@ -1,0 +1,95 @@
+//! What the checks know of a test of a student's program.
+
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_lessons::scene::clients_line;
+use glassraft_maelstrom::ProgramChecker;
+use glassraft_maelstrom::figures::Broadcast;
+use glassraft_run::EventClass;
+use glassraft_run::check::spread::Spread;
+use glassraft_run::check::without_events;
+use glassraft_world::promises::{Promise, Verdict};
+use glassraft_world::{EventId, EventKind, NodeEvent, ServiceMessage, Topology};
+
+use crate::session::cluster::captions::latest_sentence::Caption;
+use crate::session::state::Session;
+
+/// How many events are searched for messages to and from services that are under way.
+const MAX_SEARCHED: u64 = 2_000;
+
+/// A message between a node and a service.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ServiceFlight {
+    pub sent: EventId,
+    pub sent_at: Micros,
+    pub node: NodeId,
+    pub message: Rc<ServiceMessage>,
+}
+
+impl Session {
+    /// The checks have read the whole run, also what follows the shown moment.
+    pub fn program_checks(&self) -> Option<&ProgramChecker> {
+        self.console.observer().programs()
+    }
+
+    /// Why a promise is broken, if it is at the shown moment.
+    pub fn shown_evidence(&self, promise: Promise) -> Option<String> {
+        match self.console.observer().verdict(promise) {
+            Verdict::Violated { at, evidence, .. } if at.0 < self.playback.frame().events => {
+                Some(without_events(evidence))
+            }
+            _ => None,
+        }
+    }
+
+    /// The slowest broadcast of a test that has ended, unless the caption tells of a later fault or request.
+    pub fn slowest_broadcast(&self, caption: Option<&Caption>) -> Option<&Broadcast> {
+        let figures = &self.program_checks()?.figures;
+        let later = caption.filter(|shown| shown.at > figures.until);
+        let event = later.and_then(|shown| {
+            self.run()
+                .trace()
+                .get(EventId(shown.events.checked_sub(1)?))
+        });
+        let is_outdated = event.is_some_and(|told| EventClass::of(told) != EventClass::Message);
+        figures.slowest().filter(|_| !is_outdated)
+    }
+
+    pub fn spread(&self, request: EventId) -> Option<Spread> {
+        Spread::of(self.run().trace(), request)
+    }
+
+    /// The messages to and from services that had not arrived at the last shown event.
+    pub fn service_flights(&self) -> Vec<ServiceFlight> {
+        let frame = self.playback.frame();
+        let recent = self
+            .run()
+            .trace()
+            .since(EventId(frame.events.saturating_sub(MAX_SEARCHED)));
+        let shown = recent.take_while(|(id, _)| id.0 < frame.events);
+        let flights = shown.filter_map(|(sent, event)| match &event.kind {
+            EventKind::Node {
+                node,
+                event: NodeEvent::Service(message),
+            } if message.arrives_at > frame.at => Some(ServiceFlight {
+                sent,
+                sent_at: event.at,
+                node: *node,
+                message: Rc::clone(message),
+            }),
+            _ => None,
+        });
+        flights.collect()
+    }
+
+    /// The console lines that repeat the last test with other neighbours. Programs hear these only after a start.
+    pub fn test_with(&self, topology: Topology) -> Option<String> {
+        let mut workload = self.run().frame().last_test.as_deref()?.clone();
+        workload.maelstrom.topology = topology;
+        let clients = clients_line(&workload);
+        Some(format!(
+            "clients off\nkill all\nsleep 1\nrestart all\nsleep 3\n{clients}\nsleep 20\nclients finish"
+        ))
+    }
+}

@@ -1,0 +1,146 @@
+//! The run as one node sees it. Even its steps and its pace depend only on what that node notices.
+
+use std::rc::Rc;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_explanation::knowledge::{Belief, Source, Witness};
+use glassraft_run::{NodeState, Run, SEARCH_LIMIT_US, StepKind, TimelineSpan};
+use glassraft_world::EventId;
+
+use crate::model::CommandError;
+use crate::session::state::Session;
+use crate::session::view::{ThrottledView, View};
+use crate::words::knowledge::{caption, latest};
+
+use super::time::pace;
+use super::time::step_animation::GlideTarget;
+use super::time::timeline::TimelineWindow;
+use super::time::wait::WaitStatus;
+
+impl View {
+    /// The node whose knowledge is all that is shown.
+    pub fn seen_by(&self) -> Option<NodeId> {
+        Some(self.throttled.knowledge.as_ref()?.own.node)
+    }
+}
+
+impl Session {
+    pub(crate) fn witness(&self) -> Option<Rc<Witness>> {
+        let node = self.playback.frame().node(self.seen_by?)?.node;
+        Some(self.caches.witness(self.branch(), self.run(), node))
+    }
+
+    /// Takes from a view what would give the rest of the cluster away.
+    pub(crate) fn narrowed(&self, whole: ThrottledView) -> ThrottledView {
+        let Some(witness) = self.witness() else {
+            return whole;
+        };
+        let knowledge = witness.knowledge(self.run(), &whole.frame, whole.now);
+        let step =
+            knowledge
+                .as_ref()
+                .and_then(latest)
+                .and_then(|observation| match observation.source {
+                    Source::Step(events) => self.run().raft_step_at(events),
+                    Source::Event(_) => None,
+                });
+        let lanes = whole.frame.nodes.iter().map(|lane| {
+            witness
+                .beliefs()
+                .iter()
+                .map(|belief| believed(belief, lane.node, self.seen_by))
+                .collect()
+        });
+        let is_command = matches!(whole.wait_status, WaitStatus::Command { .. });
+        ThrottledView {
+            perception: knowledge
+                .as_ref()
+                .map(|known| caption(self.run(), known, whole.lesson.is_some())),
+            knowledge: knowledge.map(Rc::new),
+            step: step.map(Rc::new),
+            timeline: Rc::new(TimelineWindow {
+                lanes: lanes.collect(),
+                ..TimelineWindow::default()
+            }),
+            wait_status: if is_command {
+                WaitStatus::Idle
+            } else {
+                whole.wait_status
+            },
+            caption: None,
+
+            insight: Rc::default(),
+            answered_question: None,
+            running_question: None,
+            futures: Vec::new(),
+            forecast: None,
+            ..whole
+        }
+    }
+
+    /// The virtual time per real time, if only one node is shown.
+    pub(crate) fn witness_pace(&self, flight_ms: f64) -> Option<f64> {
+        let (witness, now) = (self.witness()?, self.playback.now());
+        let last = witness.observations().iter().rfind(|it| it.at <= now);
+        Some(pace::after_observation(
+            self.setup(),
+            last.map_or(now, |it| now - it.at),
+            flight_ms,
+        ))
+    }
+
+    /// Steps to the next thing that a node notices. Time passes even if there is none, since silence is what it sees then.
+    pub(crate) fn step_as(&mut self, node: NodeId) -> Result<(), CommandError> {
+        self.stepping.begin(&mut self.playback);
+        let (shown, branch, may_run) = (
+            self.playback.shown(),
+            self.branch(),
+            !self.follows() && self.scripted().is_none(),
+        );
+        let timer = self.playback.frame().nodes[node.index()].election_timer;
+        let limit = timer.map_or(0, |it| it.expires_at).max(shown.at) + SEARCH_LIMIT_US;
+        let next = |run: &Run| {
+            let witness = self.caches.witness(branch, run, node);
+            let all = witness.observations();
+            all.get(all.partition_point(|it| it.events <= shown.events))
+                .map(|it| EventId(it.events - 1))
+        };
+        let mut found = next(self.branches.run());
+        if found.is_none() && may_run {
+            self.playback.drop_copy();
+            found = self
+                .console
+                .advance_until_found(self.branches.run_mut(), limit, next);
+        }
+        let Some(id) = found else {
+            return self.seek(limit);
+        };
+        self.take_step(|stepping, parts| {
+            Ok(stepping.start_glide(parts, GlideTarget::Forward(StepKind::Change.into(), id)))
+        })
+    }
+
+    /// The number of events at the previous thing that the shown node has noticed.
+    pub(crate) fn previous_observation(&self) -> Option<u64> {
+        let (witness, shown) = (self.witness()?, self.playback.shown());
+        let last = witness
+            .observations()
+            .iter()
+            .rfind(|it| (it.events, it.at) < (shown.events, shown.at));
+        Some(last.map_or(0, |it| it.events))
+    }
+}
+
+/// What the witness takes a node to be doing.
+fn believed(belief: &Belief, node: NodeId, witness: Option<NodeId>) -> TimelineSpan {
+    let state = match belief.state {
+        own if witness == Some(node) => own,
+        NodeState::Up(_) if belief.leader == Some(node) => NodeState::Up(Role::Leader),
+        _ => NodeState::Down,
+    };
+    TimelineSpan {
+        since: belief.since,
+        state,
+        term: belief.term,
+    }
+}

@@ -1,0 +1,198 @@
+//! Undo and redo, also of whole questions.
+
+use glassraft_base::NodeId;
+use glassraft_lessons::questions::{Arrangement, MembershipChange, WhatIf};
+use glassraft_lessons::scene::{SceneSource, built_in_scenes};
+use glassraft_lessons::task::{TaskSource, built_in_tasks};
+use glassraft_run::{MAX_BRANCHES, Run, SavedBranches};
+use glassraft_share::{Position, RunStart};
+use glassraft_world::{Setup, SystemKind};
+
+use crate::model::{CommandError, Notice, Speed, Undoable};
+use crate::session::shared::work::LessonOpening;
+use crate::session::state::Session;
+use crate::session::store::Store;
+
+use super::undo_stack::UndoStack;
+
+type Command = fn(&mut Session) -> Result<(), CommandError>;
+
+fn n(number: u8) -> NodeId {
+    NodeId::new(number).expect("it is not 0")
+}
+
+fn fresh(system: SystemKind) -> Session {
+    let start = RunStart {
+        system,
+        nodes: 5,
+        seed: 7,
+    };
+    Session::fresh(start, Setup::of_system(system)).expect("the setup is valid")
+}
+
+/// Executes a command, and does what the store does afterwards.
+fn send(session: &mut Session, command: Command) {
+    command(session)
+        .and_then(|()| session.finish_opening())
+        .expect("it is possible");
+    session.start_newcomer();
+    session.judge_task();
+    session.finish_undo_step();
+}
+
+fn state(session: &Session) -> (SavedBranches, Position) {
+    (session.branches.save(), session.playback.shown())
+}
+
+const CRASH: Command = |session| session.toggle_node(n(2));
+const PLAY: Command = |session| session.advance(16.0, Some(Speed::Max), f64::INFINITY);
+const SPLIT: Command = |session| session.arrange(Arrangement::Question(WhatIf::BothSides));
+const ADD: Command =
+    |session| session.arrange(Arrangement::Members(MembershipChange::Add(n(6), false)));
+
+#[test]
+fn each_command_is_one_step_back_and_forth() {
+    let commands: [(Undoable, Command); 6] = [
+        (Undoable::Write, |it| {
+            it.submit(n(1), "etcdctl put a 1".into())
+        }),
+        (Undoable::Members, ADD),
+        (Undoable::Question, SPLIT),
+        (Undoable::Crash, CRASH),
+        (Undoable::Restart, CRASH),
+        (Undoable::Setting, |it| {
+            it.submit(n(1), "link all slow".into())
+        }),
+    ];
+    let mut session = fresh(SystemKind::Etcd);
+    let mut states = vec![state(&session)];
+    for (kind, command) in commands {
+        send(&mut session, command);
+        assert_eq!(session.undoable(), Some(kind));
+        if kind == Undoable::Members {
+            session.show_newest();
+        }
+        states.push(state(&session));
+    }
+    send(&mut session, |it| it.submit(n(1), "show".into()));
+    assert_eq!(session.branches.list().count(), 1);
+    for earlier in states.iter().rev().skip(1) {
+        send(&mut session, Session::undo);
+        assert_eq!(state(&session), *earlier);
+    }
+    assert_eq!(session.undoable(), None);
+    for later in &states[1..] {
+        send(&mut session, Session::redo);
+        assert_eq!(state(&session), *later);
+    }
+}
+
+#[test]
+fn undoing_removes_the_branch_of_an_action_and_playing_does_not_repeat_it() {
+    let mut session = fresh(SystemKind::Raft);
+    send(&mut session, |it| it.seek(500_000));
+    for _ in 0..=MAX_BRANCHES {
+        send(&mut session, CRASH);
+        assert_eq!(
+            (session.branches.list().count(), session.redoable()),
+            (2, None)
+        );
+        send(&mut session, Session::undo);
+    }
+    send(&mut session, PLAY);
+    assert!(session.playback.frame().nodes[1].role().is_some());
+}
+
+#[test]
+fn an_action_replaces_the_rest_of_a_question_until_it_is_undone() {
+    let mut session = fresh(SystemKind::Etcd);
+    send(&mut session, SPLIT);
+    send(&mut session, CRASH);
+    assert_eq!(session.running_question(), None);
+    assert_eq!(session.notice, Some(Notice::QuestionReplaced));
+    send(&mut session, Session::undo);
+    assert_eq!(session.running_question(), Some(WhatIf::BothSides));
+}
+
+#[test]
+fn the_actions_of_a_link_can_be_undone() {
+    let mut first = fresh(SystemKind::Etcd);
+    let before = state(&first);
+    send(&mut first, |it| it.submit(n(1), "kill n2 n3".into()));
+    let opened = Session::open(first.recording().clone(), Some(first.playback.shown()));
+    let mut session = opened.expect("it was recorded");
+    send(&mut session, |_| Ok(()));
+    assert_eq!(session.undoable(), Some(Undoable::Crash));
+    send(&mut session, Session::undo);
+    assert_eq!(state(&session), before);
+}
+
+#[test]
+fn after_a_reload_a_new_node_is_undone_together_with_its_membership() {
+    let mut session = fresh(SystemKind::Etcd);
+    let before = session.recording().clone();
+    send(&mut session, ADD);
+    session.show_newest();
+    session.undo = UndoStack::default();
+    send(&mut session, Session::undo);
+    assert_eq!(*session.recording(), before);
+}
+
+#[test]
+fn undo_returns_to_a_lesson_and_to_the_start_of_a_task_but_no_further() {
+    let scene = built_in_scenes()
+        .find(|it| it.name == "the-leader-dies")
+        .expect("it exists");
+    let task = built_in_tasks()
+        .find(|it| it.name == "a-new-leader")
+        .expect("it exists");
+    for opened in [
+        Session::open_lesson(SceneSource::BuiltIn(scene), LessonOpening::Pause(1, None)),
+        Session::open_task(TaskSource::BuiltIn(task).into()),
+    ] {
+        let mut session = opened.expect("it is valid");
+        send(&mut session, |_| Ok(()));
+        let before = state(&session);
+        send(&mut session, CRASH);
+        send(&mut session, Session::undo);
+        assert_eq!((state(&session), session.undoable()), (before, None));
+        assert!(
+            session
+                .coursework
+                .task()
+                .is_none_or(|it| it.judge.deeds().is_empty())
+        );
+        assert!(session.lesson_view().is_none_or(|it| !it.left));
+    }
+}
+
+#[test]
+fn a_refused_change_leaves_no_trace_and_an_interrupted_one_still_starts_its_node() {
+    let mut session = fresh(SystemKind::Etcd);
+    send(&mut session, |it| it.submit(n(1), "kill n1 n2 n3".into()));
+    let before = state(&session);
+    assert!(ADD(&mut session).is_err());
+    send(&mut session, |_| Ok(()));
+    assert_eq!(state(&session), before);
+    for command in [Session::undo, ADD, CRASH, PLAY, PLAY] {
+        send(&mut session, command);
+    }
+    assert!(session.run().frame().nodes[5].applied > 0);
+}
+
+#[test]
+fn each_question_shows_a_moment_with_a_caption() {
+    for system in [SystemKind::Etcd, SystemKind::Raft] {
+        let session = fresh(system);
+        for question in session.questions() {
+            let mut run = Run::replay(session.recording()).expect("it was recorded");
+            run.advance(session.end());
+            let store = Store::still(run);
+            store.show_time(session.end());
+            store.ask_still(question);
+            let shown = &store.view().throttled;
+            assert!(shown.caption.is_some(), "{system:?}: {question:?}");
+            assert_eq!(shown.undoable, Some(Undoable::Question));
+        }
+    }
+}

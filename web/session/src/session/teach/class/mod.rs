@@ -1,0 +1,9 @@
+//! The class that votes with its phones. The process that serves the page counts the votes.
+
+mod state;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests;
+
+pub use state::ClassCommand;
+pub(crate) use state::ClassEffect;
+pub(crate) use state::ClassState;

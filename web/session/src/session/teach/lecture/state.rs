@@ -1,0 +1,296 @@
+//! The state of a lecture, and how its commands change it.
+//!
+//! Moving on takes two steps, because opening a lesson can fail, and because the store needs the old place to set the
+//! old run aside. A command only chooses a [`Stop`], and the lecture arrives there once the store has shown it.
+
+use std::rc::Rc;
+
+use glassraft_lessons::lecture::{Content, LecturePlace, LectureSource};
+use glassraft_lessons::scene::{BuiltInScene, SceneError, SceneSource};
+
+use crate::model::{Plan, Prompt, Screen, Talk};
+use crate::session::cluster::client_form::{FormCommand, FormState};
+use crate::session::learn::lesson_view::LessonView;
+use crate::session::shared::work::LessonOpening;
+use crate::words::lecture_parts::{Staging, part};
+
+use super::command::{LectureCommand, PlanCommand, Turn};
+
+/// A lesson opens at its takeaway, or else at its last pause, if it is asked for a later one.
+const AT_END: LessonOpening = LessonOpening::Pause(usize::MAX, None);
+
+/// What the store has to do for the lecture.
+pub(crate) enum LectureEffect {
+    /// Present the stop, and then call [`LectureState::arrive`].
+    Show(Box<Stop>),
+    SwapRuns,
+    /// Leave the lecture's run, and then remove the plan, which tells that this run is not the user's own.
+    End,
+}
+
+/// A part of the plan or a lesson of the course that the lecture moves to.
+pub(crate) struct Stop {
+    pub(crate) stage: Stage,
+    /// Its index in the plan; `None` in the course.
+    part: Option<usize>,
+    /// The lessons of the course to which *Back* leads from there.
+    earlier: Vec<&'static BuiltInScene>,
+}
+
+/// What the projector shows at a stop.
+pub(crate) enum Stage {
+    Lesson(Staging, LessonOpening),
+    /// A slide or a table of systems, neither of which has a run of its own.
+    Cover(Screen),
+}
+
+/// What the page shows, as far as it tells where the lecture is.
+pub(crate) struct Projected<'a> {
+    /// The number of the run.
+    pub(crate) run: u64,
+    pub(crate) scene: Option<&'a LessonView>,
+    /// The lesson that plays on several systems side by side.
+    pub(crate) systems: Option<&'a SceneSource>,
+    pub(crate) is_presented: bool,
+    pub(crate) is_covered: bool,
+}
+
+type Outcome = Result<Option<LectureEffect>, SceneError>;
+
+#[derive(Clone, Default)]
+pub struct LectureState {
+    talk: Talk,
+    prompt: Option<Rc<Prompt>>,
+    form: Rc<FormState>,
+    shows_verdicts: bool,
+    has_speaker: bool,
+    blank: bool,
+}
+
+impl LectureState {
+    /// The lecture that is being given, and the slides around a lesson.
+    pub fn talk(&self) -> &Talk {
+        &self.talk
+    }
+
+    pub fn plan(&self) -> Option<&Plan> {
+        self.talk.plan.as_ref()
+    }
+
+    /// What is asked in place of the sentence above the view.
+    pub fn prompt(&self) -> Option<&Rc<Prompt>> {
+        self.prompt.as_ref()
+    }
+
+    pub fn form(&self) -> &FormState {
+        &self.form
+    }
+
+    /// Whether the verdicts on systems side by side are shown. The class guesses first.
+    pub fn shows_verdicts(&self) -> bool {
+        self.shows_verdicts
+    }
+
+    /// Whether the speaker's window is open.
+    pub fn has_speaker(&self) -> bool {
+        self.has_speaker
+    }
+
+    /// Whether the screen is blank, so that a class looks elsewhere.
+    pub fn is_blank(&self) -> bool {
+        self.blank
+    }
+
+    /// `scene` is the one that is open, and `now_ms` counts from the Unix epoch.
+    pub(crate) fn execute(
+        &mut self,
+        command: LectureCommand,
+        scene: Option<&LessonView>,
+        now_ms: u64,
+    ) -> Outcome {
+        match command {
+            LectureCommand::Plan(plan) => return self.execute_plan(plan, now_ms),
+            LectureCommand::TurnOnwards(turn) => return self.turn_onwards(turn, scene),
+            LectureCommand::TurnBackwards(turn) => return self.turn_backwards(turn),
+            LectureCommand::SwapRuns => return Ok(Some(LectureEffect::SwapRuns)),
+            LectureCommand::ToggleBlank => self.blank = !self.blank,
+            LectureCommand::Ask(prompt) => self.prompt = prompt.map(Rc::new),
+            LectureCommand::Form(change) => Rc::make_mut(&mut self.form).execute(change),
+            LectureCommand::VerdictsShown(are_shown) => self.shows_verdicts = are_shown,
+            LectureCommand::ShowSpeaker(is_open) => self.has_speaker = is_open,
+        }
+        Ok(None)
+    }
+
+    fn execute_plan(&mut self, command: PlanCommand, now_ms: u64) -> Outcome {
+        match command {
+            PlanCommand::Open(source) => self.open_plan(&source, LecturePlace::default()),
+            PlanCommand::OpenAt(source, place) => self.open_plan(&source, place),
+            PlanCommand::GoTo(index) => self.show_part(index, LessonOpening::Start),
+            PlanCommand::Return => self.return_to_plan(),
+            PlanCommand::ResetClock => {
+                if let Some(plan) = &mut self.talk.plan {
+                    plan.reset_clock(now_ms);
+                }
+                Ok(None)
+            }
+            PlanCommand::End => Ok(Some(LectureEffect::End)),
+        }
+    }
+
+    fn open_plan(&mut self, source: &LectureSource, place: LecturePlace) -> Outcome {
+        let mut plan = Plan::new(source, place)?;
+        let parts = plan.lecture.parts().iter();
+        for table in parts.filter(|it| matches!(it.content, Content::Table(_))) {
+            Staging::of(table)?;
+        }
+        let continues = |before: &Plan| before.fragment == plan.fragment && place.part > 0;
+        plan.started_ms = self
+            .talk
+            .plan
+            .take()
+            .filter(continues)
+            .and_then(|it| it.started_ms);
+        self.talk.plan = Some(plan);
+        self.return_to_plan()
+    }
+
+    fn return_to_plan(&self) -> Outcome {
+        match self.plan().map(|plan| plan.place) {
+            Some(place) => self.show_part(place.part, LessonOpening::Pause(place.pause, None)),
+            None => Ok(None),
+        }
+    }
+
+    fn turn_onwards(&mut self, turn: Turn, scene: Option<&LessonView>) -> Outcome {
+        match turn {
+            Turn::Takeaway => {
+                self.talk.shows_takeaway = true;
+                Ok(None)
+            }
+            Turn::Part(index) => self.show_part(index, LessonOpening::Start),
+            Turn::Lesson(next) => {
+                let mut earlier = self.talk.earlier.clone();
+                earlier.extend(scene.and_then(|it| it.lesson));
+                Ok(Some(show_lesson(next, LessonOpening::Start, earlier)))
+            }
+            Turn::Plan => self.return_to_plan(),
+            Turn::Nowhere => Ok(None),
+        }
+    }
+
+    fn turn_backwards(&mut self, turn: Turn) -> Outcome {
+        match turn {
+            Turn::Takeaway => {
+                self.talk.shows_takeaway = false;
+                Ok(None)
+            }
+            Turn::Part(index) => self.show_part(index, AT_END),
+            Turn::Lesson(previous) => {
+                let mut earlier = self.talk.earlier.clone();
+                earlier.pop();
+                Ok(Some(show_lesson(previous, AT_END, earlier)))
+            }
+            Turn::Plan | Turn::Nowhere => Ok(None),
+        }
+    }
+
+    fn show_part(&self, index: usize, opening: LessonOpening) -> Outcome {
+        let Some(plan) = self.plan() else {
+            return Ok(None);
+        };
+        let stage = match Staging::of(&part(plan, index))? {
+            Some(staging) if !staging.lesson.is_for_several() => Stage::Lesson(staging, opening),
+            Some(staging) => Stage::Cover(Screen::SideBySide(Rc::new(staging.lesson))),
+            None => Stage::Cover(Screen::Run),
+        };
+        Ok(Some(LectureEffect::Show(Box::new(Stop {
+            stage,
+            part: Some(index),
+            earlier: Vec::new(),
+        }))))
+    }
+
+    /// Notes that a stop is now shown, with this lesson in the run of this number.
+    pub(crate) fn arrive(&mut self, stop: Stop, scene: Option<&LessonView>, run: u64, now_ms: u64) {
+        match stop.stage {
+            Stage::Lesson(_, LessonOpening::Pause(pause, _)) => {
+                self.talk.shows_takeaway = scene
+                    .is_some_and(|it| it.played.remember.is_some() && pause >= it.pauses.len());
+            }
+            Stage::Lesson(..) => {}
+            Stage::Cover(_) => self.shows_verdicts = false,
+        }
+        self.talk.earlier = stop.earlier;
+        if let (Some(plan), Some(index)) = (&mut self.talk.plan, stop.part) {
+            (plan.place.part, plan.run) = (index, Some(run));
+            if plan.started_ms.is_none() || index == 0 {
+                plan.reset_clock(now_ms);
+            }
+        }
+    }
+
+    /// Notes the pause that the lecture has reached, or that the lecturer has turned to something else.
+    pub(crate) fn follow(&mut self, projected: &Projected) {
+        let Projected {
+            run,
+            scene,
+            systems,
+            is_presented,
+            is_covered,
+        } = *projected;
+        self.talk.shows_takeaway &= is_presented
+            && !is_covered
+            && systems.is_none()
+            && scene.is_some_and(LessonView::has_ended);
+        if let Some(plan) = &mut self.talk.plan {
+            let pause = match (&plan.part().content, systems) {
+                (Content::Lesson(own), Some(shown)) if own == shown => Some(0),
+                (_, Some(_)) => None,
+                (Content::Slide(_), None) => is_presented.then_some(0),
+                (_, None) => scene.map(|it| it.current + usize::from(self.talk.shows_takeaway)),
+            };
+            match pause.filter(|_| plan.run == Some(run) && !is_covered) {
+                Some(reached) => plan.place.pause = reached,
+                None => plan.run = None,
+            }
+        }
+    }
+
+    /// Takes up a plan after a reload, or removes it, without showing anything.
+    pub(crate) fn set_plan(&mut self, plan: Option<Plan>) {
+        self.talk.plan = plan;
+    }
+
+    /// Drops all that was about the run that has just been replaced.
+    pub(crate) fn forget_run(&mut self) {
+        (self.talk.shows_takeaway, self.talk.earlier) = (false, Vec::new());
+        Rc::make_mut(&mut self.form).execute(FormCommand::CLEAR);
+        self.close_prompt();
+    }
+
+    pub(crate) fn close_prompt(&mut self) {
+        self.prompt = None;
+    }
+
+    pub(crate) fn end_blank(&mut self) {
+        self.blank = false;
+    }
+}
+
+fn show_lesson(
+    lesson: &'static BuiltInScene,
+    opening: LessonOpening,
+    earlier: Vec<&'static BuiltInScene>,
+) -> LectureEffect {
+    let staging = Staging {
+        lesson: SceneSource::BuiltIn(lesson),
+        table: None,
+        screen: Screen::Run,
+    };
+    LectureEffect::Show(Box::new(Stop {
+        stage: Stage::Lesson(staging, opening),
+        part: None,
+        earlier,
+    }))
+}

@@ -1,0 +1,273 @@
+//! The form that writes, reads and deletes a key at any node.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
+use glassraft_world::SystemKind;
+use web_sys::{Element, HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Draft, DraftError};
+use crate::session::{LectureCommand, View, use_store, use_view};
+use crate::texts::{self, Phrase, ask};
+use crate::ui::cluster::actions::{Proposal, asked};
+use crate::ui::shared::widgets::{Dropdown, phrase_html};
+use crate::words::{self, ask::KeyRequest};
+
+use super::listeners::{focus, listen};
+use super::sending::Request;
+
+/// The longest line in a tooltip, and the longest error.
+const MAX_CHARS: usize = 200;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ClientFormProps {
+    /// Whether it has been opened in place of the caption, and closes after one request.
+    #[prop_or_default]
+    pub(crate) is_prompt: bool,
+}
+
+/// A button of the form at the shown moment.
+struct Offer {
+    request: Request,
+    label: String,
+    hint: Option<&'static str>,
+    /// `None` if the request cannot be sent.
+    line: Option<String>,
+}
+
+fn offers(view: &View, filled: &Proposal) -> Vec<Offer> {
+    let Some(node) = asked(view, view.draft().node).or_else(|| asked(view, NodeId::new(1))) else {
+        return Vec::new();
+    };
+    let offer = |request: Request| {
+        let (label, hint) = match request {
+            Request::Write if node.is_new(&filled.key) => (ask::add().to_owned(), None),
+            Request::Write => (ask::replace().to_owned(), None),
+            Request::WriteInSteps => (ask::in_steps().to_owned(), None),
+            Request::OfKey(other) if !other.exists_in(view.setup.system_kind()) => return None,
+            Request::OfKey(other) => (
+                other
+                    .label(node.node.node, filled.read_key.as_bytes())
+                    .text(),
+                node.hint(other),
+            ),
+        };
+        let line = request
+            .line(node, filled)
+            .map(|whole| words::beginning(whole.as_bytes(), MAX_CHARS));
+        Some(Offer {
+            request,
+            label,
+            hint,
+            line,
+        })
+    };
+    Request::ALL.into_iter().filter_map(offer).collect()
+}
+
+fn button(offer: &Offer) -> Html {
+    let name = offer.request.name();
+    html! {
+        <button type="button" {name} data-testid={name} title={offer.line.clone()} aria-disabled={offer.line.is_none().to_string()}>
+            { &offer.label }
+            if let Some(hint) = offer.hint { { " " }<small>{ hint }</small> }
+        </button>
+    }
+}
+
+/// Why the last write has failed, or why the next request would.
+fn problem(view: &View, filled: &Proposal) -> Option<Phrase> {
+    if let Some(error) = view
+        .failed_write()
+        .and_then(|(_, entry)| entry.output.last())
+    {
+        return Some(Phrase(vec![texts::Piece::Code(words::beginning(
+            error.text.as_bytes(),
+            MAX_CHARS,
+        ))]));
+    }
+    // A form that the user has not touched has nothing to complain about.
+    if *view.draft() == Draft::default() && !view.asks_for_request() {
+        return None;
+    }
+    match asked(view, view.draft().node) {
+        Some(node) => node.note(&filled.key).or_else(|| {
+            node.write(&filled.key, &filled.value)
+                .err()
+                .map(words::ask::error)
+        }),
+        None => Some(words::ask::error(DraftError::NoNode)),
+    }
+}
+
+/// The number and the name of each node that can be asked, after 0 for the one that the form chooses.
+fn recipients(view: &View) -> Vec<(u8, String)> {
+    let usual = match view.seen_by() {
+        Some(node) => node.to_string(),
+        None if view.frame.leader().is_none() => ask::any_node().to_owned(),
+        None if view.setup.system_kind() == SystemKind::Redis => texts::nodes::primary().to_owned(),
+        None => texts::nodes::leader(view.voice).to_owned(),
+    };
+    let members = view
+        .frame
+        .nodes
+        .iter()
+        .filter(|node| node.state != NodeState::Removed);
+    [(0, usual)]
+        .into_iter()
+        .chain(members.map(|node| (node.node.number(), node.node.to_string())))
+        .collect()
+}
+
+/// Finding a proposal means reading the whole recording, so among other clients only the user's own commands renew it.
+#[hook]
+fn use_proposal() -> Rc<Proposal> {
+    let store = use_store();
+    let progress = use_view(|view| {
+        let run = &view.throttled;
+        let is_alone = run.cluster.is_none() && run.frame.workload.clients == 0;
+        let logs = run
+            .frame
+            .nodes
+            .iter()
+            .map(|node| (node.last_index(), node.applied_index()));
+        let own = (
+            view.entries.last().map(|entry| (entry.id, entry.exit)),
+            view.frame.exchanges().back().cloned(),
+        );
+        (
+            view.runs,
+            run.branch,
+            own,
+            view.lecture.form().written().len(),
+            is_alone.then(|| (run.actions, logs.max())),
+        )
+    });
+    use_memo(progress, |_| Proposal::of(&store))
+}
+
+#[derive(PartialEq, Properties)]
+struct FieldProps {
+    name: &'static str,
+    label: &'static str,
+    text: String,
+    is_proposed: bool,
+}
+
+#[component]
+fn Field(
+    &FieldProps {
+        name,
+        label,
+        ref text,
+        is_proposed,
+    }: &FieldProps,
+) -> Html {
+    let input = use_node_ref();
+    // Typing replaces a proposal, also one that appears after Enter.
+    use_effect_with(
+        (input.clone(), is_proposed.then(|| text.clone())),
+        |(element, proposal)| {
+            let focused = element
+                .cast::<HtmlInputElement>()
+                .filter(|field| field.matches(":focus") == Ok(true));
+            if let Some(field) = focused.filter(|_| proposal.is_some()) {
+                field.select();
+            }
+        },
+    );
+    html! {
+        <label>
+            <b>{ label }</b>
+            <input type="text" {name} data-testid={format!("own-{name}")} ref={input} value={text.clone()} dir="auto"
+                autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="send" />
+        </label>
+    }
+}
+
+#[component]
+pub(crate) fn ClientForm(&ClientFormProps { is_prompt }: &ClientFormProps) -> Html {
+    let (store, form, select) = (use_store(), use_node_ref(), use_node_ref());
+    let draft = use_view(|view| view.draft().clone());
+    let filled = use_proposal().amended(&draft);
+    // Heartbeats change none of these, so they do not render the form.
+    let _inputs = use_view(|view| {
+        let nodes = view
+            .throttled
+            .frame
+            .nodes
+            .iter()
+            .map(|node| (node.state, node.last_index(), node.applied_index()));
+        (
+            Vec::from_iter(nodes),
+            view.throttled.actions,
+            view.failed_write().is_some(),
+            view.seen_by(),
+            view.voice,
+        )
+    });
+    let view = store.view();
+    let (all, trouble, nodes) = (
+        offers(&view, &filled),
+        problem(&view, &filled),
+        recipients(&view),
+    );
+    let is_requested = use_view(View::asks_for_request);
+    let listening = store.clone();
+    use_effect_with(form.clone(), move |element| {
+        let listeners = element.cast::<Element>().map(|it| listen(&listening, &it));
+        move || drop(listeners)
+    });
+    use_effect_with((form.clone(), is_requested), move |(element, is_wanted)| {
+        if let Some(opened) = element.cast::<Element>().filter(|_| *is_wanted) {
+            // On a touch screen, the keyboard would cover the picture even for a read.
+            focus(
+                &opened,
+                if browser::is_touch_screen() {
+                    "button"
+                } else {
+                    "[name=value]"
+                },
+            );
+            if !is_prompt {
+                store.send(LectureCommand::Ask(None).into());
+            }
+        }
+    });
+    use_effect_with(
+        (select.clone(), draft.node, nodes.len()),
+        |(element, chosen, _)| {
+            if let Some(list) = element.cast::<HtmlSelectElement>() {
+                list.set_value(&chosen.map_or(0, NodeId::number).to_string());
+            }
+        },
+    );
+    let buttons = |wanted: &[Request]| {
+        all.iter()
+            .filter(|offer| wanted.contains(&offer.request))
+            .map(button)
+            .collect::<Html>()
+    };
+    let reads = buttons(&[KeyRequest::Read, KeyRequest::ReadOwnCopy].map(Request::OfKey));
+    let options = nodes.into_iter().map(|(number, name)| html! { <option key={number} value={number.to_string()}>{ name }</option> });
+    html! {
+        <div class={classes!("client-form", is_prompt.then_some("view-prompt"))} data-testid="ask" ref={form} role="group"
+            aria-label={ask::form()}>
+            <Field name="key" label={ask::key()} text={filled.key.clone()} is_proposed={draft.key.is_none()} />
+            <Field name="value" label={ask::value()} text={filled.value.clone()} is_proposed={draft.value.is_none()} />
+            <label><b>{ ask::send_to() }</b><select name="node" data-testid="ask-node" ref={select}>{ for options }</select></label>
+            <div class="client-buttons">
+                { buttons(&[Request::Write, Request::WriteInSteps]) }
+                if is_prompt { { reads } } else { <Dropdown test_id="ask-reads" label={ask::reads()}>{ reads }</Dropdown> }
+                { buttons(&[Request::OfKey(KeyRequest::Delete)]) }
+                if is_prompt {
+                    <button type="button" name="close" data-testid="ask-close" aria-label={texts::lecture::close()}>{ "✕" }</button>
+                }
+            </div>
+            <div class="problem" role="status" data-testid="ask-status">{ trouble.as_ref().map(phrase_html) }</div>
+        </div>
+    }
+}

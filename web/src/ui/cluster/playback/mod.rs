@@ -1,0 +1,236 @@
+//! Playback, in one row: buttons, the pace and the timeline.
+
+mod conflict;
+mod labels;
+mod moments;
+mod no_return;
+mod requests;
+mod ribbon;
+mod story;
+mod thin;
+mod timeline;
+
+pub(crate) use thin::ThinTimeline;
+
+use glassraft_run::{BranchId, StepKind};
+use glassraft_world::SystemKind;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::model::Speed;
+use crate::session::{SessionCommand, WaitStatus, use_branches, use_store, use_view};
+use crate::texts::{self, branches, time_dialogs};
+use crate::ui::cluster::tools::branches::BranchList;
+use crate::ui::cluster::tools::console::Status;
+use crate::ui::cluster::tools::time_dialogs::{GoTo, RunUntil};
+use crate::ui::shared::widgets::{Button, Dialog, Dropdown, Select};
+use crate::words;
+
+use conflict::Conflict;
+use requests::Requests;
+use story::Story;
+use timeline::Timeline;
+
+/// The kinds of steps in the order of the menu.
+const KINDS: [StepKind; 6] = [
+    StepKind::Change,
+    StepKind::Event,
+    StepKind::Message,
+    StepKind::Role,
+    StepKind::Commit,
+    StepKind::Request,
+];
+
+#[component]
+pub(crate) fn Playback() -> Html {
+    let is_open = use_view(|view| view.drawer.is_some());
+    let onclick = use_store().on_click(SessionCommand::ToggleDrawer);
+    // A lesson has buttons of its own, until the user leaves its script.
+    let is_scripted = use_view(|view| {
+        view.throttled
+            .lesson
+            .as_ref()
+            .is_some_and(|scene| !scene.left)
+    });
+    let is_untouched =
+        use_view(|view| view.playing && view.throttled.actions == view.throttled.prepared);
+    let has_status = use_view(|view| match view.throttled.wait_status {
+        WaitStatus::Until { .. } => true,
+        WaitStatus::Idle
+        | WaitStatus::Command {
+            advances_time: false,
+            ..
+        } => false,
+        _ => !view.playing,
+    });
+    html! {
+        <section
+            class={classes!("card", "playback", is_untouched.then_some("untouched"), (is_scripted && !is_open).then_some("folded"))}
+            aria-label={texts::playback::label()}>
+            <Conflict />
+            <Story />
+            <Buttons />
+            <Pace />
+            <div class="past">
+                <Timeline />
+                <Requests />
+            </div>
+            if has_status && !is_open { <Status /> }
+            <Place />
+            <button type="button" class="drawer-toggle" data-testid="drawer-toggle" aria-expanded={is_open.to_string()} {onclick}>
+                { texts::panel::drawer() }
+            </button>
+        </section>
+    }
+}
+
+/// The three main buttons.
+#[component]
+fn Buttons() -> Html {
+    let store = use_store();
+    let playing = use_view(|view| view.playing);
+    let button = |test_id: &'static str, title: &'static str, path, command: SessionCommand| {
+        let onclick = store.on_click(command);
+        html! {
+            <button type="button" class="icon" data-testid={test_id} {onclick} {title} aria-label={title}>{ icon(path) }</button>
+        }
+    };
+    let (play_words, play_path) = if playing {
+        (texts::playback::pause(), "M6.5 5h4v14h-4zM13.5 5h4v14h-4z")
+    } else {
+        (texts::playback::play(), "M7 4.5v15l12-7.5z")
+    };
+    let toggle = store.on_click(SessionCommand::TogglePlay);
+    html! {
+        <div class="buttons">
+            { button("step-back", texts::playback::step_back(), "M5 5h2.6v14H5zM19 5v14L9 12z", SessionCommand::StepBack) }
+            <button type="button" class="icon primary" data-testid="play" data-playing={playing.to_string()}
+                onclick={toggle} title={play_words} aria-label={play_words}>{ icon(play_path) }</button>
+            { button("step", texts::playback::step(), "M16.4 5H19v14h-2.6zM5 5v14l10-7z", SessionCommand::Step) }
+        </div>
+    }
+}
+
+/// The size of a step and the speed.
+#[component]
+fn Pace() -> Html {
+    let store = use_store();
+    let (speed, chosen) = use_view(|view| (view.speed, view.step_kind));
+    let sizes = KINDS.map(|kind| html! {
+        <button type="button" data-testid={format!("step-by-{kind:?}").to_lowercase()} aria-pressed={(kind == chosen).to_string()}
+            onclick={store.on_click(SessionCommand::SetStepKind(kind))}>{ words::playback::step_name(kind) }</button>
+    });
+    let full_speed = store.on_click(SessionCommand::SetSpeed(Speed::Max));
+    let oninput = Callback::from(move |event: InputEvent| {
+        let input = event.target_dyn_into::<HtmlInputElement>();
+        let place = input.and_then(|input| input.value().parse::<usize>().ok());
+        if let Some(chosen) = place.and_then(|place| Speed::ALL.get(place)) {
+            store.send(SessionCommand::SetSpeed(*chosen));
+        }
+    });
+    // The last speed is no pace.
+    let last = Speed::ALL.len() - 2;
+    html! {
+        <Dropdown test_id="time-menu" label={texts::playback::speed()}>
+            <fieldset><legend>{ texts::playback::step_by() }</legend>{ for sizes }</fieldset>
+            <label class="pace" title={texts::playback::pace()}>
+                <span aria-hidden="true">{ texts::playback::slow() }</span>
+                <input type="range" min="0" max={last.to_string()} step="1" data-testid="speed" data-speed={speed.name()}
+                    value={speed.place().min(last).to_string()} aria-label={texts::playback::pace()}
+                    aria-valuetext={words::playback::speed_name(speed)} {oninput} />
+                <span aria-hidden="true">{ texts::playback::fast() }</span>
+            </label>
+            <Button test_id="full-speed" title={texts::playback::full_speed_hint()} label={texts::playback::full_speed()}
+                onclick={full_speed} />
+            <RoutineSwitch />
+        </Dropdown>
+    }
+}
+
+/// Where the user is, if that is not the newest moment of the only branch: the menu of branches,
+/// and the way back to the newest moment. During background work, the button that cancels it.
+#[component]
+fn Place() -> Html {
+    let store = use_store();
+    let (branches, active, _) = use_branches();
+    let (busy, live) = use_view(|view| (view.busy, view.live));
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some());
+    let ids: Vec<BranchId> = branches.iter().map(|branch| branch.id).collect();
+    let on_choose = store.on(move |index: usize| SessionCommand::SwitchBranch(ids[index]));
+    let cancel = store.on_click(SessionCommand::Cancel);
+    let names = branches
+        .iter()
+        .map(|branch| (branch.id.0.to_string(), branch.name.clone()));
+    let chosen = branches.iter().position(|branch| branch.id == active);
+    // A branch is named after the action that began it.
+    let sees_all = use_view(|view| view.seen_by().is_none());
+    let switch = (branches.len() > 1 && sees_all).then(|| {
+        html! {
+            <Select test_id="branch" label={texts::playback::branch()} options={names.collect::<Vec<_>>()} selected={chosen}
+                on_select={on_choose} />
+        }
+    });
+    let end = if busy {
+        html! { <Button test_id="cancel" label={texts::playback::cancel()} onclick={cancel} /> }
+    } else if !live && !has_lesson {
+        // A lesson has its own way to the newest moment.
+        html! {
+            <Button test_id="to-live" title={texts::playback::go_to_newest()} label={texts::playback::newest()}
+                onclick={store.on_click(SessionCommand::ToLive)} />
+        }
+    } else {
+        html! {}
+    };
+    html! { <div class="place">{ switch }{ end }</div> }
+}
+
+/// The buttons for reaching a moment, and for branches.
+#[component]
+pub(crate) fn TimeTools() -> Html {
+    let opened = use_state_eq(|| None);
+    let show = use_callback(opened.setter(), |dialog, set| set.set(dialog));
+    let done = show.reform(|()| None);
+    let to_start = use_store().on_click(SessionCommand::GoTo(0));
+    // The programs of students cannot go back.
+    let has_branches = use_view(|view| view.setup.system_kind() != SystemKind::Maelstrom);
+    let tool = |[test_id, dialog, label, hint, title]: [&'static str; 5], content: Html| {
+        html! {
+            <div>
+                <Button {test_id} {label} title={hint} onclick={show.reform(move |_| Some(dialog))} />
+                <Dialog open={*opened == Some(dialog)} on_close={&done} {title} test_id={dialog}>{ content }</Dialog>
+            </div>
+        }
+    };
+    html! {
+        <div class="time-tools">
+            <Button test_id="to-start" label={texts::playback::go_to_start()} onclick={to_start} />
+            { tool(["go-to", "place-dialog", time_dialogs::go_to(), time_dialogs::go_to_hint(), time_dialogs::go_to_title()], html! {
+                <GoTo on_done={&done} />
+            }) }
+            { tool(["until", "until-dialog", time_dialogs::run_until(), time_dialogs::run_until_hint(),
+                    time_dialogs::run_until_title()], html! {
+                <RunUntil on_done={&done} />
+            }) }
+            if has_branches {
+                { tool(["branches", "branches-dialog", branches::open(), branches::open_hint(), branches::title()], html! {
+                    <BranchList on_done={&done} />
+                }) }
+            }
+        </div>
+    }
+}
+
+#[component]
+pub(crate) fn RoutineSwitch() -> Html {
+    let shows_all = use_view(|view| view.shows_all);
+    let onclick = use_store().on_click(SessionCommand::ToggleRoutineMessages);
+    html! {
+        <button type="button" data-testid="show-messages" aria-pressed={shows_all.to_string()} {onclick}>
+            { texts::playback::routine() }
+        </button>
+    }
+}
+
+fn icon(d: &'static str) -> Html {
+    html! { <svg viewBox="0 0 24 24" aria-hidden="true"><path {d} /></svg> }
+}

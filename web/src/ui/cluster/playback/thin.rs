@@ -1,0 +1,58 @@
+//! The timeline of the presenter mode: only the bar, and the moments of a lesson.
+
+use std::rc::Rc;
+
+use glassraft_base::Micros;
+use yew::prelude::*;
+
+use crate::browser::use_size;
+use crate::session::use_view;
+use crate::ui::shared::widgets::px;
+
+use super::moments::{MomentScale, moments};
+use super::ribbon::{Naming, ribbon};
+use super::timeline::{use_times, window};
+
+#[component]
+pub(crate) fn ThinTimeline() -> Html {
+    let place = use_node_ref();
+    let size = use_size(&place);
+    let past = use_view(|view| Rc::clone(&view.throttled.timeline));
+    let (now, start, end) = use_times();
+    // What a question has recorded ahead would give its answer away.
+    let is_asking = use_view(|view| view.throttled.running_question.is_some());
+    let drawn_end = if is_asking { now } else { end };
+    let scene = use_view(|view| view.throttled.lesson.clone());
+    let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
+    let naming = scene.is_none().then_some(Naming {
+        voice,
+        system,
+        font: size.height * 0.72,
+    });
+    let window = window(end, scene.is_some());
+    // The first and the last moment need room at the ends.
+    let (side, bar) = match scene {
+        Some(_) => (size.height / 2.0, size.height * 0.24),
+        None => (0.0, size.height),
+    };
+    let width = (size.width - 2.0 * side).max(1.0);
+    let x = |at: Micros| at.saturating_sub(start) as f64 / window as f64 * width;
+    let y = size.height / 2.0;
+    let scale = MomentScale {
+        y,
+        radius: size.height * 0.44,
+        end: x(end),
+        width,
+    };
+    html! {
+        <div class={classes!("thin-timeline", scene.is_some().then_some("has-moments"))} ref={place} aria-hidden="true">
+            <svg width={px(size.width)} height={px(size.height)}>
+                <g transform={format!("translate({side:.1} 0)")}>
+                    <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
+                    { ribbon(&past, drawn_end, (y, bar), naming, &x) }
+                    { for scene.map(|scene| moments(&scene, scale, x)) }
+                </g>
+            </svg>
+        </div>
+    }
+}

@@ -1,0 +1,133 @@
+//! The buttons below the view. The presenter mode has keys for the same.
+
+use glassraft_lessons::scene::Picture;
+use glassraft_world::{Exercise, SystemKind};
+use yew::prelude::*;
+
+use crate::browser::use_size;
+use crate::session::{SessionCommand, Store, TableCommand, View, use_store, use_view};
+use crate::texts;
+use crate::ui::cluster::actions::{
+    OPEN_FORM, cut_or_heal, is_cut, kill_leader, on_click, step_through_write, write_value,
+};
+use crate::ui::cluster::client::ClientForm;
+use crate::ui::cluster::in_place_of_view::{InspectionButtons, inspected, use_inspection};
+use crate::ui::cluster::paper_raft::ask_for_message;
+use crate::ui::cluster::playback::RoutineSwitch;
+use crate::ui::cluster::prompt::Prompted;
+use crate::ui::cluster::undo::UndoButtons;
+use crate::ui::cluster::views::{Views, is_mesh};
+use crate::ui::shared::share::save_as_svg;
+use crate::ui::shared::widgets::{Button, terms_html};
+
+const FIRST_NUMBER: u64 = 10_000_000;
+
+/// In a narrower row, the client's form opens on request. It needs more for each button that always stands beside it.
+const WIDTH_FOR_FORM_PX: f64 = 850.0;
+const BUTTON_PX: f64 = 85.0;
+
+/// The view of the whole page, with the buttons below it.
+#[component]
+pub(crate) fn ViewsWithActions() -> Html {
+    let shows_all = use_view(|view| view.shows_all);
+    let has_lesson = use_view(|view| view.throttled.lesson.is_some());
+    let (store, inspection) = (use_store(), use_inspection());
+    if let Some(other) = inspected(&store, inspection) {
+        return other;
+    }
+    html! {
+        <Views {shows_all}>
+            if has_lesson { <Prompted /> } else { <QuickActions /> }
+        </Views>
+    }
+}
+
+/// Broadcasts a number at the first node that runs. The number of events makes it a new one, far above those of a test.
+fn broadcast(view: &View) -> Option<SessionCommand> {
+    let node = view.frame.nodes.iter().find(|node| node.role().is_some())?;
+    let line = format!("broadcast {}", FIRST_NUMBER + view.frame.events);
+    Some(SessionCommand::RunLine(node.node, line))
+}
+
+#[component]
+fn QuickActions() -> Html {
+    let store = use_store();
+    let (is_cut, nodes) = use_view(|view| {
+        (
+            is_cut(&view.frame) && view.seen_by().is_none(),
+            view.frame.nodes.len(),
+        )
+    });
+    let has_task = use_view(|view| view.throttled.task.is_some());
+    let is_mesh = use_view(is_mesh);
+    let picture = use_view(|view| view.picture);
+    let has_broadcasts = use_view(|view| {
+        let test = view.throttled.frame.last_test.as_ref();
+        test.is_some_and(|last| last.exercise == Some(Exercise::Broadcast))
+    });
+    let takes_messages = use_view(|view| {
+        view.setup.system_kind() == SystemKind::Raft && view.nodes() > 1 && view.allows("hand")
+    });
+    // Then `kubectl` writes.
+    let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
+    let is_live = use_view(|view| {
+        view.throttled
+            .cluster
+            .as_ref()
+            .is_some_and(|cluster| cluster.may_act)
+    });
+    let sees_all = use_view(|view| view.seen_by().is_none());
+    let may_drag = sees_all && picture == Picture::Cluster && nodes > 1 && !is_mesh && !has_task;
+    let write = |command: fn(&Store) -> Option<SessionCommand>| {
+        let writing = store.clone();
+        on_click(&store, move |_| command(&writing))
+    };
+    let act = |command: fn(&View) -> Option<SessionCommand>| on_click(&store, command);
+    let row = use_node_ref();
+    let width = use_size(&row).width;
+    let buttons = f64::from(takes_messages) + f64::from(picture == Picture::Logs);
+    let has_form = width >= WIDTH_FOR_FORM_PX + buttons * BUTTON_PX
+        && picture != Picture::Sequence
+        && !is_mesh
+        && !has_kubernetes;
+    let is_asking = use_view(View::asks_for_request);
+    html! {
+        <>
+        <Prompted {has_form} />
+        <div class="quick-actions" ref={row} role="group" aria-label={texts::quick_actions::label()}>
+            if is_mesh {
+                // Such a program need not know a write, or a leader.
+                if has_broadcasts {
+                    <Button test_id="try-broadcast" label={texts::workloads::broadcast_number()} onclick={act(broadcast)} />
+                }
+            } else if has_kubernetes {
+                <Button test_id="try-kill" label={texts::quick_actions::crash_leader()} onclick={act(kill_leader)} />
+            } else if has_form {
+                <ClientForm />
+            } else if width > 0.0 && !is_asking {
+                <Button test_id="try-put" label={texts::quick_actions::write()} onclick={write(write_value)} />
+                <Button test_id="step-write" label={texts::quick_actions::step_through()} onclick={write(step_through_write)} />
+                <Button test_id="open-form" label={texts::ask::open()} onclick={store.on_click(OPEN_FORM)} />
+            }
+            if takes_messages { <Button test_id="try-hand" label={texts::paper::hand()} onclick={act(ask_for_message)} /> }
+            if picture == Picture::Logs {
+                <Button test_id="edit-logs" label={texts::log_table::edit()} onclick={store.on_click(TableCommand::EditLogs)} />
+            }
+            // Until the first layout, there is no picture to save.
+            if picture == Picture::Sequence && width > 0.0 {
+                <Button test_id="save-sequence" label={texts::sequence::save()} onclick={save_as_svg(&store)} />
+            }
+            if picture == Picture::Sequence { <RoutineSwitch /> }
+            <InspectionButtons />
+            // It stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
+            <p hidden={is_cut}>
+                <span>
+                    if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }
+                </span>
+            </p>
+            if is_cut { <Button test_id="try-heal" label={texts::quick_actions::heal()} onclick={act(cut_or_heal)} /> }
+            <UndoButtons />
+        </div>
+        </>
+    }
+}

@@ -1,0 +1,39 @@
+//! The panel beside the view: the explanation of the run, a quiz, a lesson, a task, or a tool of the drawer.
+
+use yew::prelude::*;
+
+use crate::model::Tab;
+use crate::session::{View, use_view};
+use crate::ui::cluster::explain::{Explain, Noticed};
+use crate::ui::cluster::programs::violation::Explanation;
+use crate::ui::cluster::tools::drawer::{Tabs, Tool};
+use crate::ui::learn::QuizPanel;
+use crate::ui::learn::lessons::LessonPanel;
+use crate::ui::learn::tasks::TaskPanel;
+use crate::ui::shared::widgets::use_lost_focus;
+
+#[component]
+pub(crate) fn Panel() -> Html {
+    let scene = use_view(|view| view.throttled.lesson.clone());
+    let task = use_view(|view| view.throttled.task.clone());
+    let quiz = use_view(|view| view.question().and(view.quiz.clone()));
+    let drawer = use_view(|view| view.drawer);
+    let tool = drawer.filter(|tab| *tab != Tab::Console);
+    let has_futures = use_view(|view| view.throttled.forecast.is_some());
+    let seen_by = use_view(View::seen_by);
+    let content = match (tool, quiz, scene, task) {
+        (Some(tab), ..) => html! { <><Explanation /><Tool {tab} /></> },
+        (_, Some(quiz), Some(scene), _) => html! { <QuizPanel {quiz} {scene} /> },
+        (_, _, Some(scene), _) if !has_futures => html! { <LessonPanel {scene} /> },
+        (.., Some(task)) => html! { <TaskPanel {task} /> },
+        _ if let Some(node) = seen_by => html! { <Noticed {node} /> },
+        _ => html! { <><Explanation /><Explain /></> },
+    };
+    let panel = use_lost_focus();
+    html! {
+        <section class={classes!("card", "panel", tool.map(|_| "tool"))} data-testid="panel" tabindex="-1" ref={panel}>
+            <div hidden={drawer.is_none()}>if let Some(tab) = drawer { <Tabs {tab} /> }</div>
+            { content }
+        </section>
+    }
+}

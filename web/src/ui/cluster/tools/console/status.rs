@@ -1,0 +1,161 @@
+//! The condition or command that the run waits for.
+
+use glassraft_base::{NodeId, shorten};
+use glassraft_run::{SEARCH_LIMIT_US, StepKind};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::UntilResult;
+use crate::session::{SessionCommand, Store, WaitStatus, use_store, use_view};
+use crate::texts::numbers::seconds;
+use crate::texts::{self, Phrase, phrase};
+use crate::ui::shared::widgets::Button;
+
+use super::prompt::INPUT;
+
+/// The maximum length of the command that is shown.
+const MAX_LINE_CHARS: usize = 48;
+
+/// The condition or command that the run waits for, with buttons. If there is none, how to use
+/// the console.
+#[component]
+pub(crate) fn Status() -> Html {
+    let (waiting, playing) = use_view(|view| (view.throttled.wait_status.clone(), view.playing));
+    let store = use_store();
+    let stop = html! {
+        <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>
+            { texts::waiting::stop() }<kbd>{ texts::keys::escape() }</kbd>
+        </button>
+    };
+    let dismiss = html! {
+        <Button test_id="read" label={texts::common::dismiss()} onclick={store.on_click(SessionCommand::DismissResult)} />
+    };
+    let (state, text, button) = match &waiting {
+        WaitStatus::Until {
+            condition,
+            passed,
+            limit,
+        } => {
+            let text = phrase!(
+                texts::waiting::Until,
+                condition = &**condition,
+                passed = seconds(*passed, 1),
+                limit = limit / 1_000_000
+            )
+            .text();
+            let progress = html! {
+                <progress max={limit.to_string()} value={passed.to_string()} aria-label={text.clone()} />
+            };
+            ("until", text, html! { <>{ progress }{ stop }</> })
+        }
+        WaitStatus::Ended(ended) if !playing => {
+            let state = if ended.timed_out.is_some() {
+                "timed-out"
+            } else {
+                "met"
+            };
+            (state, until_result(ended).text(), dismiss)
+        }
+        WaitStatus::NothingFollows(kind) if !playing => {
+            ("nothing-follows", nothing_follows(*kind).text(), dismiss)
+        }
+        WaitStatus::Command {
+            node,
+            line,
+            advances_time: true,
+        } if !playing => (
+            "running",
+            phrase!(
+                texts::waiting::CommandRunning,
+                command = shorten(line, MAX_LINE_CHARS),
+                node = *node
+            )
+            .text(),
+            stop,
+        ),
+        WaitStatus::Command {
+            node,
+            line,
+            advances_time: false,
+        } if !playing => {
+            let finish = store.on_click(SessionCommand::FinishCommands);
+            let button = html! {
+                <Button test_id="serve" title={texts::waiting::run_until_done_hint()} label={texts::waiting::run_until_done()}
+                    onclick={finish} />
+            };
+            (
+                "paused",
+                phrase!(
+                    texts::waiting::CommandPaused,
+                    command = shorten(line, MAX_LINE_CHARS),
+                    node = *node
+                )
+                .text(),
+                button,
+            )
+        }
+        WaitStatus::Idle
+        | WaitStatus::Ended(_)
+        | WaitStatus::NothingFollows(_)
+        | WaitStatus::Command { .. } => return hint(&store),
+    };
+    html! {
+        <div class={classes!("wait-status", state)} data-testid="wait-status" data-state={state}>
+            <p role="status" title={text.clone()}>{ text }</p>
+            { button }
+        </div>
+    }
+}
+
+/// On a projector, which has no status line, this says why a step has changed nothing.
+#[component]
+pub(crate) fn NothingFollows() -> Html {
+    let told = use_view(|view| match view.throttled.wait_status {
+        WaitStatus::NothingFollows(kind) if !view.playing => Some(nothing_follows(kind).text()),
+        _ => None,
+    });
+    html! { if let Some(text) = told { <p class="last-step" role="status" data-testid="last-step">{ text }</p> } }
+}
+
+fn until_result(ended: &UntilResult) -> Phrase {
+    match &ended.timed_out {
+        None => {
+            let last = ended.events.saturating_sub(1);
+            phrase!(
+                texts::waiting::Reached,
+                condition = &ended.condition,
+                seconds = seconds(ended.at, 3),
+                event = last
+            )
+        }
+        Some(reason) => texts::waiting::timed_out(reason),
+    }
+}
+
+fn nothing_follows(kind: StepKind) -> Phrase {
+    let limit = SEARCH_LIMIT_US / 1_000_000;
+    match kind {
+        StepKind::Change => texts::waiting::no_change(limit),
+        StepKind::Event => texts::waiting::no_event(limit),
+        StepKind::Message => texts::waiting::no_message(limit),
+        StepKind::Role => texts::waiting::no_role(limit),
+        StepKind::Commit => texts::waiting::no_commit(limit),
+        StepKind::Request => texts::waiting::no_request(limit),
+    }
+}
+
+/// The command that lists the others.
+fn hint(store: &Store) -> Html {
+    let store = store.clone();
+    let onclick = Callback::from(move |_: MouseEvent| {
+        if let Some(node) = NodeId::new(1) {
+            store.send(SessionCommand::SubmitLine(node, "help".to_owned()));
+        }
+        browser::focus_named(INPUT);
+    });
+    html! {
+        <div class="console-hint">
+            <button type="button" data-testid="console-help" title={texts::console::help_hint()} {onclick}><kbd>{ "help" }</kbd></button>
+        </div>
+    }
+}

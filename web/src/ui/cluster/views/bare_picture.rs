@@ -1,0 +1,67 @@
+//! The picture of the view alone: of a given size, and without controls.
+
+use std::rc::Rc;
+
+use glassraft_lessons::scene::Picture;
+use yew::prelude::*;
+
+use crate::browser::Size;
+use crate::session::{View, use_view};
+use crate::ui::learn::experiment::ExperimentChart;
+
+use super::class_vote::Voted;
+use super::cluster::{ClusterPicture, Layout, use_needs};
+use super::display::DisplayKind;
+use super::logs::LogsPicture;
+use super::roles::RolesPicture;
+use super::seen_by_node::KnownPicture;
+use super::sequence::SequencePicture;
+
+/// The picture of the run, or the chart that a lesson shows in its place.
+pub(crate) fn picture_or_chart(
+    view: &View,
+    kind: DisplayKind,
+    size: Size,
+    names_only: bool,
+) -> Html {
+    match view.lesson_chart() {
+        Some(experiment) => html! { <ExperimentChart {experiment} {size} /> },
+        None => html! { <BarePicture {kind} {size} {names_only} /> },
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct BarePictureProps {
+    pub(super) kind: DisplayKind,
+    pub(super) size: Size,
+    /// Whether nodes leave out their roles and terms.
+    #[prop_or_default]
+    pub(super) names_only: bool,
+}
+
+#[component]
+pub(super) fn BarePicture(props: &BarePictureProps) -> Html {
+    let BarePictureProps {
+        kind,
+        size,
+        names_only,
+    } = *props;
+    let needs = use_needs();
+    let layout = Layout::new(&needs, size, kind);
+    let picture = use_view(|view| view.picture);
+    let seen_by = use_view(View::seen_by);
+    let voted = use_view(Voted::of);
+    if let Some(figure) = voted {
+        return figure.draw(size);
+    }
+    match picture {
+        _ if seen_by.is_some() => html! { <KnownPicture {size} {kind} /> },
+        Picture::Roles => html! { <RolesPicture {size} {kind} /> },
+        Picture::Logs => html! { <LogsPicture {size} {kind} /> },
+        Picture::Sequence => html! { <SequencePicture {size} {kind} /> },
+        _ => html! {
+            <ClusterPicture layout={Rc::new(layout)} {names_only} glides=false shows_all=false on_point={Callback::noop()}
+            on_entry={Callback::noop()} open_menu={Callback::noop()} />
+        },
+    }
+}

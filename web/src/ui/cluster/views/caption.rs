@@ -1,0 +1,157 @@
+//! The sentence above the view.
+
+use glassraft_explanation::story::Rank;
+use glassraft_world::SystemKind;
+use yew::prelude::*;
+
+use crate::browser::{is_single_column, set_style, shrink_to_fit, use_size};
+use crate::model::PageView;
+use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
+use crate::texts;
+use crate::ui::cluster::caption::{current_caption, step_heading, step_point, step_text};
+use crate::ui::shared::widgets::{caption_html, phrase_html};
+use crate::words::{self, Phrase};
+
+use super::caption_delay::use_readable;
+use super::cluster::is_mesh;
+
+/// The number of characters in two lines on a phone, and on a small projector. Longer sentences
+/// have smaller letters, because none is cut.
+const TWO_LINES_ON_PHONE: usize = 64;
+
+const TWO_LINES: usize = 104;
+
+/// The same for a view that is wider than `WIDE_PX`, if its letters shrink a little.
+const TWO_WIDE_LINES: usize = 140;
+const WIDE_PX: f64 = 800.0;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct CaptionBarProps {
+    #[prop_or_default]
+    pub(super) onclick: Option<Callback<MouseEvent>>,
+    /// The width of the switch between the views, which depends on the language and the system.
+    #[prop_or_default]
+    pub(super) switch_width: f64,
+}
+
+#[component]
+pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
+    let events = use_view(|view| view.throttled.frame.events);
+    let announcement = use_view(|view| {
+        // Only the story is read out while the run plays, because a screen reader could not keep up with more.
+        let is_story = view.outcome().is_some()
+            || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
+        // The panel reads out a lesson.
+        ((is_story || !view.playing || view.seen_by().is_some()) && step_point(view).is_none())
+            .then(|| view.narration(view.stop_caption()))?
+    });
+    let leader = use_view(|view| {
+        view.frame
+            .leader()
+            .map(|own| own.node)
+            .filter(|_| view.seen_by().is_none())
+    });
+    let (told, store) = (use_view(current_caption), use_store());
+    let heading = use_view(|view| {
+        (view.page == PageView::Presenting)
+            .then(|| step_heading(view))
+            .flatten()
+    });
+    let point = use_view(|view| {
+        let lesson = view.throttled.lesson.as_ref();
+        let is_silent =
+            step_heading(view).is_some() && lesson.is_some_and(LessonView::is_for_beginners);
+        match view.page {
+            PageView::Presenting => step_text(view).or(is_silent.then(Phrase::default)),
+            _ => step_point(view),
+        }
+    });
+    let view = store.view();
+    let slowest = (view.live && is_mesh(&view)).then(|| {
+        store.query(|session| {
+            words::workloads::slowest_way(
+                session.slowest_broadcast(view.throttled.caption.as_deref())?,
+            )
+        })
+    });
+    let (room, line) = (use_node_ref(), use_node_ref());
+    let (around, fitted, size) = (room.clone(), line.clone(), use_size(&room));
+    // Where the panel's introduction is out of sight, a short one takes the place of a visitor's first caption.
+    let is_introduced = use_view(is_first_screen) && size.width > 0.0 && is_single_column();
+    let readable = use_readable(slowest.flatten().or(point).or(told));
+    let sentence = is_introduced
+        .then(|| texts::panel::welcome_briefly().into())
+        .or(readable);
+    let has_terms = view.explains_terms();
+    let is_wide = view.page == PageView::Full && size.width > WIDE_PX;
+    let most = if is_wide { TWO_WIDE_LINES } else { TWO_LINES };
+    let length = sentence
+        .as_ref()
+        .map_or(0, |sentence: &Phrase| texts::width(&sentence.text()));
+    let length = classes!(
+        (length > TWO_LINES_ON_PHONE).then_some("long"),
+        (length > most).then_some("very-long"),
+    );
+    use_effect_with(
+        (sentence.clone(), heading.clone(), size, props.switch_width),
+        move |(.., switch)| {
+            set_style(&around, "--switch", &format!("{switch:.0}px"));
+            shrink_to_fit(&fitted);
+        },
+    );
+    html! {
+        <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
+            if let Some(title) = heading {
+                <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
+            }
+            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>
+                { for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }
+            </p>
+            <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
+            <Broken />
+        </header>
+    }
+}
+
+fn is_first_screen(view: &View) -> bool {
+    let run = &view.throttled;
+    let is_fresh = run.prepared > 0
+        && run.lesson.is_none()
+        && run.task.is_none()
+        && run.perception.is_none()
+        && view.is_untouched();
+    is_fresh
+        && view.page == PageView::Full
+        && view.setup.system_kind() == SystemKind::Etcd
+        && view.nodes() > 1
+}
+
+/// The first broken promise, which leads to its event.
+#[component]
+fn Broken() -> Html {
+    let broken = use_view(|view| {
+        let verdicts = view.throttled.promises.iter();
+        let broken = verdicts.filter_map(|(promise, broken)| Some((*promise, broken.clone()?)));
+        let (promise, first) = broken.min_by_key(|(_, violation)| violation.at)?;
+        let is_past = first.time < view.now && view.has_restored_rules();
+        (!view.shows_safeguard() && view.seen_by().is_none()).then_some((promise, first, is_past))
+    });
+    let store = use_store();
+    let Some((promise, violation, is_past)) = broken else {
+        return html! {};
+    };
+    let onclick = store.on_click(SessionCommand::GoTo(violation.at.0 + 1));
+    let name = words::promises::name(promise);
+    let label = if is_past {
+        texts::views::broken_earlier(name)
+    } else {
+        texts::views::broken(name)
+    };
+    html! {
+        <button type="button" class={classes!("broken", is_past.then_some("earlier"))} data-testid="broken"
+            title={violation.evidence} {onclick}>
+            { label.text() }
+            { for violation.outside_faults.iter().map(|fault| format!(" ({})", texts::told(&fault.label()))) }
+        </button>
+    }
+}

@@ -1,0 +1,156 @@
+//! The column of a node: its log and its catalog.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+use glassraft_run::NodeState;
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::texts;
+use crate::ui::cluster::entry_texts::EntryId;
+use crate::ui::cluster::views::appearance::state_class;
+use crate::ui::cluster::views::catalog_controls::Asking;
+use crate::ui::cluster::views::data::Source;
+use crate::ui::cluster::views::lesson_focus::use_named;
+use crate::ui::cluster::views::text_width::{fitting_font, text_em};
+use crate::ui::shared::widgets::px;
+
+use super::card::{card, source_below};
+use super::content::{Content, NodeContent};
+use super::layout::Layout;
+use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
+use super::measures::inset;
+use super::status::compared_entries;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ColumnsProps {
+    pub(super) layout: Rc<Layout>,
+    pub(super) content: Rc<Content>,
+    /// By [`NodeId::index`].
+    pub(super) lifts: Rc<[f64]>,
+    /// Called with the entry that the user clicks.
+    pub(super) on_entry: Callback<EntryId>,
+    pub(super) asking: Asking,
+}
+
+#[component]
+pub(super) fn Columns(props: &ColumnsProps) -> Html {
+    let compared = use_view(compared_entries);
+    let pointed = use_state_eq(|| None::<Source>);
+    let (point, leave) = (pointed.setter(), pointed.setter());
+    let onpointerover = move |event: PointerEvent| {
+        let entry = entry_below(&event).map(|EntryId { index, term }| Source {
+            index,
+            term: Some(term),
+        });
+        point.set(entry.or_else(|| source_below(&event)));
+    };
+    let nodes = || props.content.nodes.iter();
+    let shared = Shared {
+        compared,
+        pointed: *pointed,
+        names_terms: !use_named().hides_terms,
+        longest: nodes()
+            .flat_map(|node| node.cells.iter().flatten())
+            .filter(|cell| cell.is_command)
+            .map(text_length)
+            .fold(0.0, f64::max),
+    };
+    let columns = nodes().map(|node| column(props, node, &shared));
+    // The frame has a lasting group, or else Yew would replace the columns under the pointer when it appears.
+    html! {
+        <g class="columns" aria-hidden="true" {onpointerover} onpointerleave={move |_| leave.set(None)}>
+            <g>{ for columns }</g><g>{ subject_frame(&props.content) }</g>
+        </g>
+    }
+}
+
+/// What the columns have in common.
+struct Shared {
+    /// The entries that a voter has compared before refusing a candidate.
+    compared: Vec<(NodeId, u64)>,
+    /// The entry that the user points at, in a log or by a value that it has written.
+    pointed: Option<Source>,
+    /// The width of the longest command in any log.
+    longest: f64,
+    names_terms: bool,
+}
+
+fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
+    let ColumnsProps {
+        layout, content, ..
+    } = props;
+    let index = node.node.index();
+    let Some(column) = layout.columns.get(index) else {
+        return html! {};
+    };
+    let lift = props.lifts.get(index).copied().unwrap_or(0.0);
+    let (Some(row), Some(center)) = (layout.rows.get(column.row), layout.center(index, lift))
+    else {
+        return html! {};
+    };
+    let end = if layout.has_catalogs {
+        row.end
+    } else {
+        row.log + layout.measures.log_height + 6.0
+    };
+    let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
+    let measures = &layout.measures;
+    let is_short = column.width < 10.0 * measures.least;
+    // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
+    let keeps_all = node.keeps_catalog && node.has_applied_all;
+    let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
+        (true, ..) => texts::views::nothing_on_disk(),
+        (_, true, true) if is_short => texts::views::kept_short(),
+        (_, true, false) if is_short => texts::views::log_kept_short(),
+        (_, true, true) => texts::views::kept(),
+        (_, true, false) => texts::views::log_kept(),
+        (_, false, _) => "",
+    };
+    let sizes = (
+        measures.least,
+        (measures.heading_font() * 0.9).max(measures.least),
+    );
+    let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
+    let has_room = layout.has_note && (node.keeps_catalog || !content.rows.is_empty());
+    let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
+    let log = log(props, node, column.width, shared);
+    html! {
+        <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))}
+            data-column={node.node.number().to_string()}
+            transform={format!("translate({:.1} 0)", column.x)}>
+            <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
+            <g transform={format!("translate(0 {:.1})", row.log)}>{ log }</g>
+            if layout.has_catalogs {
+                <g transform={format!("translate(0 {:.1})", row.card)}>
+                    { card(content, node, column.width, &props.asking, shared.pointed) }
+                </g>
+            }
+            if let Some((kept, font)) = kept.zip(kept_font) {
+                <text class="kept" x={px(column.width / 2.0)} y={px(f64::midpoint(row.card + measures.card, row.end))} dy="0.3em"
+                    font-size={px(font)}>{ kept }</text>
+            }
+        </g>
+    }
+}
+
+/// The entries, and the mark of the last applied one.
+fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
+    let (width, longest) = (column - 2.0 * inset(column), shared.longest);
+    let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
+        let is_compared = shared.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
+        let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
+        html! {
+            <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
+                on_entry={&props.on_entry} />
+        }
+    });
+    html! {
+        <g class="log-line" transform={format!("translate({:.1} 0)", inset(column))}>
+            <>{ for cells }</>
+            { node.applied.map(|y| applied_mark(width, y, inset(column).max(3.0))) }
+        </g>
+    }
+}

@@ -1,0 +1,131 @@
+//! The texts of the log entries, which have one format and one size of letters throughout a picture.
+
+use std::collections::BTreeMap;
+
+use glassraft_explanation::narration::{Subject, writes_number};
+use glassraft_run::Frame;
+use glassraft_world::raft_log::LogEntry;
+
+use crate::ui::cluster::entry_texts::{key_lengths, keyed_value};
+use crate::ui::cluster::views::text_width::{fitting_font, text_em};
+
+use super::rows::LogRow;
+
+/// The longest value, and the shortest cut of one that still says something.
+const MAX_CHARS: usize = 16;
+const MIN_CHARS: usize = 3;
+
+/// So many letters of a value say more than its key.
+const TELLING_CHARS: usize = 8;
+
+/// The room that the term needs beyond the margin of an entry.
+const TERM_EM: f64 = 1.5;
+
+pub(super) struct Lettering {
+    width: f64,
+    least: f64,
+    /// How much of its key each command shows, and the size of its letters.
+    key_chars: usize,
+    size: f64,
+}
+
+impl Lettering {
+    /// For entries of this width, whose letters are never smaller than `least`.
+    pub(super) fn new(width: f64, least: f64) -> Self {
+        Self {
+            width,
+            least,
+            key_chars: 0,
+            size: least,
+        }
+    }
+
+    fn smallest(&self, usual: f64) -> f64 {
+        (usual * 0.7).max(self.least)
+    }
+
+    fn font(&self, text: &str, sizes: (f64, f64)) -> Option<f64> {
+        fitting_font(text_em(text) + 0.3, self.width, sizes)
+    }
+
+    /// Whether an entry has room for all of a value.
+    pub(super) fn can_spell(&self, value: &str, usual: f64) -> bool {
+        value.chars().count() <= MAX_CHARS
+            && self.font(value, (self.smallest(usual), usual)).is_some()
+    }
+
+    /// Chooses the format and the size that suit all commands in these rows. The `spelled` values stay whole.
+    pub(super) fn suit(&mut self, frame: &Frame, rows: &[LogRow], spelled: &[String]) {
+        let usual = rows.iter().find_map(|row| row.font).unwrap_or(self.least);
+        let single = rows
+            .iter()
+            .filter(|row| row.font.is_some() && row.indexes.start() == row.indexes.end());
+        let entries = single.flat_map(|row| {
+            frame
+                .nodes
+                .iter()
+                .filter_map(|node| node.entry(*row.indexes.end()))
+        });
+        let mut commands =
+            BTreeMap::from_iter(entries.map(|entry| ((entry.index(), entry.term()), entry)));
+        commands.retain(|_, entry| match Subject::of_entry(entry) {
+            Subject::Empty(_) => false,
+            subject => !frame.is_background(&subject),
+        });
+        let widest_em = |key_chars, chars| {
+            commands
+                .values()
+                .map(|entry| text_em(&text(entry, key_chars, chars)) + 0.3)
+                .fold(1.0, f64::max)
+        };
+        let telling = spelled
+            .iter()
+            .map(|value| value.chars().count())
+            .fold(TELLING_CHARS, usize::max);
+        self.key_chars = match *key_lengths(frame) {
+            [long, _] if (widest_em(long, MAX_CHARS) + TERM_EM) * usual <= self.width => long,
+            [_, short] if widest_em(short, telling) * self.smallest(usual) <= self.width => short,
+            _ => 0,
+        };
+        let widest = widest_em(self.key_chars, MAX_CHARS);
+        let beside_term = fitting_font(
+            widest + TERM_EM,
+            self.width,
+            (self.smallest(usual).max(usual * 0.8), usual),
+        );
+        self.size = beside_term
+            .unwrap_or(self.width / widest)
+            .min(usual)
+            .max(self.smallest(usual));
+    }
+
+    /// The first of these texts that has room in a row, with the size of its letters.
+    pub(super) fn description(&self, row: &LogRow, choices: &[&str]) -> Option<(String, f64)> {
+        let sizes = (self.smallest(row.font?), self.size);
+        choices
+            .iter()
+            .find_map(|&text| Some((text.to_owned(), self.font(text, sizes)?)))
+    }
+
+    /// The same for the longest cut of a command.
+    pub(super) fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(String, f64)> {
+        row.font?;
+        let mut cuts = (MIN_CHARS..=MAX_CHARS)
+            .rev()
+            .map(|chars| text(entry, self.key_chars, chars));
+        cuts.find_map(|cut| {
+            self.font(&cut, (self.size, self.size))
+                .map(|font| (cut, font))
+        })
+    }
+}
+
+/// A number without its key keeps the arrow, so that it is not taken for an index or a term.
+fn text(entry: &LogEntry, key_chars: usize, chars: usize) -> String {
+    let text = keyed_value(entry, key_chars, chars);
+    if key_chars == 0 && writes_number(&Subject::of_entry(entry)) {
+        format!("←{text}")
+    } else {
+        text
+    }
+}

@@ -1,0 +1,219 @@
+//! What the columns show: the same entries and the same keys for every node, with what each has of them.
+
+mod catalog;
+mod lettering;
+mod listing;
+mod log;
+mod rows;
+
+use std::rc::Rc;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_lessons::in_sight::{
+    CaptionFocus, NamedEntries, WantedKeys, newest_index, newest_keys,
+};
+use glassraft_run::{Frame, KeyIndex, NodeFrame, NodeState};
+use glassraft_world::SystemKind;
+
+use crate::ui::cluster::views::appearance::is_outdated;
+use crate::ui::cluster::views::data::{ShownValue, instances};
+use crate::ui::cluster::views::display::DisplayKind;
+use crate::ui::cluster::views::lesson_focus::Named;
+use crate::words;
+
+use super::layout::Layout;
+use super::measures::inset;
+
+use lettering::Lettering;
+
+pub(super) use catalog::{CardRow, ShownKeys, background};
+pub(super) use listing::{Browsing, Listing};
+pub(super) use log::Cell;
+pub(super) use rows::LogRow;
+
+/// Everything that the columns show.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct Content {
+    /// The layout, in which the logs are as high as their rows need.
+    pub(super) layout: Rc<Layout>,
+    pub(super) rows: Vec<LogRow>,
+    /// The index of the entry that the caption is about.
+    pub(super) subject: Option<u64>,
+    /// The key that it is about.
+    pub(super) subject_key: Option<Rc<[u8]>>,
+    pub(super) keys: ShownKeys,
+    /// By [`NodeId::index`].
+    pub(super) nodes: Vec<Rc<NodeContent>>,
+}
+
+/// What one node has.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) struct NodeContent {
+    pub(super) node: NodeId,
+    pub(super) state: NodeState,
+    /// Whether it leads an older term than another leader.
+    pub(super) outdated: bool,
+    /// One for each row.
+    pub(super) cells: Vec<Option<Cell>>,
+    /// How far below the top of the log the last applied entry is.
+    pub(super) applied: Option<f64>,
+    /// One for each key.
+    pub(super) values: Vec<ShownValue>,
+    /// Whether the disk of a crashed node has its catalog.
+    pub(super) keeps_catalog: bool,
+    /// Whether the catalog reflects every entry of the log.
+    pub(super) has_applied_all: bool,
+    /// Whether the node is down and has no data.
+    pub(super) has_empty_disk: bool,
+    pub(super) has_log: bool,
+}
+
+/// What decides which entries and keys are in sight.
+#[derive(Clone, Copy)]
+pub(super) struct Interest<'a> {
+    /// A key that is shown, whether any node has it or not.
+    pub(super) typed: Option<&'a str>,
+    pub(super) named: &'a Named,
+    pub(super) focus: &'a CaptionFocus,
+    pub(super) browsing: &'a Browsing,
+}
+
+impl Content {
+    /// What the catalog of a node says, for screen readers. Enlarged catalogs are left to their table.
+    pub(super) fn spoken(&self, node: NodeId) -> String {
+        let Some(node) = self.nodes.get(node.index()) else {
+            return String::new();
+        };
+        if node.has_empty_disk || self.layout.is_enlarged() {
+            return String::new();
+        }
+        // The keys of all who want a lock have the name of the lock.
+        let has_name = |name: &[u8]| {
+            let mut rows = self.keys.rows.iter().zip(&node.values);
+            rows.any(|(row, value)| *row.name == *name && !value.is_absent)
+        };
+        let rows = self
+            .keys
+            .rows
+            .iter()
+            .zip(&node.values)
+            .filter(|(row, value)| !value.is_absent || !has_name(&row.name));
+        let values = rows.map(|(row, value)| {
+            words::views::spoken_value(&row.name, &value.text, value.is_absent)
+        });
+        let is_lost = node.state == NodeState::Down && !node.keeps_catalog;
+        words::views::spoken_catalog(&values.collect::<Vec<_>>(), is_lost)
+    }
+
+    pub(super) fn of(
+        frame: &Frame,
+        all_keys: &KeyIndex,
+        system: SystemKind,
+        usual: &Layout,
+        interest: Interest<'_>,
+    ) -> Self {
+        let Interest {
+            typed,
+            named,
+            focus,
+            browsing,
+        } = interest;
+        let widths = usual.columns.iter().map(|column| column.width);
+        let narrowest = widths.filter(|width| *width > 0.0).fold(f64::MAX, f64::min);
+        let room = narrowest - if usual.is_narrow() { 3.0 } else { 8.0 };
+        let entries = NamedEntries::of(named, frame);
+        // A student's program need not have a log.
+        let is_logless = system == SystemKind::Maelstrom && newest_index(frame) == 0;
+        let wanted_rows = (!named.hides_logs && !is_logless)
+            .then(|| rows::WantedRows::new(frame, focus.index, &entries));
+        let least = usual.measures.least;
+        let height = wanted_rows
+            .as_ref()
+            .map_or(0.0, |rows| rows.least_height(least));
+        // A wide column keeps room for the term and for the mark of the last applied entry.
+        let margin = 2.0 * inset(narrowest) + (narrowest * 0.2 - 16.0).clamp(0.0, 26.0);
+        let mut lettering = Lettering::new(narrowest - margin, least);
+        let mut spelled = entries.values.clone();
+        spelled.retain(|value| {
+            wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)
+        });
+        let mut wanted = WantedKeys::of(frame, typed, named, &spelled);
+        if let Some(key) = focus.key.as_ref().filter(|_| typed.is_none()) {
+            wanted.prefer(key);
+        }
+        // A named value of several words that is too long for an entry is broken into two lines in the catalogs.
+        let is_broken = entries
+            .values
+            .iter()
+            .any(|value| value.contains(' ') && !spelled.contains(value));
+        let (layout, listing) = if usual.is_enlarged() {
+            let changed = frame
+                .keys_of_last_revision()
+                .into_iter()
+                .map(|key| Rc::from(&key[..]));
+            let current = wanted.first(1).into_iter().chain(changed).collect();
+            let enlarged = usual.with_room_for(height, 0);
+            let rows = enlarged.measures.keys;
+            (
+                enlarged,
+                Listing::enlarged(all_keys, browsing, current, focus.key.as_deref(), rows),
+            )
+        } else {
+            let mut compact =
+                usual.with_room_for(height, wanted.essential.max(2 * usize::from(is_broken)));
+            if usual.kind == DisplayKind::Page && !frame.has_kubernetes() {
+                compact = compact.sharing_rows(height, all_keys.all().len());
+            }
+            let rows = compact.measures.keys;
+            (compact, Listing::compact(frame, all_keys, &wanted, rows))
+        };
+        let rows = wanted_rows
+            .map(|rows| rows.rows(&layout.measures))
+            .unwrap_or_default();
+        lettering.suit(frame, &rows, &spelled);
+        let (keys, mut values) = catalog::keys(frame, &layout, room, listing, named);
+        let node = |frame_node: &Rc<NodeFrame>| {
+            Rc::new(NodeContent {
+                node: frame_node.node,
+                state: match frame_node.state {
+                    NodeState::Up(_) if named.hides_roles => NodeState::Up(Role::Follower),
+                    state => state,
+                },
+                outdated: is_outdated(frame, frame_node),
+                applied: log::applied(frame_node, &rows).filter(|_| layout.has_catalogs),
+                cells: rows
+                    .iter()
+                    .map(|row| log::cell(frame, frame_node, row, &lettering))
+                    .collect(),
+                values: std::mem::take(&mut values[frame_node.node.index()]),
+                keeps_catalog: frame_node.has_database,
+                has_applied_all: frame_node.applied_index() >= frame_node.last_index(),
+                has_empty_disk: frame_node.has_empty_disk(),
+                has_log: frame_node.last_index() > 0,
+            })
+        };
+        let nodes = frame.nodes.iter().map(node).collect();
+        Self {
+            subject: focus.index.filter(|index| *index <= newest_index(frame)),
+            subject_key: focus.key.clone(),
+            layout: Rc::new(layout),
+            rows,
+            keys,
+            nodes,
+        }
+    }
+}
+
+/// Whether the catalogs have anything to show.
+pub(super) fn has_data(frame: &Frame) -> bool {
+    !newest_keys(frame, 1).is_empty() || !instances(frame).is_empty()
+}
+
+/// How high a node stands: one that leads above the others, and one that only asks for votes half-way.
+pub(super) fn lift(node: &NodeFrame) -> f64 {
+    match node.role() {
+        Some(Role::Leader | Role::Candidate) => 1.0,
+        Some(Role::PreCandidate) => 0.5,
+        Some(Role::Follower) | None => 0.0,
+    }
+}

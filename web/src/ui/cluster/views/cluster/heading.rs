@@ -1,0 +1,141 @@
+//! The line above the catalogs, which says how many of the keys they show.
+
+use std::rc::Rc;
+
+use glassraft_world::SystemKind;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{use_store, use_view};
+use crate::texts::{self, catalog, phrase};
+use crate::ui::cluster::views::text_width::{bold_em, text_em};
+use crate::ui::shared::widgets::px;
+
+use super::content::{Content, Listing, ShownKeys, background};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct HeadingProps {
+    pub(super) content: Rc<Content>,
+    /// The width of the controls at the end of the line.
+    pub(super) controls_em: f64,
+}
+
+/// What the line can say, the longest first.
+fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<String> {
+    let Listing {
+        shown,
+        total,
+        differing,
+        ..
+    } = keys.listing;
+    let counted = if shown < total {
+        phrase!(catalog::SomeKeys, shown, total)
+    } else {
+        catalog::keys(total)
+    }
+    .text();
+    let compared = match differing {
+        0 => catalog::agreeing(&counted),
+        _ => phrase!(
+            catalog::Differing,
+            keys = &counted,
+            differing = catalog::keys(differing).text()
+        ),
+    };
+    match total {
+        _ if keys.are_services => Vec::new(),
+        0 => vec![texts::views::no_keys().to_owned()],
+        // The only row is for a key that is still being written, and “0 of 1 keys” would read as if the others were gone.
+        _ if shown == 0 && !is_enlarged => vec![
+            catalog::out_of_sight().to_owned(),
+            format!("{shown}/{total}"),
+        ],
+        _ if shown == total && !is_enlarged => vec![
+            catalog::about().to_owned(),
+            if invites_tap {
+                catalog::tap()
+            } else {
+                catalog::about_briefly()
+            }
+            .to_owned(),
+        ],
+        _ => vec![compared.text(), counted, format!("{shown}/{total}")],
+    }
+}
+
+#[component]
+pub(super) fn Heading(props: &HeadingProps) -> Html {
+    let (store, content) = (use_store(), &props.content);
+    let (layout, measures) = (&content.layout, &content.layout.measures);
+    let (system, has_lesson) =
+        use_view(|view| (view.setup.system_kind(), view.throttled.lesson.is_some()));
+    let revision = use_view(|view| {
+        (
+            view.runs,
+            view.throttled
+                .frame
+                .nodes
+                .iter()
+                .map(|node| node.revision)
+                .max(),
+        )
+    });
+    let of_kubernetes = *use_memo(
+        (revision, has_lesson || layout.is_enlarged()),
+        |(_, is_left_out)| {
+            (!is_left_out)
+                .then(|| background(&store.view().throttled.frame))
+                .filter(|count| *count > 0)
+        },
+    );
+    let title = match system {
+        _ if content.keys.are_services => texts::views::services(),
+        // Its catalog is a list of services.
+        SystemKind::Consul => texts::views::keys(),
+        _ => texts::views::catalog(),
+    };
+    let (font, title_font) = (
+        measures.heading_font(),
+        measures.title.min(measures.heading).max(measures.least),
+    );
+    let left = (layout.labels + 4.0).max(layout.indent() + (bold_em(title) + 0.6) * title_font);
+    let choices = of_kubernetes.map(|count| texts::kubernetes::background(count).text());
+    let fits =
+        |text: &String| left + (text_em(text) + props.controls_em) * font <= layout.heading_end();
+    let summary = choices
+        .into_iter()
+        .chain(summaries(
+            &content.keys,
+            layout.is_enlarged(),
+            props.controls_em > 0.0 && browser::is_touch_screen(),
+        ))
+        .find(fits)
+        .filter(|_| !layout.needs.hides_logs);
+    let subject = content
+        .keys
+        .rows
+        .iter()
+        .find(|row| layout.is_enlarged() && Some(&row.key) == content.subject_key.as_ref());
+    let lines = layout.rows.iter().map(|row| {
+        let y = px(row.card - measures.heading / 2.0);
+        html! {
+            <g>
+                if !layout.needs.hides_logs {
+                    <rect class="band" x={px(layout.labels - 2.0)} y={px(row.card - measures.heading + 2.0)}
+                        width={px(layout.right() - layout.labels + 4.0)} height={px(measures.heading - 4.0)} />
+                }
+                <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(title_font)}>{ title }</text>
+                <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary.clone() }</text>
+                if let Some((top, bottom)) = subject.map(|key| key.span) {
+                    <rect class="subject-key" x={px(layout.indent() - 3.0)} y={px(row.card + measures.card * top)} rx="7"
+                        width={px(layout.right() - layout.indent() + 5.0)} height={px(measures.card * (bottom - top))} />
+                }
+            </g>
+        }
+    });
+    html! {
+        <g class="catalog-heading" data-testid="catalog-heading" data-background={of_kubernetes.map(|count| count.to_string())}>
+            { for lines }
+        </g>
+    }
+}

@@ -1,0 +1,208 @@
+//! The names on the left of the columns.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::texts;
+use crate::ui::cluster::views::catalog_controls::Asking;
+use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
+use crate::ui::shared::widgets::px;
+use crate::words::{self, readable};
+
+use super::content::{CardRow, Content, LogRow};
+use super::layout::{Layout, Row};
+
+/// The maximum length of a key in its tooltip.
+const MAX_TITLE_CHARS: usize = 400;
+
+/// The width of each letter of a key.
+const KEY_LETTER_EM: f64 = 0.605;
+
+/// The most lines of a key, and the height of each.
+const MAX_LINES: usize = 3;
+
+const LINE_EM: f64 = 1.12;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct LabelsProps {
+    pub(super) layout: Rc<Layout>,
+    pub(super) content: Rc<Content>,
+    /// `None` in a picture that takes no clicks.
+    pub(super) asking: Option<Asking>,
+}
+
+#[component]
+pub(super) fn Labels(props: &LabelsProps) -> Html {
+    let LabelsProps {
+        layout,
+        content,
+        asking,
+    } = props;
+    let for_keys = asking.as_ref().filter(|_| !content.keys.are_services);
+    let rows = layout
+        .rows
+        .iter()
+        .map(|row| names(layout, content, row, for_keys));
+    html! { <g class={classes!("names", content.keys.are_services.then_some("services"))}>{ for rows }</g> }
+}
+
+/// Where the indexes and the keys end.
+fn right_edge(layout: &Layout) -> f64 {
+    layout.labels - if layout.is_narrow() { 1.5 } else { 7.0 }
+}
+
+/// The width for an index or a key.
+fn room(layout: &Layout) -> f64 {
+    right_edge(layout)
+        - if layout.is_narrow() {
+            1.0
+        } else {
+            layout.indent()
+        }
+}
+
+fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>) -> Html {
+    let (measures, title) = (&layout.measures, texts::views::log());
+    let title_font = fitting_font(
+        bold_em(title),
+        room(layout),
+        (measures.least, measures.title),
+    );
+    let indexes = content
+        .rows
+        .iter()
+        .filter_map(|own| index(layout, row, own));
+    let keys = content.keys.rows.iter().map(|key| {
+        let name = key_name(layout, row, key);
+        let Some(open) = asking.map(|it| it.open_history(&key.key)) else {
+            return name;
+        };
+        let onclick = open.reform(|_: MouseEvent| ());
+        let onkeydown = move |event: KeyboardEvent| {
+            if ["Enter", " "].contains(&&*event.key()) {
+                event.prevent_default();
+                open.emit(());
+            }
+        };
+        html! {
+            <g class="key-button" role="button" tabindex="0" data-testid="key-history" {onclick} {onkeydown}
+                aria-label={texts::catalog::history_of(readable(&key.key, MAX_TITLE_CHARS)).text()}>
+                <rect x={px(right_edge(layout) - room(layout))} y={px(row.card + measures.card * key.span.0)} width={px(room(layout))}
+                    height={px(measures.card * (key.span.1 - key.span.0))} />
+                { name }
+            </g>
+        }
+    });
+    html! {
+        <g>
+            if let Some(font) = title_font.filter(|_| !content.rows.is_empty()) {
+                <text class="title" x={px(layout.indent())} y={px(row.log - font * 0.35)} font-size={px(font)}>{ title }</text>
+            }
+            <g class="index">{ for indexes }</g>
+            <>{ for keys }</>
+        </g>
+    }
+}
+
+/// The indexes in a row. A long range gives up its start, which follows from the row above.
+fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
+    let (sizes, last) = ((layout.measures.least, row.font?), row.indexes.end());
+    [words::views::indexes(&row.indexes), format!("–{last}")].into_iter().find_map(|text| {
+        let font = fitting_font(text_em(&text), room(layout), sizes)?;
+        let y = nodes.log + row.y + row.height / 2.0;
+        Some(html! {
+            <text data-beside={last.to_string()} x={px(right_edge(layout))} y={px(y)} dy="0.36em" font-size={px(font)}>{ text }</text>
+        })
+    })
+}
+
+/// The name of a key in as many lines as it needs and its row has. The kind of an object stands above it if there is room.
+fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
+    let (measures, x, room) = (&layout.measures, right_edge(layout), room(layout));
+    let (style, em): (_, fn(&str) -> f64) = match key.kind {
+        _ if layout.is_narrow() => ("slim", text_em),
+        Some(_) => ("object", bold_em),
+        None => ("", |text| texts::width(text) as f64 * KEY_LETTER_EM),
+    };
+    let name = readable(&key.name, MAX_TITLE_CHARS);
+    let height = measures.card * (key.span.1 - key.span.0);
+    let font = (room / em(&name))
+        .clamp(measures.key * 0.78, measures.key)
+        .min(height / LINE_EM)
+        .max(measures.least);
+    let max_lines = (2..=MAX_LINES)
+        .rfind(|count| *count as f64 * font * LINE_EM <= height)
+        .unwrap_or(1);
+    let lines = broken(&name, max_lines, |text| {
+        em(text.trim_end()) * font <= room + 0.1
+    });
+    let kind = key
+        .kind
+        .as_deref()
+        .filter(|_| lines.len() < max_lines)
+        .and_then(|kind| {
+            let largest = (font * 0.8).max(measures.least);
+            Some((
+                kind,
+                fitting_font(text_em(kind), room, (measures.least, largest))?,
+            ))
+        });
+    let above = if kind.is_some() { 1.0 } else { 0.0 };
+    let middle = row.card + measures.card * f64::midpoint(key.span.0, key.span.1);
+    let baseline = |line: f64| {
+        px(middle + font * (0.36 + LINE_EM * (line + (above + 1.0 - lines.len() as f64) / 2.0)))
+    };
+    let spans = lines.iter().enumerate().map(
+        |(place, line)| html! { <tspan x={px(x)} y={baseline(place as f64)}>{ line }</tspan> },
+    );
+    html! {
+        <g>
+            if let Some((kind, small)) = kind {
+                <text class="kind-name" x={px(x)} y={baseline(-1.0)} font-size={px(small)}>{ kind }</text>
+            }
+            <text class={classes!("key-name", style)} font-size={px(font)}>
+                <title>{ readable(&key.key, MAX_TITLE_CHARS) }</title><>{ for spans }</>
+            </text>
+        </g>
+    }
+}
+
+/// Breaks a name into lines, between its parts if possible. A name that is too long loses its beginning, because keys
+/// usually differ at their ends.
+fn broken(name: &str, max_lines: usize, fits: impl Fn(&str) -> bool) -> Vec<String> {
+    let (mut lines, mut rest) = (Vec::new(), name);
+    while !rest.is_empty() && lines.len() < max_lines {
+        let is_last = lines.len() + 1 == max_lines;
+        let sign = if is_last && !fits(rest) { "…" } else { "" };
+        let line = |start: usize| format!("{sign}{}", &rest[start..]);
+        let starts: Vec<usize> = rest
+            .char_indices()
+            .rev()
+            .map(|(start, _)| start)
+            .take_while(|start| fits(&line(*start)))
+            .collect();
+        let is_joint =
+            |start: &&usize| **start == 0 || rest[**start..].starts_with(['/', '-', '(']);
+        let joint = starts.iter().rfind(is_joint).filter(|_| !is_last);
+        let Some(&start) = joint.or(starts.last()) else {
+            break;
+        };
+        lines.insert(0, line(start));
+        rest = &rest[..start];
+    }
+    lines
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_key_is_broken_before_it_is_cut() {
+        let fits = |text: &str| text.chars().count() <= 6;
+        assert_eq!(broken("/lock", 2, fits), ["/lock"]);
+        assert_eq!(broken("/shelf/4", 2, fits), ["/shelf", "/4"]);
+        assert_eq!(broken("/shelf/4", 1, fits), ["…elf/4"]);
+    }
+}

@@ -1,0 +1,87 @@
+//! Samples of the Cluster view's marks for the legend, each within 18 units of the origin.
+
+use glassraft_base::Role;
+use glassraft_explanation::narration::Tally;
+use yew::prelude::*;
+
+use crate::model::DisplayState;
+use crate::ui::cluster::views::client::bubble;
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::shapes::node_shape;
+use crate::ui::cluster::views::timer::arc;
+use crate::ui::shared::widgets::MeterShape;
+use crate::words::legend::Mark;
+use crate::words::{self, ClientStatus};
+
+use super::log::applied_mark;
+use super::queues::stack;
+
+pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
+    let count = |class: &'static str| {
+        let meter = MeterShape::unnamed(3).draw(Tally { count: 2, of: 3 }, &[]);
+        html! { <g {class} transform="translate(-18 -6)">{ meter }</g> }
+    };
+    let rect = |class: &'static str| html! { <rect {class} x="-14" y="-11" width="28" height="22" rx="5" /> };
+    let chip = |class: &'static str, text: String| html! { <g {class}>{ rect("box") }<text dy="0.36em" font-size="13">{ text }</text></g> };
+    let value =
+        |class: &'static str| html! { <g {class}>{ rect("value-paper") }{ rect("card-edge") }</g> };
+    let entry = |class: &'static str, cover: Option<Html>| html! { <g {class}>{ rect("paper") }{ rect("box") }{ cover }</g> };
+    vec![
+        (
+            Mark::Messages,
+            html! { <path class="link" d="M-17 0H17" /> },
+        ),
+        (
+            Mark::ChangedLink,
+            html! { <path class="link changed" d="M-17 0H17" /> },
+        ),
+        (
+            Mark::Queue,
+            html! { <g class="queue" transform="scale(0.6)">{ stack(2) }</g> },
+        ),
+        (
+            Mark::Client,
+            bubble(0, &ClientStatus::Waiting(1), Point::default(), 1.0),
+        ),
+        (Mark::Entry, entry("chip term-1", None)),
+        (Mark::Uncommitted, entry("chip term-1 uncommitted", None)),
+        (
+            Mark::Unsynced,
+            entry("chip term-1 uncommitted", Some(rect("unsynced"))),
+        ),
+        (Mark::Doomed, entry("chip term-1 uncommitted doomed", None)),
+        (Mark::Value, value("value")),
+        (Mark::Timer, arc(12.0, 0.6)),
+        (Mark::SentinelTimer, arc(12.0, 0.6)),
+        (Mark::SilenceTimer, arc(12.0, 0.6)),
+        (
+            Mark::Outdated,
+            html! { <g class="outdated">{ node_shape(DisplayState::Up(Role::Leader), 11.0) }</g> },
+        ),
+        (Mark::Votes, count("votes")),
+        (Mark::Acknowledgements, count("copies")),
+        (Mark::Acknowledgements, count("copies yes")),
+        (Mark::Subject, rect("compared")),
+        (
+            Mark::EntryTerm,
+            chip("chip term-1", words::views::short_term(1)),
+        ),
+        (
+            Mark::Missing,
+            html! { <g class="gap">{ rect("outline") }</g> },
+        ),
+        (Mark::Folded, chip("chip term-1", "×6".to_owned())),
+        (
+            Mark::Subject,
+            html! { <g class="subject-row">{ rect("") }</g> },
+        ),
+        (Mark::Snapshot, chip("chip", String::new())),
+        (Mark::Applied, applied_mark(0.0, 0.0, 8.0)),
+        (Mark::Source, chip("chip term-1", "#2".to_owned())),
+        (Mark::Newest, value("value new")),
+        (
+            Mark::Stale,
+            html! { <>{ value("value old") }<path class="tag" d="M13-10v9l-9-9z" /></> },
+        ),
+    ]
+}

@@ -1,0 +1,136 @@
+//! The sides of a partition.
+
+use std::rc::Rc;
+
+use glassraft_lessons::sides::{SideVoters, Sides};
+use glassraft_run::Frame;
+use glassraft_world::SystemKind;
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::texts::{self, phrase};
+use crate::ui::cluster::views::geometry::Area;
+use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
+use crate::ui::shared::widgets::px;
+use crate::words;
+
+use super::layout::{Column, Layout};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct PartitionProps {
+    pub(super) layout: Rc<Layout>,
+}
+
+/// An area for each side: solid with a majority of the voters, dashed without. Between them is a
+/// dotted line.
+#[component]
+pub(super) fn Partition(props: &PartitionProps) -> Html {
+    let layout = &props.layout;
+    let placed = Rc::clone(layout);
+    let voters = use_view(move |view| voters(&view.frame, &placed));
+    let system = use_view(|view| view.setup.system_kind());
+    let sides = layout
+        .sides
+        .iter()
+        .zip(voters)
+        .enumerate()
+        .map(|(index, (area, voters))| {
+            side(layout, index, with_bridge(layout, *area), voters, system)
+        });
+    let cuts = (1..layout.sides.len())
+        .filter(|_| bridge(layout).is_none())
+        .map(|next| {
+            let at = px(layout.cut_place(next - 1));
+            let path = if layout.is_stacked() {
+                format!("M14 {at}H{}", px(layout.size.width - 14.0))
+            } else {
+                format!(
+                    "M{at} {}V{}",
+                    px(layout.sides[next].y + 12.0),
+                    px(layout.sides[next].bottom() - 10.0)
+                )
+            };
+            html! { <path key={next} class="cut-line" d={path} /> }
+        });
+    html! { <g class={classes!("partition", bridge(layout).map(|_| "bridged"))}><g>{ for sides }</g><g>{ for cuts }</g></g> }
+}
+
+/// The column of the node that reaches both sides, if it stands between them.
+fn bridge(layout: &Layout) -> Option<&Column> {
+    layout
+        .columns
+        .get(layout.needs.sides.bridge?.index())
+        .filter(|_| !layout.is_stacked())
+}
+
+/// Both sides count the bridge, so their areas overlap on it.
+fn with_bridge(layout: &Layout, area: Area) -> Area {
+    bridge(layout).map_or(area, |column| {
+        let margin = column.width * 0.05;
+        let x = area.x.min(column.x - margin);
+        Area {
+            x,
+            width: area.right().max(column.x + column.width + margin) - x,
+            ..area
+        }
+    })
+}
+
+fn voters(frame: &Frame, layout: &Layout) -> Vec<SideVoters> {
+    let Sides { mut groups, bridge } = Sides::of(frame);
+    groups.sort_by_key(|group| {
+        layout
+            .columns
+            .get(group[0].index())
+            .map(|column| column.side)
+    });
+    let voters = groups
+        .iter()
+        .map(|group| SideVoters::of(frame, group, bridge));
+    voters.collect()
+}
+
+fn side(layout: &Layout, index: usize, area: Area, voters: SideVoters, system: SystemKind) -> Html {
+    let class = if voters.is_majority { "yes" } else { "no" };
+    let corner = if layout.is_narrow() { "12" } else { "16" };
+    html! {
+        <g key={index} class={classes!("side", class)} data-testid="side" data-majority={voters.is_majority.to_string()}>
+            <rect class="side-area" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={corner} />
+            { title(layout, index, voters, system) }
+        </g>
+    }
+}
+
+/// “3 of 5 voters” and “a majority”, or as much of that as has room.
+fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) -> Option<Html> {
+    let (place, up) = (layout.side_title(index)?, voters.up);
+    let short = words::views::side(up, voters.is_old);
+    let long = if voters.is_old {
+        short.clone()
+    } else if system == SystemKind::Redis {
+        phrase!(texts::redis::Side, count = up.count, of = up.of).text()
+    } else {
+        phrase!(texts::views::SideVoters, voters = up.count, of = up.of).text()
+    };
+    let majority = Some(words::views::side_majority(voters.is_majority));
+    let forms = [
+        (&long, majority),
+        (&short, majority),
+        (&long, None),
+        (&short, None),
+    ];
+    forms.into_iter().find_map(|(count, verdict)| {
+        let indent_em = bold_em(count) + 0.6;
+        let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
+        let font = fitting_font(width_em, place.width, (layout.measures.least, layout.title_font()))?;
+        let y = place.y + place.height * 0.58;
+        Some(html! {
+            <>
+                <text class="name" x={px(place.x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ count }</text>
+                if let Some(verdict) = verdict {
+                    <text x={px(place.x + indent_em * font)} y={px(y)} dy="0.35em" font-size={px(font)}>{ verdict }</text>
+                }
+            </>
+        })
+    })
+}

@@ -1,0 +1,217 @@
+//! What the label between a node and its log says: its part in an election, or else what is wrong with its machine.
+
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_explanation::story::{Stage, StoryEvent};
+use glassraft_run::{NodeFrame, NodeState};
+use glassraft_world::{MessageKind, SystemKind};
+
+use crate::session::View;
+use crate::texts::{Phrase, numbers::seconds, status};
+use crate::ui::cluster::views::timer;
+
+/// Heartbeats are overdue once a node has missed this many.
+const MISSED_HEARTBEATS: u64 = 2;
+/// The time that is left is rounded up to a multiple of this, in µs.
+const ROUNDING_US: Micros = 100_000;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Status {
+    /// Its election timer expires after this time, and perhaps before all others.
+    Waits {
+        left_us: Micros,
+        is_first: bool,
+    },
+    VotedForItself,
+    VotedFor(NodeId),
+    /// It has refused this candidate, because its own log is more up-to-date.
+    Refused(NodeId),
+    FullDisk,
+    SlowDisk,
+    FastClock,
+    SlowClock,
+}
+
+impl Status {
+    pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
+        let takes_part = matches!(node.state, NodeState::Up(_))
+            && view.setup.system_kind() != SystemKind::Maelstrom;
+        takes_part
+            .then(|| Self::in_election(view, node))
+            .flatten()
+            .or_else(|| Self::of_machine(view, node))
+    }
+
+    fn in_election(view: &View, node: &NodeFrame) -> Option<Self> {
+        let waits = time_left(view, node).map(|left_us| Self::Waits {
+            left_us: left_us.next_multiple_of(ROUNDING_US),
+            is_first: is_first_to_time_out(view, node.node),
+        });
+        if view.setup.system_kind() == SystemKind::ZooKeeper && node.role() == Some(Role::Candidate)
+        {
+            return node.vote.map(|choice| {
+                if choice == node.node {
+                    Self::VotedForItself
+                } else {
+                    Self::VotedFor(choice)
+                }
+            });
+        }
+        if !view.setup.system_kind().has_raft_log() {
+            return waits;
+        }
+        let is_decided = view
+            .frame
+            .leader()
+            .is_some_and(|leader| leader.term == node.term);
+        let chosen = node
+            .vote
+            .filter(|candidate| !is_decided && stands(view, *candidate, node.term));
+        match chosen {
+            // A candidate has no ring, so only its label can tell when it will try again.
+            Some(candidate) if candidate == node.node => waits.or(Some(Self::VotedForItself)),
+            Some(candidate) => Some(Self::VotedFor(candidate)),
+            None => refused_candidate(view, node)
+                .filter(|_| !is_decided)
+                .map(Self::Refused)
+                .or(waits),
+        }
+    }
+
+    fn of_machine(view: &View, node: &NodeFrame) -> Option<Self> {
+        let machine = node.machine;
+        let is_slow = machine
+            .sync_latency
+            .is_some_and(|sync| sync.max_us > view.setup.disk.sync.max_us);
+        let faults = [
+            (machine.disk_full, Self::FullDisk),
+            (is_slow, Self::SlowDisk),
+            (machine.clock_ppm > 0, Self::FastClock),
+            (machine.clock_ppm < 0, Self::SlowClock),
+        ];
+        faults
+            .into_iter()
+            .find_map(|(holds, fault)| holds.then_some(fault))
+    }
+
+    /// Its words, and a short form for a narrow column.
+    pub(super) fn texts(self, node: NodeId) -> [String; 2] {
+        let (long, short): (Phrase, Phrase) = match self {
+            Self::Waits { left_us, .. } => (
+                status::left(seconds(left_us, 1)),
+                status::left_short(seconds(left_us, 1)),
+            ),
+            Self::VotedForItself => (
+                status::voted_for_itself().into(),
+                format!("✓ {node}").into(),
+            ),
+            Self::VotedFor(candidate) => (
+                status::voted_for(candidate),
+                format!("✓ {candidate}").into(),
+            ),
+            Self::Refused(candidate) => {
+                (status::refused(candidate), format!("✕ {candidate}").into())
+            }
+            Self::FullDisk => (status::full_disk().into(), status::full().into()),
+            Self::SlowDisk => (status::slow_disk().into(), status::slow().into()),
+            Self::FastClock => (status::fast_clock().into(), status::clock().into()),
+            Self::SlowClock => (status::slow_clock().into(), status::clock().into()),
+        };
+        [long.text(), short.text()]
+    }
+
+    pub(super) fn class(self) -> &'static str {
+        match self {
+            Self::Waits { is_first: true, .. } => "time-left first",
+            Self::Waits { .. } => "time-left",
+            Self::VotedForItself | Self::VotedFor(_) => "voted",
+            Self::Refused(_) => "trouble refused",
+            Self::FullDisk | Self::SlowDisk | Self::FastClock | Self::SlowClock => "trouble",
+        }
+    }
+}
+
+/// How long a node's election timer still runs, if its heartbeats are overdue.
+fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
+    let (timer, options) = (timer::shown(view, node)?, &view.setup.options);
+    let heartbeat_us = view.frame.raft_settings().heartbeat_us().map_or(
+        options.tick_us * u64::from(options.heartbeat_ticks),
+        Micros::from,
+    );
+    let is_overdue = view.now > timer.reset_at + MISSED_HEARTBEATS * heartbeat_us
+        || view
+            .phase()
+            .is_some_and(|phase| phase.stage == Stage::Timers);
+    timer
+        .expires_at
+        .checked_sub(view.now)
+        .filter(|_| is_overdue && matches!(node.state, NodeState::Up(_)))
+}
+
+/// Whether a node's timer is the first to expire among those whose heartbeats are overdue.
+pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
+    let own = view.frame.node(node).and_then(|own| time_left(view, own));
+    // A request for votes will reset the timers before that.
+    let is_asked = view
+        .phase()
+        .is_some_and(|phase| phase.stage == Stage::Candidate)
+        || view.frame.in_flight.iter().any(|flight| {
+            flight.packet.kind == MessageKind::VoteRequest && flight.arrives_at.is_some()
+        });
+    // Only in Raft is the wait a race.
+    !is_asked
+        && view.setup.system_kind().has_raft_log()
+        && own.is_some()
+        && own
+            == view
+                .frame
+                .nodes
+                .iter()
+                .filter_map(|other| time_left(view, other))
+                .min()
+}
+
+fn stands(view: &View, node: NodeId, term: u64) -> bool {
+    view.frame
+        .node(node)
+        .is_some_and(|own| (own.role(), own.term) == (Some(Role::Candidate), term))
+}
+
+fn refused_candidate(view: &View, voter: &NodeFrame) -> Option<NodeId> {
+    let insight = &view.throttled.insight;
+    let end_of_log = |node: &NodeFrame| (node.term_at(node.last_index()), node.last_index());
+    insight
+        .story
+        .iter()
+        .chain(&insight.others)
+        .find_map(|story| {
+            let mut of_term = story
+                .lines
+                .iter()
+                .skip_while(|line| line.story_event != StoryEvent::Stood(Some(voter.term)));
+            of_term.find_map(|line| match line.story_event {
+                StoryEvent::Denied(candidate)
+                    if line.nodes.contains(&voter.node) && stands(view, candidate, voter.term) =>
+                {
+                    (end_of_log(voter) > end_of_log(view.frame.node(candidate)?))
+                        .then_some(candidate)
+                }
+                _ => None,
+            })
+        })
+}
+
+/// The last entries of the voters that have refused a candidate, and of those candidates.
+pub(super) fn compared_entries(view: &View) -> Vec<(NodeId, u64)> {
+    let pairs = view
+        .frame
+        .nodes
+        .iter()
+        .filter_map(|voter| match Status::of(view, voter)? {
+            Status::Refused(candidate) => Some([voter, view.frame.node(candidate)?]),
+            _ => None,
+        });
+    pairs
+        .flatten()
+        .map(|node| (node.node, node.last_index()))
+        .collect()
+}

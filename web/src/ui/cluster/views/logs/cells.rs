@@ -1,0 +1,364 @@
+//! The log in a row: its snapshot, entries and folds, and the marks that point into it.
+
+use glassraft_explanation::narration::Subject;
+use glassraft_lessons::in_sight::lagging_applied;
+use glassraft_lessons::paper::{snapshot_of, undiscarded};
+use glassraft_raft::configuration_of;
+use glassraft_run::NodeFrame;
+use glassraft_world::raft_log::LogEntry;
+use yew::prelude::*;
+
+use crate::texts::{self, phrase};
+use crate::ui::cluster::entry_texts::{EntryId, command};
+use crate::ui::shared::widgets::px;
+
+use super::super::geometry::Area;
+use super::super::text_width::text_em;
+use super::columns::{Column, GAP_EM};
+use super::labels::{PADDING_EM, is_bold, is_stressed, label, value_start_em};
+use super::sheet::Sheet;
+
+/// The log of a node, around the middle of its row.
+pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
+    if sheet.is_blank() {
+        let font = sheet.heights.small.min(sheet.log_font);
+        return html! {
+            <text class="blank start" x={px(sheet.log_left)} dy="0.36em" font-size={px(font)}>
+                { texts::views::no_entries() }
+            </text>
+        };
+    }
+    let cells = sheet.columns.iter().filter_map(|column| {
+        let newest = node.entry(column.last.min(node.last_index()));
+        let entry = newest.filter(|entry| column.has(entry.index()))?;
+        Some(if column.is_fold() {
+            fold(sheet, node, column, entry)
+        } else {
+            cell(sheet, node, column, entry, on_entry)
+        })
+    });
+    let compared = sheet.focus.compared.iter();
+    let rings = compared.filter(|(at, _)| *at == node.node).filter_map(|(_, index)| {
+        let column = sheet.column_of(*index).filter(|column| !column.is_fold())?;
+        Some(html! { <g class="compared" data-index={index.to_string()}>{ ring(sheet, area(sheet, column)) }</g> })
+    });
+    html! {
+        <g font-size={px(sheet.log_font)}>
+            <>{ saved(sheet, node) }</>
+            <>{ snapshot(sheet, node) }</>
+            <g>{ for cells }</g>
+            <g>{ for rings }</g>
+            { deleted(sheet, node) }
+            { marks(sheet, node) }
+        </g>
+    }
+}
+
+/// The entries that the current step has deleted, as small struck cells above their former places.
+fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
+    let step = sheet
+        .step
+        .as_ref()
+        .filter(|step| step.node == node.node && step.received().is_some());
+    let columns = sheet.columns.iter().filter(|column| !column.is_fold());
+    let cells = columns.filter_map(|column| {
+        let (step, index) = (step?, column.first);
+        let term = step.before.entry(index)?.term();
+        let is_kept = step.after.entry(index).is_some_and(|entry| entry.term() == term);
+        if is_kept || index < step.after.first_index {
+            return None;
+        }
+        let (below, font) = (area(sheet, column), (sheet.log_font * 0.62).max(sheet.heights.least));
+        let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
+        // It ends above the letters of the entry that has taken its place.
+        let (bottom, height) = ((below.y + font * 0.5).min(-sheet.log_font * 0.42), font * 1.1);
+        let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
+        let middle = small.middle();
+        Some(html! {
+            <g key={index} class={classes!("chip", "deleted", "uncommitted", format!("term-{}", term % 8))} data-at={index.to_string()}>
+                { body(small, true, true) }
+                <text class="former" x={px(middle.x)} y={px(middle.y)} dy="0.36em" font-size={px(font)}>{ term }</text>
+            </g>
+        })
+    });
+    html! { <g>{ for cells }</g> }
+}
+
+fn area(sheet: &Sheet, column: &Column) -> Area {
+    let ((left, width), gap) = (sheet.span(column), GAP_EM * sheet.log_font);
+    let height = sheet.heights.cell();
+    Area {
+        x: left + gap / 2.0,
+        y: -height / 2.0,
+        width: width - gap,
+        height,
+    }
+}
+
+pub(in super::super) fn rect(class: &'static str, area: Area) -> Html {
+    let corner = (area.height * 0.15).min(area.width * 0.2);
+    html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
+}
+
+/// It stays outside of the cell, whose edge says whether the entry is committed.
+fn ring(sheet: &Sheet, inner: Area) -> Html {
+    let width = (sheet.log_font * 0.12).max(1.5);
+    let outer = Area {
+        x: inner.x - width * 0.65,
+        y: inner.y - width * 0.65,
+        width: inner.width + width * 1.3,
+        height: inner.height + width * 1.3,
+    };
+    html! { <g stroke-width={px(width)}>{ rect("ring", outer) }</g> }
+}
+
+/// The box of an entry, or of a fold that ends with it, and its classes.
+pub(in super::super) fn body(area: Area, is_synced: bool, is_struck: bool) -> Html {
+    let inset = area.height * 0.1;
+    let stroke = format!(
+        "M{} {}L{} {}",
+        px(area.x + inset),
+        px(area.bottom() - inset),
+        px(area.right() - inset),
+        px(area.y + inset)
+    );
+    html! {
+        <>
+            { rect("paper", area) }
+            { rect("box", area) }
+            if !is_synced { { rect("unsynced", area) } }
+            if is_struck { <path class="struck" d={stroke} stroke-width={px((area.height * 0.05).max(1.2))} /> }
+        </>
+    }
+}
+
+fn body_of(sheet: &Sheet, node: &NodeFrame, area: Area, entry: &LogEntry) -> Html {
+    body(
+        area,
+        entry.index() <= node.synced,
+        sheet.is_struck(node, entry),
+    )
+}
+
+fn cell(
+    sheet: &Sheet,
+    node: &NodeFrame,
+    column: &Column,
+    entry: &LogEntry,
+    on_entry: &Callback<EntryId>,
+) -> Html {
+    let (id, area, named) = (EntryId::of(entry), area(sheet, column), &sheet.focus.named);
+    let value = label(&sheet.frame, entry, named, sheet.key_chars).filter(|_| column.is_labelled);
+    let is_stressed = value
+        .as_ref()
+        .is_some_and(|value| is_stressed(value, named));
+    let class = classes!(
+        "chip",
+        "cell",
+        format!("term-{}", id.term % 8),
+        (id.index > node.commit).then_some("uncommitted"),
+        is_stressed.then_some("stressed"),
+        configuration_of(entry).map(|_| "members"),
+        matches!(Subject::of_entry(entry), Subject::Empty(_)).then_some("no-op"),
+    );
+    let font = sheet.log_font;
+    let text = match value {
+        None => {
+            html! { <text class="number" x={px(area.middle().x)} dy="0.36em">{ id.term }</text> }
+        }
+        Some(value) => html! {
+            <>
+                <text class="number start" x={px(area.x + PADDING_EM * font)} dy="0.36em">{ id.term }</text>
+                <text class={classes!("written", "start", is_bold(&value, named).then_some("bold"))}
+                    x={px(area.x + value_start_em(entry) * font)} dy="0.36em">
+                    { &value }
+                </text>
+            </>
+        },
+    };
+    let hint = phrase!(
+        texts::logs_view::EntryHint,
+        index = id.index,
+        term = id.term,
+        command = command(entry)
+    );
+    html! {
+        <g key={id.index} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()}
+            onclick={on_entry.reform(move |_: MouseEvent| id)}>
+            <title>{ hint.text() }</title>
+            { body_of(sheet, node, area, entry) }
+            if is_stressed { { ring(sheet, area) } }
+            { text }
+        </g>
+    }
+}
+
+/// What a node has of the entries in a fold. It looks like `newest`, the last of them, and has its colour if all are of
+/// one term.
+fn fold(sheet: &Sheet, node: &NodeFrame, column: &Column, newest: &LogEntry) -> Html {
+    let (first, last) = (column.first.max(node.first_index), newest.index());
+    let is_one_term = node.entry(first).map(LogEntry::term) == Some(newest.term());
+    let class = classes!(
+        "chip",
+        "fold",
+        is_one_term.then(|| format!("term-{}", newest.term() % 8)),
+        (last > node.commit).then_some("uncommitted"),
+    );
+    let area = area(sheet, column);
+    let (x, step) = (area.middle().x, sheet.log_font * 0.3);
+    html! {
+        <g key={column.first} {class} data-first={first.to_string()} data-last={last.to_string()}>
+            <title>{ phrase!(texts::logs_view::FoldHint, first, last).text() }</title>
+            { body_of(sheet, node, area, newest) }
+            <path class="ellipsis" stroke-width={px(step * 0.55)} d={format!("M{:.1} 0h.01m{step:.1} 0h.01m{step:.1} 0h.01", x - step)} />
+        </g>
+    }
+}
+
+/// The block in place of the entries that only the snapshot has. It ends with the last column in which the log has none.
+fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+    let last = node.first_index - 1;
+    let is_covered =
+        |column: &&Column| column.first <= last && (column.last <= last || node.log.is_empty());
+    let end = area(sheet, sheet.columns.iter().rfind(is_covered)?);
+    let x = area(sheet, sheet.columns.first()?).x;
+    let block = Area {
+        x,
+        width: end.right() - x,
+        ..end
+    };
+    let word = texts::logs_view::snapshot();
+    // In the middle of a step, the contents may still describe the previous snapshot.
+    let reported = snapshot_of(node).filter(|(index, _)| *index >= last);
+    let with_term = reported.and(node.term_at(last)).map(|term| {
+        [
+            texts::whole_paper::snapshot_of_term(term).text(),
+            format!("S · {term}"),
+        ]
+    });
+    let mut wordings = with_term.into_iter().flatten().chain([word.to_owned()]);
+    let fitting = wordings.find_map(|text| {
+        let font = sheet.log_font.min(block.width / (text_em(&text) + 0.6));
+        (font >= (sheet.log_font * 0.55).max(sheet.heights.least)).then_some((text, font))
+    });
+    let (text, size) = fitting.unwrap_or(("S".to_owned(), sheet.log_font));
+    Some(html! {
+        <g class="snapshot" data-last={last.to_string()}>
+            <title>{ texts::logs_view::snapshot_hint(last).text() }</title>
+            { rect("block", block) }
+            <text x={px(block.middle().x)} dy="0.36em" font-size={px(size)}>{ text }</text>
+        </g>
+    })
+}
+
+/// The frame around entries that are in a saved snapshot, but that the log has yet to discard.
+fn saved(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+    let last = undiscarded(node)?;
+    let (left, width) = sheet.span(sheet.column_of(last).or(sheet.columns.last())?);
+    let (x, height) = (sheet.log_left - 1.0, sheet.heights.cell() * 1.24);
+    let block = Area {
+        x,
+        y: -height / 2.0,
+        width: left + width - x,
+        height,
+    };
+    Some(html! {
+        <g class="saved" data-last={last.to_string()}>
+            <title>{ texts::whole_paper::saved_hint(last).text() }</title>
+            { rect("block", block) }
+        </g>
+    })
+}
+
+/// A triangle with its tip at a point.
+pub(super) fn triangle(x: f64, y: f64, size: f64) -> Html {
+    let d = format!(
+        "M{x:.1} {y:.1}l{0:.1} {size:.1}h{1:.1}z",
+        size * 0.72,
+        -size * 1.44
+    );
+    html! { <path class="belief" {d} /> }
+}
+
+/// A dot as high as that triangle.
+pub(super) fn dot(x: f64, y: f64, size: f64) -> Html {
+    html! { <circle class="belief" cx={px(x)} cy={px(y + size / 2.0)} r={px(size * 0.44)} /> }
+}
+
+/// A bar of this height with a flag at its top.
+pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
+    let size = height * 0.2;
+    let d = format!(
+        "M{x:.1} {y:.1}v{height:.1}m0 {:.1}l{:.1} {:.1}h{:.1}z",
+        size - height,
+        -size * 0.8,
+        -size,
+        size * 1.6
+    );
+    html! { <path class="applied-flag" {d} /> }
+}
+
+/// The nextIndex below its cell, and the matchIndex and lastApplied at the ends of theirs. A mark that had to go into a
+/// fold has its number beside it.
+fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
+    let cell = sheet.heights.cell();
+    let (y, size) = (cell * 0.58, cell * 0.27);
+    let font = (size * 1.25).max(sheet.heights.least);
+    let middle = |index: u64| {
+        sheet
+            .column_of(index)
+            .map(|column| area(sheet, column).middle().x)
+    };
+    let end = |index: u64| match sheet.column_of(index) {
+        None => Some(sheet.log_left).filter(|_| index == 0),
+        Some(column) if column.last == index => {
+            let (left, width) = sheet.span(column);
+            Some(left + width)
+        }
+        Some(_) => middle(index),
+    };
+    let mark = |name: &'static str, index: u64, x: f64, shape: Html| {
+        let is_folded = sheet.column_of(index).is_some_and(Column::is_fold);
+        // Both can be in one fold.
+        let (class, beside) = if name == "nextIndex" {
+            ("start", size)
+        } else {
+            ("end", -size)
+        };
+        html! {
+            <g data-mark={name} data-index={index.to_string()} data-x={px(x)}>
+                { shape }
+                if is_folded {
+                    <text class={classes!("folded", class)} x={px(x + beside)} y={px(cell * 0.55)} dy="0.75em"
+                        font-size={px(font)}>
+                        { index }
+                    </text>
+                }
+            </g>
+        }
+    };
+    let progress = sheet.focus.progress(&sheet.frame, node.node);
+    let next = progress.and_then(|peer| {
+        let x = middle(peer.next_index())?;
+        Some(mark(
+            "nextIndex",
+            peer.next_index(),
+            x,
+            triangle(x, y, size),
+        ))
+    });
+    let matched = progress.and_then(|peer| {
+        let x = end(peer.match_index())?;
+        Some(mark("matchIndex", peer.match_index(), x, dot(x, y, size)))
+    });
+    let applied = lagging_applied(node).and_then(|index| {
+        let x = end(index)?;
+        Some(html! { <g data-mark="lastApplied" data-index={index.to_string()} data-x={px(x)}>{ flag(x, -cell * 0.68, cell * 1.18) }</g> })
+    });
+    // In an empty row, the marks would float without the outline of the place that they point at.
+    let awaited = progress
+        .filter(|_| node.last_index() == 0)
+        .and_then(|peer| sheet.column_of(peer.next_index()));
+    let outline = awaited.map(|column| rect("vacant", area(sheet, column)));
+    html! { <><>{ outline }</><>{ next }</><>{ matched }</><>{ applied }</></> }
+}

@@ -1,0 +1,92 @@
+//! What a cell says beside its term, and how much room that takes.
+
+use glassraft_explanation::narration::Subject;
+use glassraft_lessons::in_sight::NamedEntries;
+use glassraft_run::Frame;
+use glassraft_world::raft_log::LogEntry;
+
+use crate::model::is_made_up;
+use crate::texts;
+use crate::ui::cluster::entry_texts::{keyed_value, spells, value};
+use crate::words::ending;
+
+use super::super::text_width::text_em;
+use super::columns::GAP_EM;
+
+/// The longest value in a cell or a catalog, and the longest one that a text names.
+pub(super) const MAX_VALUE_CHARS: usize = 12;
+const MAX_NAMED_CHARS: usize = 24;
+
+/// The space on each side of a label, and between its term and its value, in em.
+pub(super) const PADDING_EM: f64 = 0.24;
+const SPACE_EM: f64 = 0.3;
+
+/// The most values that are bold at once.
+const MAX_BOLD: usize = 3;
+
+/// How much wider bold letters are.
+pub(super) const BOLD: f64 = 1.13;
+
+/// The value that an entry writes, or else what it does. `None` for what Kubernetes writes for itself, and
+/// for the entries of a table unless a text names them.
+pub(super) fn label(
+    frame: &Frame,
+    entry: &LogEntry,
+    named: &NamedEntries,
+    key_chars: usize,
+) -> Option<String> {
+    match Subject::of_entry(entry) {
+        Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
+        subject if frame.is_background(&subject) => None,
+        _ if is_made_up(entry) && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) => None,
+        // Beside the term, a bare number would read as further digits of it.
+        subject
+            if is_number(&subject)
+                && frame.nodes.iter().any(|node| node.has_paper_raft())
+                && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) =>
+        {
+            let key = ending(subject.written_key()?, MAX_VALUE_CHARS);
+            Some(format!("{key}←{}", value(entry, MAX_VALUE_CHARS)))
+        }
+        _ if named.indexes.contains(&entry.index()) => {
+            Some(keyed_value(entry, key_chars, MAX_NAMED_CHARS))
+        }
+        _ => Some(keyed_value(entry, key_chars, MAX_VALUE_CHARS)),
+    }
+}
+
+fn is_number(subject: &Subject) -> bool {
+    subject
+        .value()
+        .is_some_and(|written| !written.is_empty() && written.iter().all(u8::is_ascii_digit))
+}
+
+/// Bold letters pick out a few values. If a text stresses more, their rings have to do.
+pub(super) fn is_bold(text: &str, named: &NamedEntries) -> bool {
+    named.stressed.len() <= MAX_BOLD && is_stressed(text, named)
+}
+
+pub(super) fn is_stressed(text: &str, named: &NamedEntries) -> bool {
+    named.stressed.iter().any(|value| spells(text, value))
+}
+
+/// Where the value of a cell begins, in em from its left edge.
+pub(super) fn value_start_em(entry: &LogEntry) -> f64 {
+    PADDING_EM + text_em(&entry.term().to_string()) * BOLD + SPACE_EM
+}
+
+/// The width of a column that shows the values at an index. `None` if no entry there has one.
+pub(super) fn label_em(
+    frame: &Frame,
+    index: u64,
+    named: &NamedEntries,
+    key_chars: usize,
+) -> Option<f64> {
+    let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
+    let widths = entries.filter_map(|entry| {
+        let text = label(frame, entry, named, key_chars)?;
+        let weight = if is_bold(&text, named) { BOLD } else { 1.0 };
+        Some(value_start_em(entry) + text_em(&text) * weight + PADDING_EM + GAP_EM)
+    });
+    widths.reduce(f64::max)
+}

@@ -1,0 +1,178 @@
+//! The network: the sides of a partition before the badges, and cut links and messages in the lane after them.
+
+use glassraft_base::NodeId;
+use glassraft_lessons::sides::SideVoters;
+use glassraft_run::LostMessage;
+use glassraft_world::{EventId, LossReason, Packet};
+use yew::prelude::*;
+
+use crate::model::MessageFlag;
+use crate::session::use_view;
+use crate::texts::{self, phrase};
+use crate::ui::cluster::menu::OpenMenu;
+use crate::ui::shared::widgets::px;
+
+use super::super::geometry::Point;
+use super::super::messages::{Mark, MovingMessage, moving};
+use super::super::shapes::cut_mark;
+use super::lane::Lane;
+use super::sheet::Sheet;
+
+/// The maximum number of cut links that are drawn. Those between the sides of a partition never are.
+const MAX_CUTS: usize = 12;
+
+/// The signs of the sides of a partition. Letters and digits would be taken for the answers to a question.
+const SIDE_SIGNS: &str = "◆★■✚◇☆□◐◑◒◓◧◨◩◪";
+
+/// The index of a node's side of a partition.
+pub(super) fn side_of(sheet: &Sheet, node: NodeId) -> Option<usize> {
+    let mut groups = sheet.sides.groups.iter();
+    groups.position(|group| group.contains(&node))
+}
+
+/// The links that are cut although their nodes are not on different sides, each with whether that holds for both
+/// directions.
+pub(super) fn cut_links(sheet: &Sheet) -> impl Iterator<Item = (NodeId, NodeId, bool)> {
+    let links = &sheet.frame.links;
+    let cut = links.iter().filter(|(from, to, link)| {
+        let sides = side_of(sheet, *from).zip(side_of(sheet, *to));
+        let exist = sheet.frame.node(*from).and(sheet.frame.node(*to)).is_some();
+        link.cut && exist && sides.is_none_or(|(one, other)| one == other)
+    });
+    cut.map(|(from, to, _)| (from, to, links.get(to, from).cut))
+        .filter(|(from, to, is_mutual)| !is_mutual || from < to)
+        .take(MAX_CUTS)
+}
+
+pub(super) fn cut_text((from, to, is_mutual): (NodeId, NodeId, bool)) -> String {
+    if is_mutual {
+        phrase!(texts::logs_view::CutBetween, from, to).text()
+    } else {
+        phrase!(texts::logs_view::CutFrom, from, to).text()
+    }
+}
+
+/// The sides and the cut links. The sentences of the rows say the same.
+pub(super) fn faults(sheet: &Sheet) -> Html {
+    let (heights, lane) = (&sheet.heights, sheet.lane());
+    let nodes: Vec<NodeId> = sheet.frame.nodes.iter().map(|node| node.node).collect();
+    let neighbours = nodes.chunk_by(|one, next| side_of(sheet, *one) == side_of(sheet, *next));
+    let bars = neighbours.filter_map(|run| {
+        let side = side_of(sheet, run[0])?;
+        let voters = SideVoters::of(&sheet.frame, &sheet.sides.groups[side], sheet.sides.bridge);
+        let (first, last) = (run[0].index(), run[run.len() - 1].index());
+        let (top, bottom) = (heights.middle(first), heights.middle(last));
+        let (width, half) = (heights.small * 1.25, heights.band() / 2.0);
+        let members: Vec<_> = run.iter().map(NodeId::to_string).collect();
+        Some(html! {
+            <g class={classes!("side", if voters.is_majority { "yes" } else { "no" })} data-side={members.join(" ")}>
+                <title>{ crate::words::views::side_majority(voters.is_majority) }</title>
+                <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)}
+                    height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
+                <text x={px(heights.margin + width / 2.0)} y={px(f64::midpoint(top, bottom))} dy="0.36em"
+                    font-size={px((heights.small * 0.95).min(heights.font).max(heights.least))}>
+                    { SIDE_SIGNS.chars().nth(side).unwrap_or('?') }
+                </text>
+                if first > 0 {
+                    <path class="cut-line"
+                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
+                }
+            </g>
+        })
+    });
+    let cuts = cut_links(sheet).map(|link| {
+        let (from, to, _) = link;
+        // The mark stands nearer to the node that is not reached.
+        let Point { x, y } = lane.at(from, to, if link.2 { 0.5 } else { 0.7 });
+        html! {
+            <g data-cut={format!("{from} {to}")}>
+                <title>{ cut_text(link) }</title>
+                <path class="link cut" d={lane.path(from, to)} />
+                <g transform={format!("translate({x:.1} {y:.1}) scale({:.2})", heights.font / 20.0)}>
+                    { cut_mark() }
+                </g>
+            </g>
+        }
+    });
+    // The message on the card has come this way.
+    let received = sheet.step.as_ref().and_then(|step| step.received());
+    let arrival = received.map(|message| {
+        let Packet { from, to, .. } = message.packet;
+        let (Point { x, y }, head) = (lane.at(from, to, 1.0), heights.font * 0.42);
+        html! {
+            <g class="arrival" stroke-width={px(heights.font * 0.1)}>
+                <path d={lane.path(from, to)} />
+                <path class="tip" d={format!("M{x:.1} {y:.1}l{head:.1} {:.1}v{:.1}z", -head * 0.55, head * 1.1)} />
+            </g>
+        }
+    });
+    html! { <g aria-hidden="true"><g>{ for bars }</g><>{ arrival }</><g>{ for cuts }</g></g> }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct FlightsProps {
+    pub(super) lane: Lane,
+    pub(super) shows_all: bool,
+    pub(super) on_point: Callback<Option<EventId>>,
+    pub(super) open_menu: Callback<OpenMenu>,
+}
+
+/// The messages in flight. Each is rendered once, and then only moved.
+#[component]
+pub(super) fn Flights(props: &FlightsProps) -> Html {
+    let FlightsProps {
+        lane, shows_all, ..
+    } = *props;
+    // The cut itself is drawn, so what it loses needs no cross.
+    let mut messages = use_view(move |view| {
+        // The crosses of one sender would lie on top of each other, so only its latest loss has one.
+        let is_superseded = |loss: &LostMessage| {
+            let mut others = view.frame.lost_messages.iter();
+            others.any(|other| {
+                other.packet.from == loss.packet.from
+                    && other.sent > loss.sent
+                    && !view.setup.system_kind().is_heartbeat(&other.packet)
+            })
+        };
+        // At the pause of a lesson, a cross that stays beside a badge would seem to be about that node.
+        let lesson = view.throttled.lesson.as_ref();
+        let is_at_pause = lesson.is_some_and(|scene| scene.arrived && !scene.left);
+        moving(view, shows_all, |loss| {
+            is_at_pause || loss.reason == LossReason::Cut || is_superseded(loss)
+        })
+    });
+    let (paused, voice) = use_view(|view| (!view.playing, view.voice));
+    let font = lane.heights.font;
+    messages.retain(|it| it.packet.from.index().max(it.packet.to.index()) < lane.rows);
+    let mut places = Vec::new();
+    for message in &messages {
+        // Messages that move pass each other, because dodging would make them jump.
+        let taken = if paused { &places[..] } else { &[] };
+        places.push(lane.place(
+            message.packet.from,
+            message.packet.to,
+            message.fraction(),
+            taken,
+        ));
+    }
+    let marks = messages.into_iter().enumerate().map(|(number, message)| {
+        let MovingMessage { sent, packet, flag, lost, .. } = message;
+        let (Packet { from, to, .. }, Point { x, y }) = (packet, places[number]);
+        let class = classes!(
+            (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
+            (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
+        );
+        let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed);
+        html! {
+            <g key={sent.0} {class}>
+                if has_way { <path class="way" d={lane.path(from, to)} /> }
+                <g transform={format!("translate({x:.1} {y:.1})")}>
+                    <Mark {sent} {packet} news={None} {flag} {lost} {paused} {voice} own_type={None} label={None}
+                        scale={lane.scale()} {font} on_point={props.on_point.clone()}
+                        open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (x + 10.0, y + 10.0)))} />
+                </g>
+            </g>
+        }
+    });
+    html! { <g class="messages">{ for marks }</g> }
+}

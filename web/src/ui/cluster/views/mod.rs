@@ -1,0 +1,237 @@
+//! The Cluster, Logs, Sequence and Roles views, each in its folder, and one node's view in `known.rs`.
+//! The other files are their frame and what they share.
+
+mod appearance;
+mod bare_picture;
+mod caption;
+mod caption_delay;
+mod catalog_controls;
+mod class_vote;
+mod client;
+mod cluster;
+mod data;
+mod display;
+mod geometry;
+mod lab_trace;
+mod legend_samples;
+mod lesson_focus;
+mod log_table;
+mod logs;
+mod message_label;
+mod messages;
+mod node_controls;
+mod practice_question;
+mod roles;
+mod seen_by_node;
+mod seen_messages;
+mod sequence;
+mod shapes;
+#[cfg(all(test, not(target_family = "wasm")))]
+pub(crate) mod still;
+mod switch;
+mod text_width;
+mod timer;
+mod undelivered;
+mod wrapped_text;
+
+pub(crate) use bare_picture::picture_or_chart;
+#[cfg(all(test, not(target_family = "wasm")))]
+pub(crate) use cluster::meter_of;
+pub(crate) use cluster::{is_mesh, marks_of_cluster};
+pub(crate) use display::DisplayKind;
+pub(crate) use geometry::Area;
+pub(crate) use lab_trace::{trace_indexes, trace_logs};
+pub(crate) use legend_samples::marks_of_nodes_and_messages;
+pub(crate) use log_table::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
+pub(crate) use logs::marks_of_logs;
+pub(crate) use practice_question::question_svg;
+pub(crate) use sequence::{OverviewSheet, marks_of_sequence, trace_columns, trace_diagram};
+pub(crate) use shapes::{hatch, node_shape};
+pub(crate) use text_width::text_em;
+
+use glassraft_base::etcd_api::Key;
+use glassraft_lessons::scene::Picture;
+use glassraft_world::EventId;
+use yew::prelude::*;
+
+use crate::browser::{Size, use_size};
+use crate::model::{MenuTarget, PageView};
+use crate::session::{SessionCommand, View, use_store, use_view};
+use crate::ui::cluster::entry_texts::{EntryId, EntryStatus};
+use crate::ui::cluster::menu::{Menu, OpenMenu, sent_message};
+use crate::ui::cluster::tools::details::history;
+use crate::ui::learn::experiment::ExperimentChart;
+use crate::{browser, texts};
+
+use caption::CaptionBar;
+use class_vote::Voted;
+use cluster::{ClusterPicture, Drag, Layout, Mesh, entry_below, use_ordered_needs};
+use logs::LogsPicture;
+use roles::RolesPicture;
+use seen_by_node::KnownPicture;
+use sequence::SequencePicture;
+use switch::PictureSwitch;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct ViewsProps {
+    #[prop_or_default]
+    pub(crate) kind: DisplayKind,
+    /// Whether messages are drawn that tell their receivers nothing new.
+    #[prop_or_default]
+    pub(crate) shows_all: bool,
+    /// Called when the user clicks the sentence.
+    #[prop_or_default]
+    pub(crate) on_sentence: Option<Callback<MouseEvent>>,
+    /// What stands below the picture, or in place of the sentence.
+    #[prop_or_default]
+    pub(crate) children: Html,
+}
+
+#[component]
+pub(crate) fn Views(props: &ViewsProps) -> Html {
+    let picture = use_node_ref();
+    let room = use_size(&picture);
+    let size = display::drawn_size(room);
+    let switch = use_node_ref();
+    let switch_width = use_size(&switch).width;
+    let (needs, on_order) = use_ordered_needs();
+    let nodes = needs.nodes;
+    // The nodes of a real cluster take no clicks.
+    let inert = use_view(|view| view.report().is_some());
+    let pointed_at = use_state_eq(|| None::<EventId>);
+    let on_point = {
+        let set = pointed_at.setter();
+        use_callback((), move |message, ()| set.set(message))
+    };
+    let menu = use_state_eq(|| None::<OpenMenu>);
+    let open_menu = {
+        let set = menu.setter();
+        use_callback((), move |open: OpenMenu, ()| set.set(Some(open)))
+    };
+    let change_menu = {
+        let (set, now) = (menu.setter(), *menu);
+        Callback::from(move |target: Option<MenuTarget>| {
+            set.set(
+                now.zip(target)
+                    .map(|(now, target)| OpenMenu { target, ..now }),
+            );
+            if target.is_none() {
+                // The focus returns to the element that opened the menu.
+                if let Some(OpenMenu { from, .. }) = now {
+                    browser::focus_named(&from.test_id());
+                }
+            }
+        })
+    };
+    let kind = props.kind;
+    let shown = use_view(|view| view.picture);
+    let is_network = use_view(is_mesh);
+    let layout = use_memo((needs, size), move |(needs, size)| {
+        Layout::new(needs, *size, kind)
+    });
+    // Nodes glide to their places, but not when the size of the view changes.
+    let last_size = use_mut_ref(Size::default);
+    let glides = last_size.replace(size) == size;
+    // The entry that the user asks about.
+    let entry = use_state_eq(|| None::<EntryId>);
+    let on_entry = {
+        let set = entry.setter();
+        use_callback(*entry, move |clicked, shown| {
+            set.set(Some(clicked).filter(|clicked| Some(*clicked) != *shown));
+        })
+    };
+    // On a projector, pointing is enough.
+    let onpointermove = (kind == DisplayKind::Projected).then(|| {
+        let set = entry.setter();
+        Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
+    });
+    let set_entry = entry.setter();
+    let onpointerdown = move |event: PointerEvent| {
+        if entry_below(&event).is_none() {
+            set_entry.set(None);
+        }
+    };
+    let (on_history, key_history) = use_history();
+    let asking = catalog_controls::use_asking(on_history);
+    let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
+    let named = lesson_focus::use_named();
+    let is_plain = named.hides_logs && shown == Picture::Cluster;
+    let seen_by = use_view(View::seen_by);
+    let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
+    // The course's first steps name all that they show, and have as few controls as possible.
+    let has_tour = use_view(|view| view.page == PageView::Full)
+        && !named.hides_roles
+        && !inert
+        && chart.is_none()
+        && voted.is_none();
+    let store = use_store();
+    let message = pointed_at
+        .filter(|_| menu.is_none() && seen_by.is_none())
+        .and_then(|sent| sent_message(&store, sent));
+    let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
+    html! {
+        <section class="card views" aria-label={texts::views::cluster_view()} {onpointerdown}>
+            <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
+            <PictureSwitch place={switch} is_offered={has_switch} />
+            if has_tour {
+                <button type="button" class="explain-marks" data-testid="explain-marks"
+                    title={texts::help::explain()} aria-label={texts::help::explain()} />
+            }
+            <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
+                data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
+                onpointerleave={on_point.reform(|_| None)}>
+                if let Some(experiment) = chart.filter(|_| is_drawn) {
+                    <ExperimentChart {experiment} {size} />
+                } else if let Some(figure) = voted.filter(|_| is_drawn) {
+                    { figure.draw(size) }
+                } else if let Some(node) = seen_by.filter(|_| is_drawn) {
+                    <KnownPicture {size} {kind} open_menu={open_menu.clone()} />
+                    <button type="button" class="reveal" data-testid="reveal" onclick={store.on_click(SessionCommand::SeeAs(None))}>
+                        { texts::knowledge::reveal(node).text() }<span aria-hidden="true">{ " ✕" }</span>
+                    </button>
+                } else if is_drawn && shown == Picture::Roles {
+                    <RolesPicture {size} {kind} {open_menu} />
+                } else if is_drawn && shown == Picture::Logs {
+                    <LogsPicture {size} {kind} shows_all={props.shows_all} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                } else if is_drawn && shown == Picture::Sequence {
+                    <SequencePicture {size} {kind} shows_all={props.shows_all} is_usable=true />
+                } else if is_drawn && is_network {
+                    <Mesh {size} on_point={on_point.clone()} />
+                } else if is_drawn {
+                    <ClusterPicture layout={layout.clone()} {glides} is_usable=true shows_all={props.shows_all}
+                        on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                    <Drag {layout} {picture} {on_order} />
+                }
+                if let Some(open) = *menu {
+                    <Menu {open} on_change={change_menu} />
+                }
+            </div>
+            if let Some(contents) = message {
+                <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
+            } else if let Some(entry) = entry.filter(|_| seen_by.is_none()) {
+                <div class="inspector-place"><div class="inspector"><EntryStatus {entry} /></div></div>
+            }
+            { key_history }
+            { props.children.clone() }
+        </section>
+    }
+}
+
+/// What opens the history of a key, and its dialog.
+#[hook]
+fn use_history() -> (Callback<Key>, Html) {
+    // The key of the history dialog, and whether the dialog is open.
+    let opened = use_state_eq(|| (None::<Key>, false));
+    let on_key = {
+        let set = opened.setter();
+        use_callback((), move |key: Key, ()| set.set((Some(key), true)))
+    };
+    let on_close = {
+        let set = opened.setter();
+        use_callback(opened.0.clone(), move |(), key: &Option<Key>| {
+            set.set((key.clone(), false));
+        })
+    };
+    let (of, is_open) = (*opened).clone();
+    (on_key, history(of, is_open, &on_close))
+}

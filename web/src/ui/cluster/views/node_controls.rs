@@ -1,0 +1,107 @@
+//! What a node has in the Cluster and Logs views alike: its controls, and its highlight when a caption names it.
+
+use glassraft_base::NodeId;
+use yew::prelude::*;
+
+use crate::model::{MenuTarget, PageView};
+use crate::session::{SessionCommand, Store, View};
+use crate::ui::cluster::actions::open_form;
+use crate::ui::cluster::menu::OpenMenu;
+use crate::ui::cluster::rules;
+use crate::words::{self, Piece};
+
+/// What the pointer and the keys do at a node, in every view.
+pub(super) struct NodeControls {
+    pub(super) onclick: Callback<MouseEvent>,
+    pub(super) onkeydown: Callback<KeyboardEvent>,
+    pub(super) oncontextmenu: Callback<MouseEvent>,
+    /// For the button that opens the menu.
+    pub(super) onmore: Callback<MouseEvent>,
+}
+
+impl NodeControls {
+    /// `at` is where the menu opens.
+    pub(super) fn new(
+        store: &Store,
+        id: NodeId,
+        at: (f64, f64),
+        open_menu: &Callback<OpenMenu>,
+    ) -> Self {
+        let (store, asking) = (store.clone(), store.clone());
+        let toggle = Callback::from(move |()| store.send(SessionCommand::ToggleNode(id)));
+        let onclick = toggle.reform(|_: MouseEvent| ());
+        let menu = OpenMenu::new(MenuTarget::Node(id), at);
+        let more = open_menu.reform(move |()| menu);
+        let oncontextmenu = more.reform(|event: MouseEvent| event.prevent_default());
+        let onmore = more.reform(|event: MouseEvent| event.stop_propagation());
+        let ask = Callback::from(move |()| open_form(&asking, id, None));
+        let onkeydown = Callback::from(move |event: KeyboardEvent| {
+            // Letters have the same meaning everywhere.
+            let action = match event.key().as_str() {
+                "Enter" | " " if !event.shift_key() => &toggle,
+                "Enter" | " " | "ContextMenu" => &more,
+                "ArrowDown" => &ask,
+                _ => return,
+            };
+            event.prevent_default();
+            event.stop_propagation();
+            if !event.repeat() {
+                action.emit(());
+            }
+        });
+        Self {
+            onclick,
+            onkeydown,
+            oncontextmenu,
+            onmore,
+        }
+    }
+}
+
+/// Whether the presented sentence names the node. At the pause of a lesson, that sentence is not shown.
+pub(super) fn is_named(view: &View, node: NodeId) -> bool {
+    let is_at_pause = view
+        .throttled
+        .lesson
+        .as_ref()
+        .is_some_and(|scene| scene.arrived && !scene.left);
+    let narrated = || {
+        let caption = view.throttled.caption.as_ref()?;
+        Some(words::sentence(
+            view.voice,
+            view.setup.system_kind(),
+            &caption.sentence,
+        ))
+    };
+    view.page == PageView::Presenting && !is_at_pause && {
+        let sentence = view
+            .story_caption()
+            .or_else(|| rules::rule_caption(view))
+            .or_else(narrated);
+        sentence.is_some_and(|told| told.0.contains(&Piece::Node(node)))
+    }
+}
+
+pub(super) const UPPER_RIGHT: (f64, f64) = (1.0, -1.0);
+
+/// The button that opens the menu. Keyboard users open it from the node itself. `towards` is its direction from the
+/// centre, such as [`UPPER_RIGHT`].
+pub(super) fn dots(
+    id: NodeId,
+    radius: f64,
+    towards: (f64, f64),
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    // It must not cover the name of a small node.
+    let at = (radius * 0.86).max(radius * 0.5 + 9.5);
+    let scale = (radius / 36.0).clamp(1.0, 2.0);
+    html! {
+        <g class="dots" transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at * towards.0, at * towards.1)}
+            data-testid={format!("more-{}", id.number())}
+            aria-hidden="true" {onclick}>
+            <circle class="reach" r="13" />
+            <circle class="dots-body" r="8.5" />
+            <path class="dots-mark" d="M-4 0h.01M0 0h.01M4 0h.01" />
+        </g>
+    }
+}

@@ -1,0 +1,320 @@
+//! Where the boxes, arrows and tokens of the Roles view stand.
+//!
+//! The boxes form one row. An arrow to the next box runs above them, and every other arrow has a lane of its own below.
+
+use glassraft_explanation::roles::{Reason, Station, Transition};
+
+use crate::browser::Size;
+use crate::texts::roles;
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::wrapped_text::{LEADING, widest, wrap};
+use crate::words::roles::reason;
+
+/// How far an arrow rises above the boxes, and how much room a lane has beside its label, in em.
+const RISE_EM: f64 = 1.3;
+const LANE_EM: f64 = 0.9;
+
+/// The lowest and the highest box, in em.
+const BOX_EM: (f64, f64) = (5.5, 15.0);
+
+/// The box of a station.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Place {
+    pub(super) station: Station,
+    pub(super) x: f64,
+    pub(super) width: f64,
+}
+
+impl Place {
+    pub(super) fn at(self, part: f64) -> f64 {
+        self.x + part * self.width
+    }
+}
+
+#[derive(Clone, PartialEq)]
+pub(super) struct Arrow {
+    pub(super) ends: (Station, Station),
+    pub(super) text: &'static str,
+    pub(super) is_lit: bool,
+    /// Its start, its two corners and its tip.
+    pub(super) points: [Point; 4],
+    /// The lines of its label, and the middle of their upper edge.
+    pub(super) label: (Vec<String>, Point),
+}
+
+pub(super) struct Diagram {
+    pub(super) font: f64,
+    pub(super) places: Vec<Place>,
+    /// The upper edge of the boxes, and their height.
+    pub(super) top: f64,
+    pub(super) height: f64,
+    pub(super) arrows: Vec<Arrow>,
+}
+
+/// The arrows that are always drawn.
+fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), &'static str)> {
+    let rising = stations.windows(2).map(|pair| {
+        let why = match pair[0] {
+            Station::Down if pair[1] == Station::Learner => {
+                return ((pair[0], pair[1]), roles::start_as_learner());
+            }
+            Station::Down => Reason::Start,
+            Station::Learner => Reason::Membership,
+            Station::Follower => Reason::Timeout,
+            Station::PreCandidate => Reason::PreVotes,
+            Station::Candidate | Station::Leader => Reason::Votes,
+        };
+        ((pair[0], pair[1]), reason(why))
+    });
+    let first = if stations.contains(&Station::PreCandidate) {
+        Station::PreCandidate
+    } else {
+        Station::Candidate
+    };
+    let falling = [
+        (
+            (Station::Candidate, Station::Follower),
+            roles::leader_or_term(),
+        ),
+        (
+            (Station::Leader, Station::Follower),
+            if checks_quorum {
+                roles::term_or_no_quorum()
+            } else {
+                reason(Reason::HigherTerm)
+            },
+        ),
+        (
+            (Station::PreCandidate, Station::Follower),
+            reason(Reason::Leader),
+        ),
+        (
+            (Station::Candidate, Station::PreCandidate),
+            reason(Reason::NoWinner),
+        ),
+    ];
+    let past_learner = stations
+        .contains(&Station::Learner)
+        .then(|| ((Station::Down, Station::Follower), reason(Reason::Start)));
+    rising
+        .chain([((first, first), reason(Reason::NoWinner))])
+        .chain(
+            falling
+                .into_iter()
+                .filter(|((from, to), _)| stations.contains(from) && stations.contains(to)),
+        )
+        .chain(past_learner)
+        .collect()
+}
+
+impl Diagram {
+    /// The boxes do not depend on the `lit` transition, so they stand still. A low picture labels only that arrow.
+    pub(super) fn new(
+        stations: &[Station],
+        checks_quorum: bool,
+        lit: Option<Transition>,
+        size: Size,
+        least: f64,
+    ) -> Self {
+        let weight = |station: &Station| match station {
+            Station::Down => 0.6,
+            Station::Follower => 1.35,
+            _ => 1.0,
+        };
+        let font = (size.height / 21.5)
+            .min(size.width / (12.0 * stations.len() as f64))
+            .max(least);
+        let gap = if size.width > 40.0 * font {
+            2.2 * font
+        } else {
+            0.6 * font
+        };
+        let unit =
+            (size.width - gap * stations.len() as f64) / stations.iter().map(weight).sum::<f64>();
+        let places = stations.iter().scan(gap / 2.0, |x, station| {
+            let place = Place {
+                station: *station,
+                x: *x,
+                width: unit * weight(station),
+            };
+            *x += place.width + gap;
+            Some(place)
+        });
+        let mut diagram = Self {
+            font,
+            places: places.collect(),
+            top: 0.0,
+            height: 0.0,
+            arrows: Vec::new(),
+        };
+        let mut all = usual(stations, checks_quorum);
+        let lanes = 3.0 + diagram.pre_vote_lanes();
+        let rising = all[..stations.len() - 1]
+            .iter()
+            .map(|(ends, text)| wrap(text, diagram.span(*ends).1 / font).len());
+        let lines = rising.fold(2, usize::max) as f64;
+        let full = [
+            RISE_EM + (lines + 1.0) * LEADING + 0.6,
+            lanes * (LANE_EM + LEADING) + 0.6,
+        ];
+        // In a narrow picture, the two labels in the lane of the pre-candidate would run into each other.
+        let is_sparse = size.height / font < full[0] + BOX_EM.0 + full[1]
+            || lanes > 3.0 && size.width < 55.0 * font;
+        let [above, below] = if is_sparse {
+            [RISE_EM + LEADING + 0.5, lanes * LANE_EM]
+        } else {
+            full
+        }
+        .map(|em| em * font);
+        diagram.height = (size.height - above - below).clamp(2.0 * font, BOX_EM.1 * font);
+        diagram.top = above + (size.height - above - below - diagram.height).max(0.0) / 2.0;
+        let taken = lit.map(|it| ((it.from, it.to), reason(it.reason)));
+        all.extend(taken.filter(|(ends, _)| all.iter().all(|(known, _)| known != ends)));
+        for (number, (ends, text)) in all.into_iter().enumerate() {
+            let own = taken.filter(|(of, _)| *of == ends).map(|(_, why)| why);
+            let mut arrow = if number < stations.len() {
+                diagram.above(
+                    ends,
+                    own.unwrap_or(text),
+                    if is_sparse { 0.0 } else { lines },
+                )
+            } else {
+                diagram.below(ends, own.unwrap_or(text), is_sparse)
+            };
+            arrow.is_lit = own.is_some();
+            if is_sparse {
+                arrow.label.0 = Vec::from_iter(own.map(str::to_owned));
+                arrow.label.1.y = diagram.top - above;
+            }
+            let half = (widest(&arrow.label.0) * font).min(size.width) / 2.0;
+            arrow.label.1.x = arrow.label.1.x.max(half).min(size.width - half);
+            diagram.arrows.push(arrow);
+        }
+        diagram
+    }
+
+    pub(super) fn place(&self, station: Station) -> Place {
+        *self
+            .places
+            .iter()
+            .find(|place| place.station == station)
+            .unwrap_or(&self.places[0])
+    }
+
+    /// The middle and the width of the room between the middles of two boxes, which leaves a loop free.
+    fn span(&self, (from, to): (Station, Station)) -> (f64, f64) {
+        let [left, right] = [from, to].map(|station| self.place(station).at(0.5));
+        (f64::midpoint(left, right), right - left - 1.8 * self.font)
+    }
+
+    /// An arrow to the next box, or a loop that rises above this many lines of their labels.
+    fn above(&self, ends: (Station, Station), text: &'static str, lines: f64) -> Arrow {
+        let (from, to, font, (middle, room)) = (
+            self.place(ends.0),
+            self.place(ends.1),
+            self.font,
+            self.span(ends),
+        );
+        let (xs, rise, label) = if from == to {
+            (
+                [middle - 0.6 * font, middle + 0.6 * font],
+                RISE_EM + lines * LEADING + 0.1,
+                vec![text.to_owned()],
+            )
+        } else {
+            (
+                [from.at(0.75), to.at(0.25)],
+                RISE_EM,
+                wrap(text, room / font),
+            )
+        };
+        let y = self.top - rise * font;
+        let corner = Point::new(middle, y - (label.len() as f64 * LEADING + 0.25) * font);
+        Arrow {
+            ends,
+            text,
+            is_lit: false,
+            points: course(xs, self.top, y),
+            label: (label, corner),
+        }
+    }
+
+    /// The arrows back to and from the pre-candidate share a lane, inside all others.
+    fn pre_vote_lanes(&self) -> f64 {
+        self.places
+            .iter()
+            .any(|place| place.station == Station::PreCandidate)
+            .into()
+    }
+
+    /// An arrow in a lane below the boxes, with its label beneath it. Each lane encloses those before it.
+    fn below(&self, ends: (Station, Station), text: &'static str, is_sparse: bool) -> Arrow {
+        let (from, to, font, edge) = (
+            self.place(ends.0),
+            self.place(ends.1),
+            self.font,
+            self.top + self.height,
+        );
+        let inner = self.pre_vote_lanes();
+        let ([start, end], depth) = match ends {
+            (Station::PreCandidate, Station::Follower) => ([0.3, 0.8], 0.0),
+            (Station::Candidate, Station::PreCandidate) => ([0.3, 0.7], 0.0),
+            (Station::Down, Station::Follower) => ([0.8, 0.06], 0.0),
+            (Station::Candidate, Station::Follower) if inner > 0.0 => ([0.8, 0.42], inner),
+            (Station::Candidate, Station::Follower) => ([0.5, 0.75], 0.0),
+            (Station::Leader, Station::Follower) => ([0.8, 0.3], inner + 1.0),
+            (Station::Leader, _) => ([0.92, 0.5], inner + 2.0),
+            (_, Station::Follower) => ([0.15, 0.15], inner + 2.0),
+            _ => ([0.15, 0.5], inner + 2.0),
+        };
+        let xs = [from.at(start), to.at(end)];
+        let y = edge + font * (1.2 + depth * if is_sparse { 0.6 } else { LANE_EM + LEADING });
+        let label = vec![text.to_owned()];
+        // The candidate's label is longer than its arrow, and must not cross the leader's.
+        let leftmost = if ends == (Station::Candidate, Station::Follower) {
+            to.at(0.3) + (widest(&label) / 2.0) * font
+        } else {
+            0.0
+        };
+        let corner = Point::new(f64::midpoint(xs[0], xs[1]).max(leftmost), y + 0.15 * font);
+        Arrow {
+            ends,
+            text,
+            is_lit: false,
+            points: course(xs, edge, y),
+            label: (label, corner),
+        }
+    }
+
+    /// The middle and the size of the cell for one of `count` tokens in a box.
+    pub(super) fn cell(&self, station: Station, number: usize, count: usize) -> (Point, Size) {
+        let (place, title) = (self.place(station), 1.8 * self.font);
+        let size = |columns: usize| Size {
+            width: (place.width - 4.0) / columns as f64,
+            height: (self.height - title - 4.0) / count.div_ceil(columns) as f64,
+        };
+        let radius = |columns: &usize| token_radius(size(*columns), self.font);
+        let columns = (1..=count)
+            .max_by(|one, other| radius(one).total_cmp(&radius(other)))
+            .unwrap_or(1);
+        let cell = size(columns);
+        (
+            Point::new(
+                place.x + 2.0 + cell.width * ((number % columns) as f64 + 0.5),
+                self.top + title + cell.height * ((number / columns) as f64 + 0.5),
+            ),
+            cell,
+        )
+    }
+}
+
+/// The radius of a token that has room in a cell for its timer or crown, and for its term below it.
+pub(super) fn token_radius(cell: Size, font: f64) -> f64 {
+    (cell.width / 2.7)
+        .min((cell.height - LEADING * font) / 2.8)
+        .min((1.5 * font).max(20.0))
+}
+
+fn course([from, to]: [f64; 2], edge: f64, y: f64) -> [Point; 4] {
+    [(from, edge), (from, y), (to, y), (to, edge)].map(|(x, level)| Point::new(x, level))
+}

@@ -1,0 +1,158 @@
+//! The Roles view: follower, candidate and leader as a state diagram, with the nodes as tokens.
+
+mod layout;
+mod token;
+
+use glassraft_base::NodeId;
+use glassraft_explanation::roles::Station;
+use glassraft_world::SystemKind;
+use yew::prelude::*;
+
+use crate::browser::Size;
+use crate::session::{View, use_view};
+use crate::texts::{phrase, roles};
+use crate::ui::cluster::menu::OpenMenu;
+use crate::ui::shared::widgets::px;
+use crate::words::roles::station;
+
+use super::display::{DisplayKind, least_font};
+use super::wrapped_text::{line, paragraph};
+use layout::{Arrow, Diagram, Place};
+use token::Token;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct RolesPictureProps {
+    pub(super) size: Size,
+    pub(super) kind: DisplayKind,
+    #[prop_or_default]
+    pub(super) open_menu: Callback<OpenMenu>,
+}
+
+/// The paper's three roles, and the other stations that apply at the moment.
+fn stations(view: &View) -> Vec<Station> {
+    let (nodes, lit) = (
+        &view.throttled.frame.nodes,
+        view.throttled.insight.transitions.first(),
+    );
+    let is_used = |wanted| {
+        nodes.iter().any(|node| Station::of(node) == wanted)
+            || lit.is_some_and(|it| it.from == wanted || it.to == wanted)
+    };
+    let has_pre_vote = view.setup.system_kind() == SystemKind::Etcd
+        && nodes.iter().any(|node| {
+            node.next_options
+                .as_deref()
+                .unwrap_or(&view.setup.options)
+                .pre_vote
+        });
+    let mut all = vec![Station::Down];
+    all.extend(is_used(Station::Learner).then_some(Station::Learner));
+    all.push(Station::Follower);
+    all.extend((has_pre_vote || is_used(Station::PreCandidate)).then_some(Station::PreCandidate));
+    all.extend([Station::Candidate, Station::Leader]);
+    all
+}
+
+#[component]
+pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
+    let (size, least) = (props.size, least_font(props.kind, props.size));
+    let (all, transitions) =
+        use_view(|view| (stations(view), view.throttled.insight.transitions.clone()));
+    let nodes: Vec<(NodeId, Station)> = use_view(|view| {
+        view.throttled
+            .frame
+            .nodes
+            .iter()
+            .map(|node| (node.node, Station::of(node)))
+            .collect()
+    });
+    let checks_quorum = use_view(|view| match view.setup.system_kind() {
+        SystemKind::Raft => false,
+        SystemKind::Etcd => view.setup.options.check_quorum,
+        _ => true,
+    });
+    let diagram = Diagram::new(
+        &all,
+        checks_quorum,
+        transitions.first().copied(),
+        size,
+        least,
+    );
+    // While a step glides, a token waits for its arrow.
+    let last = |node: NodeId| transitions.iter().find(|it| it.node == node);
+    let standing = Vec::from_iter(
+        nodes
+            .iter()
+            .map(|(node, at)| (*node, last(*node).map_or(*at, |it| it.to))),
+    );
+    let tokens = standing.iter().map(|&(node, at)| {
+        let beside = || standing.iter().filter(|(_, other)| *other == at);
+        let cell = diagram.cell(at, beside().take_while(|(other, _)| *other != node).count(), beside().count());
+        let taken = last(node).and_then(|it| diagram.arrows.iter().find(|drawn| drawn.ends == (it.from, it.to)));
+        html! {
+            <Token key={node.number()} {node} {cell} fonts={(diagram.font, least)} event={last(node).map(|it| it.event)}
+                way={taken.map(|drawn| drawn.points)} open_menu={props.open_menu.clone()} />
+        }
+    });
+    html! {
+        <svg class="roles" width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
+            role="group" aria-label={roles::name()}>
+            <g>{ for diagram.places.iter().map(|place| station_box(&diagram, *place)) }</g>
+            // An unusual arrow comes last, and passes behind the labels of the others.
+            <g>{ for diagram.arrows.iter().rev().map(|each| arrow(each, diagram.font)) }</g>
+            <g>{ for tokens }</g>
+        </svg>
+    }
+}
+
+fn station_box(diagram: &Diagram, place: Place) -> Html {
+    let Diagram {
+        font, top, height, ..
+    } = *diagram;
+    html! {
+        <g class="station" data-station={format!("{:?}", place.station)}>
+            <rect x={px(place.x)} y={px(top)} width={px(place.width)} height={px(height)} rx={px(0.9 * font)} />
+            { line("title", station(place.station), (place.at(0.5), top + font), 1.15 * font, place.width - 6.0) }
+        </g>
+    }
+}
+
+fn arrow(drawn: &Arrow, font: f64) -> Html {
+    let [start, first, second, tip] = drawn.points;
+    let (down, across) = ((first.y - start.y).signum(), second.x - first.x);
+    let (bend, head) = ((0.7 * font).min(across.abs() / 2.0), 0.55 * font);
+    let (dx, dy) = (bend * across.signum(), bend * down);
+    let (x0, y0, y1, x1, neck) = (
+        start.x,
+        start.y,
+        first.y - dy,
+        second.x - dx,
+        tip.y + down * head,
+    );
+    let shaft = format!(
+        "M{x0:.1} {y0:.1}V{y1:.1}q0 {dy:.1} {dx:.1} {dy:.1}H{x1:.1}q{dx:.1} 0 {dx:.1} {:.1}V{neck:.1}",
+        -dy
+    );
+    let point = format!(
+        "M{:.1} {:.1}L{:.1} {neck:.1}h{:.1}z",
+        tip.x,
+        tip.y,
+        tip.x - 0.6 * head,
+        1.2 * head
+    );
+    let ((from, to), (lines, corner)) = (drawn.ends, &drawn.label);
+    let said = phrase!(
+        roles::Arrow,
+        from = station(from),
+        to = station(to),
+        reason = drawn.text
+    );
+    html! {
+        <g class="transition" role="img" aria-label={said.text()} aria-current={drawn.is_lit.then_some("true")}>
+            <path class="shaft" d={shaft} /><path class="point" d={point} />
+            if !lines.is_empty() {
+                { paragraph(lines, (corner.x, corner.y), font) }
+            }
+        </g>
+    }
+}

@@ -1,0 +1,151 @@
+//! A node in the Roles view. It travels along the arrow that it takes, and a click crashes or restarts it.
+
+use glassraft_base::NodeId;
+use glassraft_lessons::sides::{SideVoters, Sides};
+use glassraft_run::Frame;
+use glassraft_world::EventId;
+use yew::prelude::*;
+
+use crate::browser::{Size, set_style};
+use crate::session::{use_store, use_view};
+use crate::texts::{self, Voice};
+use crate::ui::cluster::menu::OpenMenu;
+use crate::ui::cluster::views::appearance::{NodeAppearance, role};
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::node_controls::{NodeControls, UPPER_RIGHT, dots};
+use crate::ui::cluster::views::shapes::{cross, node_shape};
+use crate::ui::cluster::views::text_width::text_em;
+use crate::ui::cluster::views::timer::{arc, passed};
+use crate::ui::cluster::views::wrapped_text::line;
+use crate::ui::shared::widgets::px;
+use crate::words;
+
+use super::layout::token_radius;
+
+/// A smaller token has no room for the button of its menu, in px.
+const RADIUS_FOR_MENU: f64 = 18.0;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct TokenProps {
+    pub(super) node: NodeId,
+    pub(super) cell: (Point, Size),
+    /// The size of the diagram's letters, and the smallest that can be read.
+    pub(super) fonts: (f64, f64),
+    /// The event of its last transition, and the points of that arrow if it is drawn.
+    pub(super) event: Option<EventId>,
+    pub(super) way: Option<[Point; 4]>,
+    pub(super) open_menu: Callback<OpenMenu>,
+}
+
+#[component]
+pub(super) fn Token(props: &TokenProps) -> Html {
+    let TokenProps {
+        node: id,
+        cell: (middle, cell),
+        fonts: (font, least),
+        event,
+        way,
+        ..
+    } = *props;
+    let (store, body) = (use_store(), use_node_ref());
+    let found = use_view(move |view| {
+        Some(NodeAppearance::of(
+            &view.throttled.frame,
+            view.throttled.frame.node(id)?,
+        ))
+    });
+    let (timer, side) = use_view(move |view| {
+        (
+            passed(view, id),
+            has_majority_on_its_side(&view.throttled.frame, id),
+        )
+    });
+    let (small, radius) = (
+        (0.82 * font).max(least),
+        token_radius(cell, font).max(0.8 * least),
+    );
+    let has_term = cell.height >= 2.2 * radius + small;
+    let at = Point::new(
+        middle.x,
+        middle.y - if has_term { 0.5 * small } else { 0.0 },
+    );
+    let (was_at, previous) = use_mut_ref(|| (at, event)).replace((at, event));
+    let moving = body.clone();
+    use_effect_with(event, move |_| {
+        if let Some(points) = way.filter(|_| previous < event) {
+            let corners = [was_at]
+                .into_iter()
+                .chain(points)
+                .chain([at])
+                .map(|it| format!("{:.1} {:.1}", it.x - at.x, it.y - at.y));
+            set_style(
+                &moving,
+                "offset-path",
+                &format!("path('M{}')", Vec::from_iter(corners).join("L")),
+            );
+        }
+    });
+    let Some(look) = found else {
+        return html! { <g /> };
+    };
+    let system = store.view().setup.system_kind();
+    let long = words::views::term(Voice::Technical, system, look.term);
+    let term = if text_em(&long) * small <= 1.15 * cell.width {
+        long
+    } else {
+        words::views::short_term(look.term)
+    };
+    let said = [
+        format!("{id} {term}"),
+        role(&look, Voice::Technical, system),
+    ]
+    .into_iter()
+    .chain(words::views::click_hint(look.state).map(str::to_owned));
+    let NodeControls {
+        onclick,
+        onkeydown,
+        oncontextmenu,
+        onmore,
+    } = NodeControls::new(&store, id, (at.x + radius, at.y), &props.open_menu);
+    html! {
+        <g class={classes!("node", look.state_name())} tabindex="0" role="button" transform={format!("translate({:.1} {:.1})", at.x, at.y)}
+            aria-label={texts::series(said).text()} data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
+            data-term={look.term.to_string()} {onclick} {onkeydown} {oncontextmenu}>
+            // Changing the key restarts the animation.
+            <g key={event.map_or(0, |it| it.0)} class="token" ref={body}>
+                { for side.map(|has_majority| side_mark(has_majority, radius, small)) }
+                { for timer.map(|part| arc(1.25 * radius, part)) }
+                { node_shape(look.state, radius) }
+                { line("name", &format!("{id} "), (0.0, 0.0), (0.75 * radius).max(least), f64::INFINITY) }
+                if has_term {
+                    { line("remark", &term, (0.0, 1.3 * radius + 0.6 * small), small, cell.width - 3.0) }
+                }
+                if radius >= RADIUS_FOR_MENU {
+                    { dots(id, radius, UPPER_RIGHT, onmore) }
+                }
+            </g>
+        </g>
+    }
+}
+
+/// `None` unless the node is on a side of a partition.
+fn has_majority_on_its_side(frame: &Frame, node: NodeId) -> Option<bool> {
+    let Sides { groups, bridge } = Sides::of(frame);
+    let side = groups.iter().find(|group| group.contains(&node))?;
+    Some(SideVoters::of(frame, side, bridge).is_majority)
+}
+
+/// A token stands on the ground that its side has in the Cluster view, and a minority says so.
+fn side_mark(has_majority: bool, radius: f64, font: f64) -> Html {
+    let (corner, width) = (px(-1.32 * radius), px(2.64 * radius));
+    html! {
+        <g class={classes!("side", has_majority.then_some("yes"))}>
+            <rect class="side-area" x={corner.clone()} y={corner} width={width.clone()} height={width} rx="8" />
+            if !has_majority {
+                <g transform={format!("translate({0:.1} {0:.1})", -1.1 * radius)}>
+                    <title>{ texts::roles::cut_off() }</title>{ cross(font / 16.0) }
+                </g>
+            }
+        </g>
+    }
+}

@@ -1,0 +1,120 @@
+//! The things of a diagram with their places, in px. Each names the event that it stands for.
+
+use std::ops::Range;
+
+use glassraft_base::{Micros, NodeId};
+use glassraft_explanation::sequence::Party;
+use glassraft_run::NodeState;
+
+use crate::ui::cluster::views::geometry::Point;
+
+use super::wording::Tone;
+
+/// The letters of a band's label, as a part of the others.
+pub(super) const BAND_LETTERS: f64 = 0.9;
+
+/// The visible part of the diagram, without what moves between two events.
+#[derive(Default)]
+pub(super) struct Drawing {
+    pub(super) bands: Vec<Band>,
+    pub(super) stretches: Vec<Stretch>,
+    /// The last stretch of each lane, which grows to the end of the diagram.
+    pub(super) growing: Vec<Stretch>,
+    pub(super) lines: Vec<Line>,
+    /// The messages that are under way at the end of the diagram, each with the whole way that it has to go.
+    pub(super) flying: Vec<Line>,
+    /// The number of the oldest messages for which there is no room.
+    pub(super) left_out: usize,
+    pub(super) signs: Vec<Sign>,
+    /// The terms of the nodes at the left edge.
+    pub(super) first_terms: Vec<(NodeId, u64)>,
+    pub(super) labels: Vec<Label>,
+    /// Where the current step has happened.
+    pub(super) ring: Option<Point>,
+    /// The events other than messages that a screen reader tells, and where they are.
+    pub(super) told: Vec<(u64, Point)>,
+    /// The names of the visible messages, by ascending tone.
+    pub(super) names: Vec<(Tone, String)>,
+}
+
+/// A long wait.
+pub(super) struct Band {
+    /// The last event before it.
+    pub(super) since: u64,
+    /// The first event after it, and its length; `None` while it goes on.
+    pub(super) ended: Option<(u64, Micros)>,
+    pub(super) x: Range<f64>,
+    /// Where its label stands, and the size of its letters.
+    pub(super) label: Option<(Point, f64)>,
+}
+
+/// A part of a lane.
+#[derive(Clone)]
+pub(super) struct Stretch {
+    pub(super) party: Party,
+    pub(super) since: u64,
+    /// `None` for a client or a service.
+    pub(super) state: Option<NodeState>,
+    pub(super) x: Range<f64>,
+    pub(super) y: f64,
+}
+
+/// An arrow.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Line {
+    pub(super) sent: u64,
+    pub(super) from: Point,
+    pub(super) to: Point,
+    pub(super) tone: Tone,
+    pub(super) end: End,
+    pub(super) is_current: bool,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum End {
+    Arrives(u64),
+    Lost(u64),
+    UnderWay,
+}
+
+pub(super) struct Sign {
+    pub(super) event: u64,
+    pub(super) at: Point,
+    pub(super) kind: SignKind,
+}
+
+#[derive(Clone, Copy)]
+pub(super) enum SignKind {
+    /// The chip of a node that enters this term.
+    Term(u64),
+    /// The bar at which a node stops.
+    Crash,
+    /// A client asks or hears something, and no arrow shows it.
+    Dot { is_failure: bool },
+    /// The line through all lanes at which the network changes.
+    Network { is_cut: bool },
+}
+
+pub(super) struct Label {
+    pub(super) event: u64,
+    pub(super) text: String,
+    pub(super) class: &'static str,
+    /// Its middle.
+    pub(super) at: Point,
+}
+
+/// The width of a term's chip of this height.
+pub(super) fn chip_width(term: u64, height: f64) -> f64 {
+    let digits = term.checked_ilog10().unwrap_or(0) + 1;
+    height * (0.55 + 0.45 * f64::from(digits.min(2)))
+}
+
+impl Drawing {
+    /// Adds the name of a visible message, unless it is there.
+    pub(super) fn name(&mut self, tone: Tone, name: String) {
+        let entry = (tone, name);
+        if let Err(place) = self.names.binary_search(&entry) {
+            self.names.insert(place, entry);
+        }
+    }
+}

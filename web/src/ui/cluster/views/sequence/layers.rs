@@ -1,0 +1,185 @@
+//! The layers of the diagram that change only with a new drawing, from the bottom to the top.
+
+use std::rc::Rc;
+
+use glassraft_base::Micros;
+use glassraft_explanation::sequence::Party;
+use glassraft_run::NodeState;
+use yew::prelude::*;
+
+use crate::texts::duration;
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::shared::widgets::{PtrEq, px};
+
+use super::arrows::{ArrowFigure, Told, Usable};
+use super::figures::{Band, Drawing, Label, Sign, SignKind, Stretch, chip_width};
+use super::sheet::Sheet;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct LayerProps {
+    pub(super) drawing: PtrEq<Drawing>,
+    pub(super) sheet: Rc<Sheet>,
+}
+
+/// The waits and the parts of lanes that have ended.
+#[component]
+pub(super) fn Ground(LayerProps { drawing, sheet }: &LayerProps) -> Html {
+    let bands = drawing.bands.iter();
+    let ended = bands.filter_map(|each| Some(band(each, each.ended?.1, sheet)));
+    html! {
+        <g aria-hidden="true">
+            <g>{ for ended }</g>
+            <g>{ for drawing.stretches.iter().map(|part| stretch(part, part.x.end, sheet)) }</g>
+        </g>
+    }
+}
+
+pub(super) fn band(band: &Band, waited: Micros, sheet: &Sheet) -> Html {
+    let until = band.ended.map(|(event, _)| event.to_string());
+    html! {
+        <g class="band" key={band.since} data-since={band.since.to_string()} data-until={until}>
+            <rect x={px(band.x.start)} y={px(sheet.top())} width={px(band.x.end - band.x.start)}
+                height={px(sheet.bottom - sheet.top())} rx={px(sheet.em * 0.4)} />
+            if let Some((at, font)) = band.label {
+                <text x={px(at.x)} y={px(at.y)} dy="0.36em" font-size={px(font)}>{ duration(waited) }</text>
+            }
+        </g>
+    }
+}
+
+/// A part of a lane up to a place.
+pub(super) fn stretch(part: &Stretch, end: f64, sheet: &Sheet) -> Html {
+    let class = match part.state {
+        None => classes!("lane", "guest"),
+        Some(NodeState::Up(role)) => classes!("lane", role.name()),
+        Some(NodeState::Paused(role)) => classes!("lane", role.name(), "paused"),
+        Some(NodeState::Down) => classes!("lane", "down"),
+        Some(NodeState::Removed) => classes!("lane", "removed"),
+    };
+    let is_thick = matches!(part.state, Some(NodeState::Up(_) | NodeState::Paused(_)));
+    let width = if is_thick {
+        sheet.thickness()
+    } else {
+        sheet.em * 0.12
+    };
+    let node = match part.party {
+        Party::Node(node) => Some(node.number().to_string()),
+        _ => None,
+    };
+    let d = format!(
+        "M{:.1} {:.1}H{:.1}",
+        part.x.start,
+        part.y,
+        end.max(part.x.start)
+    );
+    html! {
+        <path key={format!("{:?} {}", part.party, part.since)} {class} {d} stroke-width={px(width)}
+            data-node={node} data-since={part.since.to_string()} />
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct EventsProps {
+    pub(super) drawing: PtrEq<Drawing>,
+    pub(super) em: f64,
+    pub(super) usable: Option<Usable>,
+    pub(super) selected: Option<u64>,
+}
+
+/// The arrows that have ended, and between them the other events, in the order in which a screen reader tells them.
+#[component]
+pub(super) fn Events(props: &EventsProps) -> Html {
+    let EventsProps {
+        drawing,
+        em,
+        usable,
+        selected,
+    } = props;
+    let arrows = drawing.lines.iter().map(|line| {
+        let is_selected = *selected == Some(line.sent);
+        let arrow = html! { <ArrowFigure key={line.sent} line={*line} {em} usable={usable.clone()} {is_selected} /> };
+        (line.sent, arrow)
+    });
+    let others = drawing.told.iter().filter_map(|&(event, at)| {
+        let is_selected = *selected == Some(event);
+        let told =
+            html! { <Told key={event} {event} {at} {em} usable={usable.clone()?} {is_selected} /> };
+        Some((event, told))
+    });
+    let mut all: Vec<(u64, Html)> = arrows.chain(others).collect();
+    all.sort_by_key(|(event, _)| *event);
+    all.into_iter().map(|(_, figure)| figure).collect()
+}
+
+#[derive(PartialEq, Properties)]
+pub(super) struct SignsProps {
+    pub(super) drawing: PtrEq<Drawing>,
+    pub(super) sheet: Rc<Sheet>,
+    /// From this event on, they are pale because they follow the shown moment.
+    pub(super) ahead: u64,
+}
+
+/// The chips, bars and labels, and the ring of the current step.
+#[component]
+pub(super) fn Signs(props: &SignsProps) -> Html {
+    let SignsProps { drawing, sheet, .. } = props;
+    let pale = |event: u64| (event >= props.ahead).then_some("ahead");
+    let signs = drawing.signs.iter().map(|each| {
+        html! { <g key={each.event} class={pale(each.event)} data-event={each.event.to_string()}>{ sign(each, sheet) }</g> }
+    });
+    let labels = drawing.labels.iter().map(|label| {
+        let Label { event, at, .. } = *label;
+        html! {
+            <text key={event} class={classes!("remark", label.class, pale(event))} data-event={event.to_string()}
+                x={px(at.x)} y={px(at.y)} dy="0.36em">{ &label.text }</text>
+        }
+    });
+    html! {
+        <g class="signs" aria-hidden="true">
+            if let Some(ring) = drawing.ring {
+                <circle class="step-ring" cx={px(ring.x)} cy={px(ring.y)} r={px(sheet.chip() * 0.72)} />
+            }
+            <g>{ for signs }</g>
+            <g>{ for labels }</g>
+        </g>
+    }
+}
+
+fn sign(sign: &Sign, sheet: &Sheet) -> Html {
+    let Point { x, y } = sign.at;
+    match sign.kind {
+        SignKind::Term(term) => chip(term, sign.at, sheet.chip(), sheet.least),
+        SignKind::Crash => {
+            let d = format!(
+                "M{x:.1} {:.1}v{:.1}",
+                y - sheet.chip() * 0.55,
+                sheet.chip() * 1.1
+            );
+            html! { <path class="crash" {d} /> }
+        }
+        SignKind::Dot { is_failure } => html! {
+            <circle class={classes!("exchange", is_failure.then_some("fails"))} cx={px(x)} cy={px(y)} r={px(sheet.em * 0.26)} />
+        },
+        SignKind::Network { is_cut } => {
+            let d = format!(
+                "M{x:.1} {:.1}V{:.1}",
+                sheet.top(),
+                sheet.bottom - sheet.em * 0.8
+            );
+            html! { <path class={classes!("network-change", is_cut.then_some("fails"))} {d} /> }
+        }
+    }
+}
+
+/// The chip of a term, in the colour of its entries.
+pub(super) fn chip(term: u64, at: Point, height: f64, least_font: f64) -> Html {
+    let (width, text) = (chip_width(term, height), term.to_string());
+    let font = (height * 0.68).max(least_font) * (2.0 / text.len() as f64).min(1.0);
+    html! {
+        <g class={classes!("term-chip", format!("term-{}", term % 8))}>
+            <rect class="box" x={px(at.x - width / 2.0)} y={px(at.y - height / 2.0)} width={px(width)} height={px(height)}
+                rx={px(height * 0.2)} />
+            <text x={px(at.x)} y={px(at.y)} dy="0.36em" font-size={px(font)}>{ text }</text>
+        </g>
+    }
+}

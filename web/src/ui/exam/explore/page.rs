@@ -1,0 +1,119 @@
+//! The form, and below it the progress or the answer.
+
+use std::rc::Rc;
+
+use glassraft_base::Wording;
+use web_sys::Element;
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::{Query, Searched};
+use crate::session::{ExploreCommand, Store, View, use_store, use_view};
+use crate::texts::{explore, log_table, told};
+use crate::ui::exam::log_table::Storyboard;
+use crate::ui::shared::widgets::{Button, Hub};
+use crate::words::explore::ToldAnswer;
+
+use super::fields::Fields;
+use super::running::Running;
+
+/// What has become of the latest click on the button, unless it has led to an answer.
+#[derive(Clone)]
+enum Attempt {
+    Running,
+    Cancelled,
+    Refused(Wording),
+}
+
+/// A search, an error or an answer is shown only while the form asks its question, so editing cancels a search.
+#[component]
+pub(crate) fn ExplorePage() -> Html {
+    let (store, list) = (use_store(), use_node_ref());
+    // The selected query may be an equal copy, whereas an attempt belongs to the very one in the store.
+    let _renders_after_edits = use_view(View::query);
+    let query = &store.view().query();
+    let question = query.question();
+    let latest = use_state(|| None::<(Rc<Query>, Attempt)>);
+    let attempt = latest
+        .as_ref()
+        .and_then(|(asked, attempt)| Rc::ptr_eq(asked, query).then_some(attempt));
+    let (searched, language) = use_view(|view| (view.exam.searched().cloned(), view.language));
+    let fitting =
+        searched.filter(|ended| attempt.is_none() && Ok(&ended.question) == question.as_ref());
+    let answer = use_memo((fitting, language), |(ended, _)| {
+        ended.as_deref().map(ToldAnswer::of)
+    });
+    let is_running = matches!(attempt, Some(Attempt::Running));
+
+    let (current, setter) = (store.clone(), latest.setter());
+    let set_attempt = Callback::from(move |next: Option<Attempt>| {
+        setter.set(next.map(|made| (current.view().query(), made)));
+        browser::scroll_to_named_once_drawn("explore-answer");
+    });
+    let (unfolded, reader, keeper) = (list.clone(), store.clone(), store.clone());
+    let onsubmit = set_attempt.reform(move |event: SubmitEvent| {
+        event.prevent_default();
+        let _never_fails = unfolded
+            .cast()
+            .map(|details: Element| details.remove_attribute("open"));
+        Some(match reader.view().query().question() {
+            Ok(_) if is_running => Attempt::Cancelled,
+            Ok(_) => Attempt::Running,
+            Err(reason) => Attempt::Refused(reason),
+        })
+    });
+    let on_end = set_attempt.reform(move |result: Result<Searched, Wording>| {
+        let kept = result.map(|ended| keeper.send(ExploreCommand::Keep(ended.into()).into()));
+        kept.err().map(Attempt::Refused)
+    });
+    let fields = Fields {
+        store: &store,
+        query,
+    };
+    html! {
+        <Hub name="explore" headline={explore::headline()}>
+            <form class="explore-form" {onsubmit}>
+                { fields.changes(&list) }
+                { fields.table_and_goal() }
+                <div class="explore-bounds">
+                    { fields.bounds() }
+                    <button class={(!is_running && answer.is_none()).then_some("primary")} data-testid="explore-start">
+                        { if is_running { explore::cancel() } else { explore::start() } }
+                    </button>
+                </div>
+                if !query.ignored.is_empty() { <p class="problem">{ explore::ignored(query.ignored.join("&")).text() }</p> }
+            </form>
+            <div class="explore-result">
+                <div role="status" data-testid="explore-answer">{ status(attempt, Option::as_ref(&answer)) }</div>
+                if let (true, Ok(running)) = (is_running, question) { <Running question={running} {on_end} /> }
+                if let Some(shown) = &*answer { { finding(&store, shown) } }
+            </div>
+        </Hub>
+    }
+}
+
+fn status(attempt: Option<&Attempt>, answer: Option<&ToldAnswer>) -> Html {
+    let (class, text) = match (attempt, answer) {
+        (Some(Attempt::Running), _) => ("table-headline", explore::searching().to_owned()),
+        (Some(Attempt::Cancelled), _) => ("", explore::cancelled().to_owned()),
+        (Some(Attempt::Refused(reason)), _) => ("problem", told(reason)),
+        (None, Some(ended)) => ("table-headline", ended.headline.clone()),
+        (None, None) => ("", explore::about().to_owned()),
+    };
+    let caveats = answer.iter().flat_map(|ended| &ended.caveats);
+    html! { <><p {class}>{ text }</p>{ for caveats.map(|caveat| html! { <p>{ caveat }</p> }) }</> }
+}
+
+fn finding(store: &Store, answer: &ToldAnswer) -> Html {
+    html! {
+        <>
+            if let Some(lesson) = &answer.lesson {
+                <Button primary=true test_id="play-finding" label={log_table::play()}
+                    onclick={store.on_click(ExploreCommand::Play(lesson.clone()))} />
+            }
+            if let Some(last) = answer.panels.len().checked_sub(1) {
+                <Storyboard panels={Rc::clone(&answer.panels)} first={0} marked={answer.is_violation.then_some(last)} />
+            }
+        </>
+    }
+}

@@ -1,0 +1,34 @@
+//! All rules with their changes, and the lessons in which etcd breaks a rule.
+
+use glassraft_raft::RuleChange;
+use yew::prelude::*;
+
+use crate::model::Topic;
+use crate::session::{ChangeCommand, use_store, use_view};
+use crate::texts::{exam, rule_changes};
+use crate::ui::cluster::rules::Catalogue;
+use crate::ui::learn::topic_tile;
+use crate::ui::shared::widgets::Hub;
+use crate::words::rule_changes::{description, label};
+
+#[component]
+pub(crate) fn AllChanges() -> Html {
+    let (store, progress) = (use_store(), use_view(|view| view.progress.clone()));
+    let offer = |change: RuleChange| {
+        let mistake = change.into();
+        html! {
+            <button type="button" data-testid="instructive" title={description(mistake)}
+                onclick={store.on_click(ChangeCommand::Show(mistake))}>{ label(mistake) }</button>
+        }
+    };
+    html! {
+        <Hub name="changes" headline={exam::all_rules()}>
+            <section class="tile">
+                <h3>{ rule_changes::instructive() }</h3>
+                <div class="instructive">{ for RuleChange::INSTRUCTIVE.iter().copied().map(offer) }</div>
+            </section>
+            { topic_tile(&store, &progress, Topic::Rules) }
+            <div class="rules" data-testid="rules"><Catalogue is_unfolded=true /></div>
+        </Hub>
+    }
+}

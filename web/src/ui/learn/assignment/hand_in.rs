@@ -1,0 +1,33 @@
+//! The last card of an assignment: the link that holds all the student's work.
+
+use glassraft_assignments::{Assignment, Part, Work};
+use yew::prelude::*;
+
+use crate::storage::is_stored;
+use crate::texts;
+use crate::ui::learn::tasks::link_to_hand_in;
+
+pub(super) fn hand_in(assignment: &Assignment, work: &Work) -> Html {
+    let is_lacking = |part: &Part| {
+        let variant = assignment.variant(work.student(), part);
+        let is_untouched = work.attempt(variant).is_none() && work.answer(variant).is_empty();
+        is_untouched || part.explain.is_some() && work.explanation(variant).trim().is_empty()
+    };
+    let numbered = (1_usize..)
+        .zip(&assignment.parts)
+        .filter(|(_, part)| is_lacking(part));
+    let lacking: Vec<String> = numbered.map(|(number, _)| number.to_string()).collect();
+    html! {
+        <section class="card hand-in">
+            <header><h3>{ texts::tasks::hand_in() }</h3></header>
+            <p>{ texts::assignment::hand_in_note() }</p>
+            if !lacking.is_empty() {
+                <p data-testid="lacking" data-state="begun">
+                    { texts::assignment::lacking(texts::list(lacking.iter().map(String::as_str))).text() }
+                </p>
+            }
+            if !is_stored(work) { <p class="problem" role="alert">{ texts::assignment::not_stored() }</p> }
+            { link_to_hand_in(work.to_fragment(), "glassraft-assignment.txt") }
+        </section>
+    }
+}

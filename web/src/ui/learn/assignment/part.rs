@@ -1,0 +1,59 @@
+//! What the cards of tasks and questions have in common: a heading with the points, and the student's explanation.
+
+use std::rc::Rc;
+
+use glassraft_assignments::{Assignment, MAX_EXPLANATION_CHARS, Part, Work};
+use web_sys::HtmlTextAreaElement;
+use yew::prelude::*;
+
+use crate::session::{AssignmentCommand, Store};
+use crate::{browser, words};
+
+#[derive(Clone, PartialEq, Properties)]
+pub(super) struct PartProps {
+    pub(super) assignment: Rc<Assignment>,
+    pub(super) work: Rc<Work>,
+    pub(super) index: usize,
+    /// False for work that came as a link, and cannot be changed.
+    pub(super) is_own: bool,
+}
+
+impl PartProps {
+    pub(super) fn part(&self) -> &Part {
+        &self.assignment.parts[self.index]
+    }
+
+    pub(super) fn variant(&self) -> u64 {
+        self.assignment.variant(self.work.student(), self.part())
+    }
+
+    pub(super) fn save(&self, store: &Store, change: impl FnOnce(&mut Work)) {
+        let mut changed = Rc::clone(&self.work);
+        change(Rc::make_mut(&mut changed));
+        store.send(AssignmentCommand::Save(changed).into());
+    }
+
+    pub(super) fn card(&self, store: &Store, title: &str, content: Html) -> Html {
+        let (number, variant) = (self.index + 1, self.variant());
+        let (part, store) = (self.clone(), store.clone());
+        let oninput = move |event: InputEvent| {
+            let text = event.target_unchecked_into::<HtmlTextAreaElement>().value();
+            part.save(&store, |work| {
+                work.set_explanation(variant, &text, browser::epoch_ms());
+            });
+        };
+        html! {
+            <section class="card" data-testid={format!("assigned-{number}")}>
+                <header><h3>{ format!("{number}. {title}") }</h3><span>{ words::course::worth(self.part().points) }</span></header>
+                { content }
+                if let Some(question) = &self.part().explain {
+                    <label>
+                        { question }
+                        <textarea data-testid={format!("explanation-{number}")} rows="2" maxlength={MAX_EXPLANATION_CHARS.to_string()}
+                            readonly={!self.is_own} value={self.work.explanation(variant).to_owned()} {oninput} />
+                    </label>
+                }
+            </section>
+        }
+    }
+}

@@ -1,0 +1,229 @@
+//! The panel of the lesson that plays: the present step with its text, commands and question.
+//!
+//! Question, reply, sentence to remember and buttons are always in sight. The text between them gives way.
+
+use std::rc::Rc;
+
+use glassraft_console::ConsoleEntry;
+use glassraft_lessons::scene::PlayedPart;
+use yew::prelude::*;
+
+use crate::model::{Destination, Item, QuizQuestion, Screen};
+use crate::session::{LearnCommand, LessonView, SessionCommand, Store, use_store, use_view};
+use crate::texts::{self, phrase};
+use crate::ui::learn::rules_on_request::use_rules_on_request;
+use crate::ui::shared::widgets::{Button, use_lost_focus};
+use crate::words::{self, clipped};
+
+use super::fit::use_fitted_text;
+use super::question::question_html;
+use super::text::{command_html, paragraphs, paragraphs_with_terms, remember_html, text_html};
+
+/// The longest command in the line that stands for all.
+const MAX_LINE_CHARS: usize = 80;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct LessonPanelProps {
+    pub(crate) scene: LessonView,
+    /// Without the buttons, which an embedded page has below.
+    #[prop_or_default]
+    pub(crate) embedded: bool,
+}
+
+#[component]
+pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
+    let store = use_store();
+    let playing = use_view(|view| view.playing);
+    // The commands would tell what a single node cannot know.
+    let sees_all = use_view(|view| view.seen_by().is_none());
+    let scene = &props.scene;
+    let pause = scene.pauses[scene.current];
+    let step = &scene.played.steps[pause.step];
+    let is_at_end = scene.arrived && scene.current + 1 == scene.pauses.len();
+    let progress = use_view(|view| Rc::clone(&view.progress));
+    let lesson = scene.lesson.filter(|_| is_at_end).map(Item::Lesson);
+    let next = lesson.and_then(|lesson| lesson.following().next());
+    // The answer is known once the run has shown it.
+    let answered = pause.answered && scene.arrived;
+    let question = step.question.as_ref();
+    let part = match question {
+        Some(question) if pause.answered => &question.reveal,
+        _ => &step.part,
+    };
+    let shown_question = question.filter(|_| pause.answered || scene.arrived);
+    let guess = scene.guesses.get(&pause.step).copied();
+    let explanation = &if answered { part } else { &step.part }.text;
+    let is_first = pause.step == 0 && !pause.answered;
+    // With a question, there is no room for the heading beside the topic of the lesson.
+    let has_topic = is_first && !scene.played.intro.is_empty();
+    let (is_caption, has_terms) = use_view(|view| {
+        (
+            view.screen == Screen::Run && view.lesson_chart().is_none(),
+            view.explains_terms(),
+        )
+    });
+    let has_heading = !(is_caption && !scene.left || has_topic && shown_question.is_some());
+    let asked = shown_question.map(|shown| question_html(&store, shown, guess, answered));
+    // The reply stands in place of the heading, and the text below explains it.
+    let (reply, open) = if answered {
+        (asked, None)
+    } else {
+        (None, asked)
+    };
+    let remember = scene.played.remember.as_ref().filter(|_| is_at_end);
+    let is_wrong = answered && guess.is_some() && guess != question.map(|asked| asked.right);
+    let comes_back = scene.lesson.filter(|_| is_wrong).is_some_and(|lesson| {
+        progress.comes_back(QuizQuestion {
+            lesson,
+            step: pause.step,
+        })
+    });
+    let panel = use_lost_focus();
+    let body = use_fitted_text();
+    let rules = use_rules_on_request();
+    html! {
+        <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene"
+            data-step={(pause.step + 1).to_string()}
+            data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()}
+            data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
+            <header class="steps">
+                <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
+                if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> } else { { step_marks(scene) } }
+            </header>
+            // One region for screen readers, which always exists.
+            <div class="scene-body" ref={body} aria-live="polite">
+                if let Some(reply) = reply { <h2 class="unseen">{ text_html(&step.heading) }</h2>{ reply } }
+                // Another step begins at its top.
+                <div key={scene.current} class="scene-text scroller" tabindex={(!scene.is_plain()).then_some("0")}>
+                    if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
+                    if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
+                    <div class="explanation" data-testid="explanation">
+                        { if has_terms { paragraphs_with_terms(explanation) } else { paragraphs(explanation) } }
+                    </div>
+                    if sees_all && !scene.is_for_beginners() {
+                        { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
+                    }
+                </div>
+                if let Some(open) = open { { open } }
+                { remember.map(remember_html) }
+            </div>
+            if !props.embedded { { buttons(&store, scene, playing, next) } }
+        </section>
+    }
+}
+
+/// The commands of a step in one expandable line. `before` is the part up to the question. While the run plays
+/// on, its commands have printed nothing more.
+fn commands(part: &PlayedPart, before: &PlayedPart, ended: bool) -> Html {
+    let Some(last) = part.entries.last() else {
+        return html! {};
+    };
+    let command = |entry: &Rc<ConsoleEntry>| {
+        let asked = before.entries.iter().find(|before| before.id == entry.id);
+        match asked.filter(|_| !ended) {
+            Some(asked) => command_html(asked, true),
+            None => command_html(entry, ended),
+        }
+    };
+    let line = last.line.lines().next().unwrap_or_default();
+    html! {
+        <details class="ran">
+            <summary>
+                <code>{ clipped(line.trim_end_matches(" &"), MAX_LINE_CHARS) }</code>
+                <span>{ texts::scenes::commands(part.entries.len()).text() }</span>
+            </summary>
+            { for part.entries.iter().map(command) }
+        </details>
+    }
+}
+
+/// A mark for each step: those before, the present one, and those that follow.
+fn step_marks(scene: &LessonView) -> Html {
+    let present = scene.pauses[scene.current].step;
+    let mark = |step: usize| html! { <i key={step} class={step_class(step, present)} /> };
+    html! { <span class="progress" aria-hidden="true">{ for (0..scene.played.steps.len()).map(mark) }</span> }
+}
+
+pub(crate) fn step_class(step: usize, present: usize) -> &'static str {
+    match step.cmp(&present) {
+        std::cmp::Ordering::Less => "done",
+        std::cmp::Ordering::Equal => "present",
+        std::cmp::Ordering::Greater => "ahead",
+    }
+}
+
+/// The label and the command of the button that ends a lesson which nothing follows.
+fn way_out(screen: &Screen) -> (String, SessionCommand) {
+    let label = match screen {
+        Screen::ExploreLesson(_) => texts::explore::back(),
+        Screen::ChangeLesson(_) => texts::rule_changes::back(),
+        Screen::TableExample | Screen::TableVote => texts::log_table::back(),
+        Screen::Practice(_) => texts::practice::back(),
+        _ => {
+            return (
+                texts::learn::to_path().to_owned(),
+                SessionCommand::Go(Destination::Learn),
+            );
+        }
+    };
+    (label.to_owned(), SessionCommand::LeaveLesson)
+}
+
+/// `next` is what follows on the path, once the lesson has ended.
+fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>) -> Html {
+    let pause = scene.pauses[scene.current];
+    let is_last = scene.current + 1 == scene.pauses.len();
+    let title = next.filter(|_| !scene.left).map(words::lessons::title);
+    let (label, command) = match (scene.left, scene.arrived, playing) {
+        (true, ..) => (
+            texts::scenes::return_to_step(pause.step + 1).text(),
+            SessionCommand::ReturnToLesson,
+        ),
+        (_, false, true) => (texts::scenes::skip().to_owned(), SessionCommand::NextPause),
+        (_, false, false) => (texts::scenes::play().to_owned(), SessionCommand::TogglePlay),
+        (_, true, _) if is_last => match next {
+            Some(next) => (
+                words::course::next(next).to_owned(),
+                SessionCommand::Learn(LearnCommand::Open(next)),
+            ),
+            None => way_out(&store.view().screen),
+        },
+        _ if scene.waits_for_answer() => (
+            texts::scenes::show_answer().to_owned(),
+            SessionCommand::NextPause,
+        ),
+        (_, true, _) => (texts::scenes::next().to_owned(), SessionCommand::NextPause),
+    };
+    let is_skipping = !scene.arrived && playing;
+    // One more click on the large button must not give the answer away.
+    let needs_guess = scene.waits_for_answer() && !scene.guesses.contains_key(&pause.step);
+    let label = if needs_guess {
+        texts::scenes::choose_answer().to_owned()
+    } else {
+        label
+    };
+    let is_at_start = scene.current == 0 && !scene.left;
+    // A beginner's first screen has no button that cannot be used yet.
+    let is_bare = is_at_start && scene.is_plain();
+    let has_key = !(scene.left || needs_guess || is_last && scene.arrived);
+    html! {
+        <div class="scene-buttons">
+            if !is_bare {
+                <button type="button" data-testid="scene-back" onclick={store.on_click(SessionCommand::PreviousPause)}
+                    disabled={is_at_start && scene.arrived}>{ texts::scenes::back() }</button>
+            }
+            if needs_guess {
+                <Button test_id="scene-reveal" label={texts::scenes::no_guess()} title={texts::scenes::no_guess_hint()}
+                    onclick={store.on_click(SessionCommand::NextPause)} />
+            }
+            if !(needs_guess && is_bare) {
+                <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}
+                    onclick={(!needs_guess).then(|| store.on_click(command))}>
+                    { label }
+                    if let Some(title) = title { { " " }<small>{ title }</small> }
+                    if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }
+                </button>
+            }
+        </div>
+    }
+}

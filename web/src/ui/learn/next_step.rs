@@ -1,0 +1,95 @@
+//! The next step on the path: one dark button, and the questions.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::model::{Destination, Item, ManualPage, Progress, QuizKind, parsed};
+use crate::session::{LearnCommand, SessionCommand, Store, use_store, use_view};
+use crate::texts::{self, phrase};
+use crate::ui::shared::widgets::{Button, labelled_manual_link, use_lost_focus};
+use crate::words;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct StartHereProps {
+    /// Whether it is the panel's main button, rather than a line below another one.
+    pub(crate) is_primary: bool,
+}
+
+/// The way from the cluster into the course.
+#[component]
+pub(crate) fn StartHere(props: &StartHereProps) -> Html {
+    let (store, progress) = (use_store(), use_view(|view| Rc::clone(&view.progress)));
+    let open = |item| LearnCommand::Open(item).into();
+    let (label, command) = match progress.next() {
+        Some(item) if progress.is_empty() => (texts::learn::start_here(), open(item)),
+        Some(item) => (texts::learn::resume_course(), open(item)),
+        None => (
+            texts::learn::to_path(),
+            SessionCommand::Go(Destination::Learn),
+        ),
+    };
+    let class = classes!(
+        "start-here",
+        if props.is_primary { "primary" } else { "plain" }
+    );
+    html! { <button type="button" {class} data-testid="start-here" onclick={store.on_click(command)}>{ label }</button> }
+}
+
+#[component]
+pub(super) fn Next() -> Html {
+    let store = use_store();
+    let (progress, today) = use_view(|view| (Rc::clone(&view.progress), view.today));
+    let place = use_lost_focus();
+    let due = progress.due(today).len();
+    let has_test = !progress.seen_questions().is_empty();
+    let start = |kind| store.on_click(LearnCommand::StartQuiz(kind));
+    html! {
+        <section class="up-next" data-testid="up-next" ref={place} tabindex="-1">
+            if let Some(item) = progress.next() {
+                { next_item(&store, &progress, item) }
+            } else {
+                <h3>{ texts::learn::all_done() }</h3>
+            }
+            if due > 0 {
+                <button type="button" class="again" data-testid="questions-again" data-count={due.to_string()}
+                    onclick={start(QuizKind::Again)}>{ texts::learn::again(due).text() }</button>
+            }
+            if has_test { <Button test_id="test-yourself" label={texts::learn::test()} onclick={start(QuizKind::Test)} /> }
+            { labelled_manual_link(ManualPage::EtcdBasics, texts::learn::etcd_basics()) }
+            { labelled_manual_link(ManualPage::Raft, texts::learn::introduction()) }
+        </section>
+    }
+}
+
+fn next_item(store: &Store, progress: &Progress, item: Item) -> Html {
+    let (lead, label) = match progress.place(item) {
+        Some(_) => (texts::learn::go_on(), texts::learn::resume()),
+        None if progress.is_empty() => (texts::learn::new_here(), texts::learn::begin()),
+        None => (texts::learn::up_next(), texts::learn::begin()),
+    };
+    html! {
+        <>
+            <h3><small>{ lead }</small>{ " " }{ words::lessons::title(item) }</h3>
+            <button type="button" class="primary" data-testid="continue" data-item={item.name()}
+                onclick={store.on_click(LearnCommand::Open(item))}>
+                { label }{ " " }<small>{ detail(progress, item) }</small>
+            </button>
+        </>
+    }
+}
+
+/// What stands beside an item that is not done: where it was left, or how long it takes.
+pub(super) fn detail(progress: &Progress, item: Item) -> String {
+    let Item::Lesson(lesson) = item else {
+        return texts::learn::task().to_owned();
+    };
+    let scene = parsed(lesson);
+    match progress.place(item) {
+        Some(place) => {
+            let steps = scene.step_count();
+            phrase!(texts::learn::Place, step = steps.min(place.step + 1), steps).text()
+        }
+        None => texts::learn::minutes(scene.minutes()).text(),
+    }
+}

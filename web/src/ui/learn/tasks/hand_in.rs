@@ -1,0 +1,62 @@
+//! What a student hands in: the link to the solution.
+
+use std::rc::Rc;
+
+use glassraft_lessons::task::Deed;
+use yew::prelude::*;
+
+use crate::session::{Session, TaskView, use_store};
+use crate::ui::shared::widgets::{Button, CopyButton};
+use crate::{browser, texts};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct TaskProps {
+    pub(crate) task: Rc<TaskView>,
+}
+
+#[component]
+pub(super) fn HandIn(props: &TaskProps) -> Html {
+    let task = &props.task;
+    let fragment = use_store().query(Session::solution_fragment);
+    html! {
+        <div class="hand-in">
+            <p class="solved">{ texts::tasks::hand_in_solved(task.prepared.title.to_string()).text() }</p>
+            { deeds(task) }
+            if fragment.is_some() { <p>{ texts::tasks::hand_in_note() }</p> }
+            { link_to_hand_in(fragment, "glassraft-task.txt") }
+        </div>
+    }
+}
+
+/// A link with buttons that save and copy it. `None` stands for work that is too long for a link.
+pub(crate) fn link_to_hand_in(fragment: Option<String>, file_name: &'static str) -> Html {
+    let Some(link) = fragment.map(|it| browser::address_with(&it)) else {
+        return html! { <p class="problem">{ texts::tasks::hand_in_too_long() }</p> };
+    };
+    let line = format!("{link}\n");
+    let save = Callback::from(move |_: MouseEvent| {
+        browser::download(file_name, "text/plain", line.as_bytes());
+    });
+    let copied = link.clone();
+    html! {
+        <>
+            <code data-testid="hand-in-link" tabindex="0">{ link }</code>
+            <div class="button-pair">
+                <Button test_id="save-link" label={texts::tasks::save()} onclick={save} />
+                <CopyButton test_id="copy-solution" label={texts::tasks::copy()} text={Callback::from(move |()| copied.clone())} />
+            </div>
+        </>
+    }
+}
+
+/// What was done in the attempt.
+pub(super) fn deeds(task: &TaskView) -> Html {
+    html! { <ol class="deeds" tabindex="0">{ for task.deeds.iter().map(deed) }</ol> }
+}
+
+fn deed(deed: &Deed) -> Html {
+    let outcome = deed.outcome.as_ref().map(|(is_ok, text)| {
+        html! { <small data-ok={is_ok.to_string()}>{ text }</small> }
+    });
+    html! { <li><span>{ &deed.text }</span>{ outcome }</li> }
+}

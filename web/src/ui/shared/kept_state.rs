@@ -1,0 +1,45 @@
+//! What the user has chosen or typed in a component outlasts it, because a change of language makes all components anew.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::session::use_view;
+use crate::texts;
+use crate::ui::shared::widgets::PtrEq;
+
+/// The context that holds these values by name.
+pub(crate) type Kept = PtrEq<RefCell<BTreeMap<&'static str, Box<dyn Any>>>>;
+
+/// Keeps a value, and returns the one that was kept under this name before.
+pub(crate) fn exchange<T: 'static>(kept: &Kept, name: &'static str, value: T) -> Option<T> {
+    let before = kept.borrow_mut().insert(name, Box::new(value))?;
+    before.downcast().ok().map(|found| *found)
+}
+
+/// A component that is drawn outside the page keeps nothing.
+#[hook]
+pub(crate) fn use_kept() -> Kept {
+    use_context::<Kept>().unwrap_or_else(|| PtrEq(Rc::default()))
+}
+
+/// A state that begins with `first`, unless it had a value in this run before the language changed.
+#[hook]
+pub(crate) fn use_kept_state<T>(name: &'static str, first: T) -> UseStateHandle<T>
+where
+    T: Clone + PartialEq + 'static,
+{
+    let (kept, run) = (use_kept(), use_view(|view| view.runs));
+    let language = *use_state(texts::language);
+    let state = use_state_eq(
+        || match exchange(&kept, name, (run, language, first.clone())) {
+            Some((of, shown_in, value)) if of == run && shown_in != language => value,
+            _ => first,
+        },
+    );
+    exchange(&kept, name, (run, language, (*state).clone()));
+    state
+}

@@ -1,0 +1,74 @@
+//! The choice of the language, and the parts of the page that follow it.
+
+use std::collections::BTreeMap;
+
+use wasm_bindgen_futures::spawn_local;
+use yew::html::ChildrenProps;
+use yew::prelude::*;
+
+use crate::model::Notice;
+use crate::session::{SessionCommand, load_language, use_store, use_view};
+use crate::ui::shared::kept_state::Kept;
+use crate::ui::shared::widgets::{PtrEq, Select};
+use crate::{browser, texts};
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct LanguageFieldProps {
+    pub(crate) test_id: &'static str,
+    /// What gets the focus when the page is drawn anew, by its name for tests.
+    pub(crate) focused: &'static str,
+}
+
+/// Each language has its own name, so that users find theirs in a page that they cannot read.
+#[component]
+pub(crate) fn LanguageField(props: &LanguageFieldProps) -> Html {
+    let (store, shown) = (use_store(), use_view(|view| view.language));
+    let options = browser::languages();
+    let selected = options.iter().position(|(tag, _)| tag == shown);
+    // After a choice that could not be loaded, a new list shows the language that has stayed.
+    let failures = use_state(|| 0_u32);
+    let newest = use_mut_ref(|| 0);
+    let (all, focused, counted) = (options.clone(), props.focused, failures.clone());
+    let on_select = Callback::from(move |index: usize| {
+        let (store, tag, counted) = (store.clone(), all[index].0.clone(), counted.clone());
+        let newest = newest.clone();
+        newest.replace(index);
+        spawn_local(async move {
+            let is_loaded = load_language(&tag).await.is_some();
+            if *newest.borrow() != index {
+                return;
+            }
+            if is_loaded {
+                browser::choose_language(&tag);
+                store.show_wanted_language().await;
+            } else {
+                store.send(SessionCommand::ShowNotice(Notice::LanguageMissing));
+                counted.set(*counted + 1);
+            }
+            browser::next_task().await;
+            browser::focus_named(focused);
+        });
+    });
+    html! {
+        <label key={*failures} class="field language">
+            <span>{ texts::header::language() }</span>
+            <Select test_id={props.test_id} {options} {selected} {on_select} />
+        </label>
+    }
+}
+
+/// Makes its components anew for each language, because they keep the texts that they have made.
+#[component]
+pub(crate) fn InLanguage(props: &ChildrenProps) -> Html {
+    let language = use_view(|view| view.language);
+    let context: Kept = PtrEq(use_mut_ref(BTreeMap::new));
+    html! {
+        <ContextProvider<Kept> {context}><Keyed key={language}>{ props.children.clone() }</Keyed></ContextProvider<Kept>>
+    }
+}
+
+/// Yew replaces a component whose key has changed, but no such fragment.
+#[component]
+fn Keyed(props: &ChildrenProps) -> Html {
+    props.children.clone()
+}

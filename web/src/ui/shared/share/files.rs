@@ -1,0 +1,53 @@
+//! The run as a file, and its events for other tools.
+
+use yew::prelude::*;
+
+use crate::model::ExportFormat;
+use crate::session::{Session, use_store};
+use crate::ui::shared::widgets::{Button, FileButton, OnFile, Section, callback};
+use crate::{browser, texts};
+
+/// Saving and opening runs.
+#[component]
+pub(super) fn Files() -> Html {
+    let store = use_store();
+    let save = callback(&store, |store, _: MouseEvent| {
+        let scenario = store.query(Session::scenario);
+        browser::download("glassraft.json", "application/json", scenario.as_bytes());
+    });
+    html! {
+        <Section title={texts::share::files()} note={texts::share::files_note()}>
+            <div class="lab-buttons">
+                <Button test_id="save-file" label={texts::share::save()} onclick={save} />
+                <FileButton test_id="open-file" input_test_id="file" label={texts::share::open()}
+                    accept=".json,.txt,.md,.db,.jsonl,.gz,application/json" on_file={OnFile::Unread(store.open_file())} />
+            </div>
+        </Section>
+    }
+}
+
+/// The events for other tools.
+#[component]
+pub(super) fn Exports() -> Html {
+    let store = use_store();
+    let button = |format: ExportFormat| {
+        let onclick = callback(&store, move |store, _: MouseEvent| {
+            let events = store.query(|session| format.write(session.run()));
+            browser::download(format.file_name(), format.media_type(), events.as_bytes());
+        });
+        let name = match format {
+            ExportFormat::Text => texts::share::text(),
+            ExportFormat::JsonLines => texts::share::json_lines(),
+            ExportFormat::ShiViz => texts::share::shiviz(),
+            ExportFormat::Perfetto => texts::share::perfetto(),
+        };
+        html! {
+            <button key={format.file_name()} type="button" data-testid={format.test_id()} {onclick}>{ name }</button>
+        }
+    };
+    html! {
+        <Section title={texts::share::events()} note={texts::share::events_note()}>
+            <div class="lab-buttons">{ for ExportFormat::ALL.into_iter().map(button) }</div>
+        </Section>
+    }
+}

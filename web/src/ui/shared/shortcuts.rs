@@ -1,0 +1,436 @@
+//! Keyboard shortcuts.
+//!
+//! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
+//! there letters act. In a step with a question, they are answers.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+use glassraft_world::SystemKind;
+use wasm_bindgen::JsCast;
+use web_sys::{Element, KeyboardEvent};
+
+use crate::model::{
+    Inspection, Notice, PageDialog, PageView, Prompt, Screen, SearchRequest, TableTopic,
+    next_picture,
+};
+use crate::session::{
+    ClassCommand, ExperimentCommand, LearnCommand, LectureCommand, LessonView, PlanCommand,
+    SessionCommand, Store, TableCommand, TraceCommand, View, WaitStatus,
+};
+use crate::ui::cluster::actions::{
+    OPEN_FORM, cut_or_heal, kill_leader, pause_or_wake, see_as_follower, step_through_write,
+    write_value,
+};
+use crate::ui::cluster::futures::futures_key;
+use crate::ui::cluster::what_happens_if::ask_by_key;
+use crate::{browser, words};
+
+/// Elements that handle all keys themselves.
+const TYPING: &str = "input, select, textarea, dialog[open], [contenteditable]";
+
+/// The slider of the pace, which keeps the focus. It does not use the space bar.
+const PACE: &str = ".pace input";
+
+/// Elements that the space bar presses.
+const PRESSED: &str = "button, summary, a, [role=menu], .dropdown-panel";
+
+/// Elements that scroll by arrow and page keys.
+const SCROLLING: &str = ".scroller, .output";
+
+/// The action of a shortcut.
+#[derive(Clone, Debug, PartialEq)]
+#[allow(clippy::large_enum_variant, reason = "there is one for each key press")]
+pub(crate) enum KeyAction {
+    /// Send a command.
+    Send(SessionCommand),
+    FocusConsole,
+    /// Focus the console, and type this character there.
+    TypeInConsole,
+    OpenDialog(PageDialog),
+    /// Focus the input for the user's own value, and type this character there.
+    TypeValue,
+    /// Write the value that the user has typed.
+    WriteDraft,
+    CloseForm,
+}
+
+/// The action of a key; `None` leaves the key to the browser.
+pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyAction> {
+    let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+    let target = event
+        .target()
+        .and_then(|target| target.dyn_into::<Element>().ok())
+        .filter(|target| !is_in_closed_dialog(target, &store.view()));
+    let is_in = |selector: &str| {
+        target
+            .as_ref()
+            .is_some_and(|target| target.closest(selector).ok().flatten().is_some())
+    };
+    let key = event.key();
+    if browser::is_search_key(event) && store.view().page != PageView::Embedded {
+        let words = SearchRequest::words(
+            store
+                .view()
+                .typed_question()
+                .filter(|_| is_in(".console"))
+                .unwrap_or_default(),
+        );
+        return Some(KeyAction::Send(SessionCommand::Search(
+            store.view().search.clone().or(Some(words)),
+        )));
+    }
+    // Unlike `0`, this key also returns to a lecture from the console or a form.
+    if key == "F2" && !is_in("dialog") && store.view().is_improvising() {
+        return Some(KeyAction::Send(PlanCommand::Return.into()));
+    }
+    if let Some(name) = browser::undo_key(event).filter(|_| !is_in("dialog[open]")) {
+        return undo_command(name, &store.view()).map(KeyAction::Send);
+    }
+    // No other key acts on the run behind the questions.
+    if store.view().lists_questions() {
+        let is_free = !has_modifier && !event.repeat() && !is_in("input, select, .search");
+        return prompt_key(&key, &store.view()).filter(|_| is_free);
+    }
+    let plays = key == " " && is_in(PACE);
+    if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
+        return None;
+    }
+    if store.view().lecture.is_blank() && !is_modifier(&key) {
+        return Some(KeyAction::Send(LectureCommand::ToggleBlank.into()));
+    }
+    if (key == " " || key == "Enter" && store.view().lecture.prompt().is_some()) && is_in(PRESSED) {
+        return None;
+    }
+    if is_in(SCROLLING) && (key.starts_with("Page") || key.starts_with("Arrow")) {
+        return None;
+    }
+    let meaning = of_key(&key, store)?;
+    // A held key repeats steps, but no other action.
+    let may_repeat = matches!(
+        meaning,
+        KeyAction::Send(
+            SessionCommand::Step
+                | SessionCommand::StepBack
+                | SessionCommand::SetSpeed(_)
+                | SessionCommand::Trace(_)
+        )
+    );
+    if event.repeat() && !may_repeat {
+        event.prevent_default();
+        return None;
+    }
+    Some(meaning)
+}
+
+/// A closed dialog keeps the focus until the next frame, but must not take any more keys. One that a command has closed
+/// even stays open until it is rendered again, and on a busy page the next key can come first.
+fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
+    let is_in = |selector: &str| matches!(target.closest(selector), Ok(Some(_)));
+    is_in("dialog:not([open])")
+        || !view.lists_questions() && is_in("dialog[data-testid=what-if]")
+        || view.search.is_none() && is_in("dialog.search")
+}
+
+/// Only a run that is in sight is changed.
+fn undo_command(key: &str, view: &View) -> Option<SessionCommand> {
+    let is_hidden = view.is_covered() || view.shows_slide() || view.side_by_side().is_some();
+    match key {
+        _ if is_hidden || view.lecture.is_blank() => None,
+        "Undo" => view.throttled.undoable.and(Some(SessionCommand::Undo)),
+        _ => view.throttled.redoable.and(Some(SessionCommand::Redo)),
+    }
+}
+
+/// The notice, unless a class does not need it.
+pub(crate) fn shown_notice(view: &View) -> Option<Rc<Notice>> {
+    let notice = view
+        .notice
+        .clone()
+        .filter(|it| view.seen_by().is_none() || !matches!(**it, Notice::PromiseBroken { .. }))?;
+    let is_minor = matches!(
+        *notice,
+        Notice::BranchStarted { .. }
+            | Notice::Restored(_)
+            | Notice::RunReplaced
+            | Notice::RunStarted
+    );
+    (view.page != PageView::Presenting && view.seen_by().is_none() || !is_minor).then_some(notice)
+}
+
+fn is_modifier(key: &str) -> bool {
+    ["Shift", "Control", "Alt", "Meta", "AltGraph", "CapsLock"].contains(&key)
+}
+
+/// The keys of the presenter mode that write a fresh value.
+fn write_key(key: &str, store: &Store) -> Option<SessionCommand> {
+    match key {
+        _ if store.view().page != PageView::Presenting => None,
+        "w" | "W" => write_value(store),
+        "e" | "E" => step_through_write(store),
+        _ => None,
+    }
+}
+
+/// Letters are shortcuts while the page shows no console.
+fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
+    if view.page != PageView::Presenting {
+        return None;
+    }
+    Some(match key {
+        "t" | "T" => OPEN_FORM,
+        "m" | "M" => SessionCommand::EnlargeCatalogs(!view.picture_choice.has_enlarged_catalogs()),
+        "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
+        "p" | "P" => pause_or_wake(view)?,
+        // The page of a process shows its cluster, and no other.
+        "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,
+        "z" | "Z" if view.throttled.other_ending.is_some() => SessionCommand::SwapEndings,
+        "z" | "Z" if view.has_former => LectureCommand::SwapRuns.into(),
+        "c" | "C" => cut_or_heal(view)?,
+        "k" | "K" => see_as_follower(view)?,
+        "l" | "L" => kill_leader(view)?,
+        "r" | "R" => {
+            let mut nodes = view.frame.nodes.iter();
+            SessionCommand::ToggleNode(nodes.find(|node| node.role().is_none())?.node)
+        }
+        "b" | "B" | "." => LectureCommand::ToggleBlank.into(),
+        "f" | "F" if view.playing => SessionCommand::TogglePlay,
+        "Escape" if !matches!(view.screen, Screen::Trial(_)) => {
+            SessionCommand::ShowPage(PageView::Full)
+        }
+        _ => return None,
+    })
+}
+
+/// The keys that answer or end a prompt. Those of its inputs do not come here.
+fn prompt_key(key: &str, view: &View) -> Option<KeyAction> {
+    let close = SessionCommand::Lecture(LectureCommand::Ask(None));
+    let command = match (view.lecture.prompt()?.as_ref(), key) {
+        (Prompt::Request, "Escape") => return Some(KeyAction::CloseForm),
+        (_, "Escape") | (Prompt::WhatIf, "i" | "I") => close,
+        (Prompt::Request, "Enter") => return Some(KeyAction::WriteDraft),
+        (Prompt::Request, _) => return (key.chars().count() == 1).then_some(KeyAction::TypeValue),
+        (Prompt::Hand(_), _) => return None,
+        (Prompt::WhatIf, _) => ask_by_key(key, view)?,
+    };
+    Some(KeyAction::Send(command))
+}
+
+/// The keys of a lecturer whose class votes.
+fn class_key(key: &str, view: &View) -> Option<SessionCommand> {
+    let class = view.class.report()?;
+    if class.address.is_none() || view.page != PageView::Presenting {
+        return None;
+    }
+    let shows_code = view.class.shows_code() || !class.has_started;
+    Some(match key {
+        " " | "ArrowRight" | "PageDown" | "Enter" if !class.has_started => {
+            ClassCommand::Start.into()
+        }
+        " " | "ArrowRight" | "PageDown" | "Enter" | "Escape" if shows_code && class.has_started => {
+            ClassCommand::ToggleCode.into()
+        }
+        "Escape" if shows_code => ClassCommand::Close.into(),
+        "q" | "Q" => ClassCommand::ToggleCode.into(),
+        "v" | "V" if !shows_code && !view.shows_slide() => ClassCommand::AskAgain.into(),
+        "b" | "B" | "." if shows_code => LectureCommand::ToggleBlank.into(),
+        _ => return None,
+    })
+}
+
+/// Whether something runs that the user can cancel.
+fn is_waiting(view: &View) -> bool {
+    view.busy || view.throttled.wait_status != WaitStatus::Idle
+}
+
+/// The answer that a letter chooses, while the question of a lesson is open.
+fn answer(key: &str, scene: &LessonView) -> Option<SessionCommand> {
+    let pause = scene.pauses[scene.current];
+    let asked = scene.played.steps[pause.step].question.as_ref();
+    let question = asked.filter(|_| scene.waits_for_answer())?;
+    let index = ["a", "b", "c", "d", "e", "f", "g", "h"]
+        .iter()
+        .position(|letter| key.eq_ignore_ascii_case(letter))?;
+    (index < question.answers.len()).then_some(SessionCommand::Guess(index))
+}
+
+/// Whether a letter begins a line in the console. In a step with a question it does not: an answer that comes late would
+/// land there, and so would the keys that go on with the lesson.
+fn letters_type(view: &View) -> bool {
+    let asks = |scene: &LessonView| {
+        let step = &scene.played.steps[scene.pauses[scene.current].step];
+        step.question.is_some() && !scene.left
+    };
+    view.page == PageView::Full && !view.throttled.lesson.as_ref().is_some_and(asks)
+}
+
+/// In a lesson, arrows and a slide remote move between its pauses.
+fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
+    let scene = view.throttled.lesson.as_ref()?;
+    Some(match key {
+        "ArrowRight" | "PageDown" | "ArrowLeft" | "PageUp" if scene.left && view.steps_through => {
+            return None;
+        }
+        "ArrowRight" | "PageDown" => SessionCommand::NextPause,
+        "ArrowLeft" | "PageUp" => SessionCommand::PreviousPause,
+        "Escape" if view.page == PageView::Full && !is_waiting(view) => SessionCommand::LeaveLesson,
+        // A class that votes has these letters for other things.
+        _ if view.has_class() => return None,
+        _ => return answer(key, scene),
+    })
+}
+
+/// Systems side by side have no time to step through, so these keys change only the page.
+fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
+    if view.page == PageView::Embedded {
+        return None;
+    }
+    Some(match key {
+        "b" | "B" | "." if view.page == PageView::Presenting => LectureCommand::ToggleBlank.into(),
+        "f" | "F" if view.page == PageView::Full => SessionCommand::ShowPage(PageView::Presenting),
+        "f" | "F" => SessionCommand::ShowPage(PageView::Full),
+        "Escape" if view.page == PageView::Presenting => SessionCommand::ShowPage(PageView::Full),
+        "Escape" => SessionCommand::Close,
+        _ => return None,
+    })
+}
+
+/// The run waits behind the other screens, so no key acts on it.
+fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
+    match (key, view.page) {
+        _ if matches!(view.screen, Screen::Learn | Screen::Exam | Screen::Teach) => None,
+        ("ArrowRight", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(1).into()),
+        ("ArrowLeft", _) if view.screen == Screen::Trace => Some(TraceCommand::Step(-1).into()),
+        ("ArrowRight" | "PageDown", PageView::Presenting) => turn_answer(view, true),
+        ("ArrowLeft" | "PageUp", PageView::Presenting) => turn_answer(view, false),
+        ("Escape", PageView::Full) => Some(SessionCommand::Close),
+        ("Escape", PageView::Presenting) => Some(SessionCommand::ShowPage(PageView::Full)),
+        _ => None,
+    }
+}
+
+/// A slide remote reveals the next covered answer about a table of logs, or covers the last one again.
+fn turn_answer(view: &View, reveals: bool) -> Option<SessionCommand> {
+    let draft = view.edited_table()?;
+    let cards = words::log_table::cards(&draft);
+    let mut topics = TableTopic::ALL
+        .into_iter()
+        .filter(|topic| cards.iter().any(|card| card.topic == *topic));
+    let mut covered = Vec::from_iter(topics.clone().filter(|topic| !draft.shows(*topic)));
+    if reveals {
+        covered = covered.get(1..)?.to_vec();
+    } else {
+        covered.push(topics.rfind(|topic| draft.shows(*topic))?);
+    }
+    Some(TableCommand::Cover(covered).into())
+}
+
+/// The keys of an open lecture, which also work while the lecturer improvises.
+fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
+    let is_presented = view.lecture.plan().is_some() && view.page == PageView::Presenting;
+    match key {
+        "0" if view.is_improvising() => Some(KeyAction::Send(PlanCommand::Return.into())),
+        "o" | "O" if is_presented => Some(KeyAction::OpenDialog(PageDialog::Outline)),
+        _ => None,
+    }
+}
+
+/// No key acts on a run that the class cannot see.
+fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
+    let asked = view.asks_without_picture() && !view.shows_slide();
+    let guess = asked.then(|| lesson_key(key, view)).flatten();
+    guess.or_else(|| match key {
+        " " | "ArrowRight" | "PageDown" => Some(SessionCommand::NextPause),
+        "ArrowLeft" | "PageUp" => Some(SessionCommand::PreviousPause),
+        "n" | "N" | "z" | "Z" | "b" | "B" | "." | "Escape" => presenter_key(key, view),
+        _ => None,
+    })
+}
+
+fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
+    let view = store.view();
+    if let Some(action) = prompt_key(key, &view).or_else(|| plan_key(key, &view)) {
+        return Some(action);
+    }
+    if key == "Escape" && shown_notice(&view).is_some() {
+        return Some(KeyAction::Send(SessionCommand::DismissNotice));
+    }
+    if key == "?" && view.page != PageView::Embedded && view.report().is_none() {
+        return Some(KeyAction::OpenDialog(PageDialog::Help));
+    }
+    if view.is_covered() {
+        let command = class_key(key, &view).or_else(|| cover_key(key, &view));
+        return command.map(KeyAction::Send);
+    }
+    if view.page == PageView::Presenting && key.eq_ignore_ascii_case("s") {
+        let toggle = LectureCommand::ShowSpeaker(!view.lecture.has_speaker());
+        return Some(KeyAction::Send(SessionCommand::Lecture(toggle)));
+    }
+    // While the code for the phones covers the run, only its pace can be changed.
+    let class = view.presented_class();
+    if class.is_some_and(|open| view.class.shows_code() || !open.has_started)
+        && !matches!(key, "+" | "-")
+    {
+        return class_key(key, &view).map(KeyAction::Send);
+    }
+    if view.side_by_side().is_some() {
+        let command = class_key(key, &view).or_else(|| side_by_side_key(key, &view));
+        return command.map(KeyAction::Send);
+    }
+    if view.shows_slide() || view.asks_without_picture() {
+        let command = class_key(key, &view).or_else(|| slide_key(key, &view));
+        return command.map(KeyAction::Send);
+    }
+    if view.report().is_some() {
+        // A real cluster has only a console.
+        return (key.trim().chars().count() == 1).then_some(KeyAction::TypeInConsole);
+    }
+    // The answers come first: `B` is one of them.
+    let special = futures_key(key, &view)
+        .or_else(|| class_key(key, &view))
+        .or_else(|| lesson_key(key, &view))
+        .or_else(|| write_key(key, store))
+        .or_else(|| presenter_key(key, &view));
+    if let Some(command) = special {
+        return Some(KeyAction::Send(command));
+    }
+    let has_console = view.page == PageView::Full;
+    let command = match key {
+        " " | "." => SessionCommand::TogglePlay,
+        "ArrowRight" | "PageDown" => SessionCommand::Step,
+        "ArrowLeft" | "PageUp" => SessionCommand::StepBack,
+        "," => match view.lesson_chart() {
+            Some(chart) => ExperimentCommand::Show(chart).into(),
+            None => {
+                SessionCommand::ShowPicture(next_picture(view.picture, view.setup.system_kind()))
+            }
+        },
+        ">" => SessionCommand::SkipToOutcome,
+        "Home" => SessionCommand::GoTo(0),
+        "End" => SessionCommand::ToLive,
+        "+" | "=" => SessionCommand::SetSpeed(view.speed.shifted(1)),
+        "-" | "−" | "_" => SessionCommand::SetSpeed(view.speed.shifted(-1)),
+        "/" | "`" if has_console => return Some(KeyAction::FocusConsole),
+        "Escape"
+            if view.setup.system_kind() == SystemKind::Maelstrom
+                && view.inspection != Some(Inspection::Views)
+                && !is_waiting(&view) =>
+        {
+            SessionCommand::Inspect(Inspection::Views)
+        }
+        "Escape" if is_waiting(&view) => SessionCommand::Cancel,
+        "Escape" if matches!(view.screen, Screen::Trial(_)) => ExperimentCommand::Return.into(),
+        "Escape" if has_console && view.throttled.task.is_some() => LearnCommand::LeaveTask.into(),
+        key => {
+            let Ok(number) = key.parse() else {
+                // Keys without a character have names of several letters.
+                let is_character = letters_type(&view) && key.chars().count() == 1;
+                return is_character.then_some(KeyAction::TypeInConsole);
+            };
+            let node = NodeId::new(number)?;
+            view.frame.node(node)?;
+            SessionCommand::ToggleNode(node)
+        }
+    };
+    Some(KeyAction::Send(command))
+}

@@ -1,0 +1,72 @@
+//! The part of *Share* that prints a lesson or a write.
+
+use yew::prelude::*;
+
+use crate::model::VideoSubject;
+use crate::texts::{handout, video};
+use crate::ui::shared::widgets::PtrEq;
+use crate::words;
+
+use super::choices::{Choice, choices};
+use super::drawing::{Order, use_drawing};
+use super::picture::Look;
+use super::print_form::PrintForm;
+use super::sheet::Sheet;
+use super::studio::{StudioProps, use_studio, video_of};
+
+/// In the order of their choice.
+const SUBJECTS: [VideoSubject; 2] = [VideoSubject::Lesson, VideoSubject::Write];
+
+#[component]
+pub(crate) fn Handout() -> Html {
+    let studio = match use_studio() {
+        Ok(studio) => studio,
+        Err(status) => return html! { <p role="status">{ status }</p> },
+    };
+    let first = SUBJECTS.into_iter().find_map(|of| video_of(&studio, of));
+    match first.cloned().map(PtrEq) {
+        Some(first) => html! { <Printer {studio} {first} /> },
+        None => html! { <p data-testid="no-handout">{ handout::nothing_yet() }</p> },
+    }
+}
+
+#[component]
+fn Printer(props: &StudioProps) -> Html {
+    let StudioProps { studio, first } = props;
+    let subject = use_state_eq(|| first.subject);
+    let chosen = video_of(studio, *subject)
+        .cloned()
+        .map_or(first.clone(), PtrEq);
+    let order = Order {
+        studio: studio.clone(),
+        video: chosen.clone(),
+        look: Look::Paper,
+        file: None,
+    };
+    let drawing = PtrEq(use_drawing(order, 0));
+    let drawn = drawing.pictures.borrow().len();
+    let failure = drawing.result.borrow().clone().and_then(Result::err);
+    let is_ready = drawn == drawing.total;
+    let subjects = SUBJECTS.map(|each| {
+        let is_possible = video_of(studio, each).is_some();
+        let missing = if is_possible {
+            ""
+        } else {
+            words::video::missing(each)
+        };
+        Choice {
+            is_possible,
+            detail: Some(missing.to_owned()),
+            ..Choice::new(each, each.name(), words::video::subject(each))
+        }
+    });
+    let source = studio.clone();
+    let paper = Callback::from(move |page: Option<String>| {
+        html! { <Sheet studio={source.clone()} video={chosen.clone()} drawing={drawing.clone()} {drawn} {page} /> }
+    });
+    html! {
+        <PrintForm {paper} {is_ready} {failure}>
+            { choices(("handout-of", video::show()), subjects.into(), *subject, &subject) }
+        </PrintForm>
+    }
+}

@@ -1,0 +1,93 @@
+//! Modal dialogs.
+
+use yew::prelude::*;
+
+use crate::browser::{is_closed_by_user, use_modal};
+use crate::model::{ManualPage, Notice};
+use crate::session::use_view;
+use crate::texts;
+use crate::ui::shared::dates;
+
+use super::button::Button;
+use super::manual_link::manual_link;
+use super::phrase::phrase_html;
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct DialogContentProps {
+    /// Called when the dialog is no longer needed.
+    pub(crate) on_done: Callback<()>,
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct DialogProps {
+    pub(crate) open: bool,
+    pub(crate) on_close: Callback<()>,
+    pub(crate) title: &'static str,
+    /// The name for tests.
+    pub(crate) test_id: &'static str,
+    #[prop_or_default]
+    pub(crate) manual: Option<ManualPage>,
+    /// The content. It is rendered only while the dialog is open.
+    pub(crate) children: Html,
+}
+
+/// The dialog also shows the current problem, because it covers the notice of the page.
+#[component]
+pub(crate) fn Dialog(props: &DialogProps) -> Html {
+    let notice = use_view(|view| {
+        let notice = view.notice.as_ref();
+        notice.filter(|notice| notice.is_problem()).cloned()
+    });
+    let dialog = use_modal(props.open);
+    let close = props.on_close.reform(|_: MouseEvent| ());
+    let on_close = props.on_close.clone();
+    let onclose = Callback::from(move |event: Event| {
+        if is_closed_by_user(&event) {
+            on_close.emit(());
+        }
+    });
+    let title_id = format!("{}-title", props.test_id);
+    let alert = notice.map(|notice: std::rc::Rc<Notice>| {
+        html! { <p class="problem" role="alert">{ phrase_html(&dates::notice(&notice)) }</p> }
+    });
+    html! {
+        <dialog ref={dialog} {onclose}
+            aria-labelledby={title_id.clone()} data-testid={props.test_id} data-open={props.open.to_string()}>
+            <header>
+                <h2 id={title_id}>{ props.title }</h2>
+                <button type="button" onclick={close}>{ texts::common::close() }</button>
+                { props.manual.map(manual_link) }
+            </header>
+            if props.open {
+                { alert }
+                { props.children.clone() }
+            }
+        </dialog>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub(crate) struct DialogButtonProps {
+    /// The names of the button and of the dialog for tests.
+    pub(crate) test_ids: [&'static str; 2],
+    pub(crate) label: &'static str,
+    #[prop_or_default]
+    pub(crate) manual: Option<ManualPage>,
+    pub(crate) children: Html,
+}
+
+/// A button that opens a dialog with the same title.
+#[component]
+pub(crate) fn DialogButton(props: &DialogButtonProps) -> Html {
+    let is_open = use_state_eq(|| false);
+    let show = use_callback(is_open.setter(), |open, set| set.set(open));
+    let [button, dialog] = props.test_ids;
+    html! {
+        <>
+            <Button test_id={button} label={props.label} onclick={show.reform(|_| true)} />
+            <Dialog open={*is_open} on_close={show.reform(|()| false)} title={props.label} test_id={dialog} manual={props.manual}>
+                { props.children.clone() }
+            </Dialog>
+        </>
+    }
+}

@@ -1,0 +1,102 @@
+//! The screen for a projector: the sentence, the view, a thin timeline, and the keys; or what a class votes on.
+
+use yew::prelude::*;
+
+use crate::model::PageView;
+use crate::session::{LectureCommand, SessionCommand, View, use_store, use_view};
+use crate::texts;
+use crate::ui::cluster::actions::OPEN_FORM;
+use crate::ui::cluster::caption::step_text;
+use crate::ui::cluster::futures::FuturesCount;
+use crate::ui::cluster::playback::ThinTimeline;
+use crate::ui::cluster::prompt::Prompted;
+use crate::ui::cluster::rules::RuleLine;
+use crate::ui::cluster::tools::console::NothingFollows;
+use crate::ui::cluster::undo::{OtherEnding, UndoButtons};
+use crate::ui::cluster::views::{DisplayKind, Views};
+use crate::ui::cluster::what_happens_if::AskElsewhere;
+use crate::ui::learn::lessons::LessonQuestion;
+use crate::ui::shared::widgets::{key_button, phrase_html, use_lost_focus};
+use crate::ui::teach::class::{Vote, is_voting};
+use crate::ui::teach::presenter_keys::KeyLine;
+use crate::ui::teach::slide::Slide;
+
+#[component]
+pub(crate) fn Presenting() -> Html {
+    let store = use_store();
+    let scene = use_view(|view| view.throttled.lesson.clone());
+    let leave = store.on_click(SessionCommand::ShowPage(PageView::Full));
+    let class = use_view(|view| view.class.opened().cloned());
+    let is_prompted = use_view(|view| view.lecture.prompt().is_some());
+    let (shows_slide, is_alone) =
+        use_view(|view| (view.shows_slide(), view.asks_without_picture()));
+    let part = use_view(|view| {
+        view.followed_plan()
+            .map(|plan| (plan.place.part + 1).to_string())
+    });
+    let waiting = scene.as_ref().filter(|it| it.arrived && !it.left);
+    let pause = waiting.map(|it| (it.current + 1).to_string());
+    let has_futures = use_view(|view| view.throttled.forecast.is_some());
+    let vote = scene
+        .clone()
+        .zip(class)
+        .filter(|(scene, class)| {
+            is_voting(scene, class) && !is_prompted && !shows_slide && !has_futures
+        })
+        .map(|(scene, class)| html! { <Vote {scene} {class} /> });
+    let is_fresh = use_view(|view| view.is_fresh() && view.has_former) && !is_prompted;
+    let on_sentence = store.on_click(OPEN_FORM);
+    let keeps_rule_line = use_view(View::has_outcomes) && scene.is_none();
+    let told = use_view(step_text);
+    let forecast = use_view(|view| view.throttled.forecast.clone());
+    let main = use_lost_focus();
+    let is_voting_now = vote.is_some();
+    let content = vote.unwrap_or_else(|| {
+        if shows_slide {
+            return html! { <Slide /> };
+        }
+        if let Some(asked) = scene.clone().filter(|_| is_alone) {
+            return html! {
+                <div class="alone">
+                    <LessonQuestion scene={asked} /><p data-testid="explanation">{ for told.as_ref().map(phrase_html) }</p>
+                </div>
+            };
+        }
+        html! {
+            <>
+                <Views kind={DisplayKind::Projected} {on_sentence}>
+                    <Prompted />
+                    <RuleLine />
+                    <OtherEnding />
+                    <AskElsewhere />
+                    <NothingFollows />
+                    if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
+                </Views>
+                if let Some(scene) = scene { <LessonQuestion {scene} /> }
+                if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
+                <UndoButtons />
+                <ThinTimeline />
+            </>
+        }
+    });
+    html! {
+        <main class={classes!("presenting", is_voting_now.then_some("voting"), is_alone.then_some("question-alone"),
+            keeps_rule_line.then_some("keeps-rule-line"))}
+            ref={main}
+            data-part={part} data-pause={pause}>
+            <h1 class="unseen">{ texts::header::name() }</h1>
+            { content }
+            if !is_voting_now { <KeyLine /> }
+            <button type="button" class="leave" data-testid="stop-presenting" title={texts::header::stop_presenting()}
+                aria-label={texts::header::stop_presenting()} onclick={leave}>{ "✕" }</button>
+        </main>
+    }
+}
+
+/// Blanks the screen, whatever it shows.
+#[component]
+pub(crate) fn Blank() -> Html {
+    let onclick = use_store().on_click(LectureCommand::ToggleBlank);
+    let is_blank = use_view(|view| view.lecture.is_blank());
+    html! { if is_blank { <div class="blank" data-testid="blank" {onclick} /> } }
+}

@@ -1,0 +1,85 @@
+//! A slide of a lecture, or the takeaway of a lesson, in place of the run.
+
+use glassraft_lessons::lecture::{self, Content};
+use glassraft_lessons::scene::Text;
+use web_sys::HtmlElement;
+use yew::prelude::*;
+
+use crate::model::Item;
+use crate::session::{View, use_store, use_view};
+use crate::texts::{self, Phrase};
+use crate::ui::learn::lessons::text_html;
+use crate::ui::shared::widgets::{fits_height, phrase_html, shrink_until, use_fit};
+use crate::words;
+
+/// What a slide says, in the current language.
+pub(crate) struct SlideTexts {
+    pub(crate) title: Phrase,
+    /// The paragraphs and items, each after its bullet or number.
+    pub(crate) lines: Vec<(Option<String>, Text)>,
+}
+
+impl SlideTexts {
+    /// `None` unless a slide is shown.
+    pub(crate) fn shown(view: &View) -> Option<Self> {
+        if view.lecture.talk().shows_takeaway {
+            let scene = view.throttled.lesson.as_ref()?;
+            let mut takeaway = scene.played.remember.clone()?;
+            // A phone may have another language than the projector.
+            words::lessons::translation(scene.lesson.map(Item::Lesson)).apply(&mut takeaway);
+            return Some(Self {
+                title: texts::scenes::remember().into(),
+                lines: vec![(None, takeaway)],
+            });
+        }
+        let plan = view.followed_plan()?;
+        match words::lecture_parts::part(plan, plan.place.part).content {
+            Content::Slide(slide) => Some(Self::of(&slide)),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn of(slide: &lecture::Slide) -> Self {
+        let lines = slide.lines.iter();
+        Self {
+            title: words::video::phrase(&slide.title),
+            lines: lines
+                .map(|line| (line.marker.clone(), line.text.clone()))
+                .collect(),
+        }
+    }
+
+    pub(crate) fn lines_html(&self) -> Html {
+        let line = |(marker, text): &(Option<String>, Text)| {
+            html! {
+                <p class="slide-line">
+                    { for marker.iter().map(|marker| html! { <b>{ marker.clone() }</b> }) }<span>{ text_html(text) }</span>
+                </p>
+            }
+        };
+        self.lines.iter().map(line).collect()
+    }
+}
+
+#[component]
+pub(crate) fn Slide() -> Html {
+    let (talk, _) = use_view(|view| (view.lecture.talk().clone(), view.runs));
+    let (store, room) = (use_store(), use_fit(fit));
+    let kind = match talk.plan {
+        _ if talk.shows_takeaway => "takeaway",
+        Some(plan) if plan.place.part == 0 => "title",
+        _ => "text",
+    };
+    html! {
+        <section ref={room} class="slide" data-testid="slide" data-kind={kind} aria-live="polite">
+            if let Some(slide) = SlideTexts::shown(&store.view()) {
+                <div><h2>{ phrase_html(&slide.title) }</h2>{ slide.lines_html() }</div>
+            }
+        </section>
+    }
+}
+
+/// A full slide gets smaller letters.
+fn fit(slide: &HtmlElement) {
+    shrink_until(slide, &["1", "0.85", "0.72", "0.6", "0.5"], fits_height);
+}

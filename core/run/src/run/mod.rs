@@ -52,9 +52,9 @@ pub(super) const STEPS_PER_CHECK: u32 = 64;
 pub struct Run {
     pub(super) world: Box<dyn Simulation>,
     recording: Recording,
-    /// One for each action of `recording`.
+    /// What each action of `recording` has caused, at the same index.
     receipts: Vec<Receipt>,
-    /// The number of actions, with those that [`Self::take_actions`] has moved out of `recording`.
+    /// The number of actions, including those that [`Self::take_actions`] has moved out of `recording`.
     action_count: usize,
     trace: Trace,
     timeline: Timeline,
@@ -65,16 +65,7 @@ pub struct Run {
     memos: Memos,
 }
 
-/// The state of the cluster is too long to print.
-impl fmt::Debug for Run {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.debug_struct("Run")
-            .field("now", &self.now())
-            .field("events", &self.trace.len())
-            .finish_non_exhaustive()
-    }
-}
-
+/// Starting a run, acting on it and advancing it.
 impl Run {
     /// Starts a run.
     ///
@@ -112,159 +103,6 @@ impl Run {
         Ok(run)
     }
 
-    /// The inputs that reproduce the run so far.
-    #[must_use]
-    pub fn recording(&self) -> &Recording {
-        &self.recording
-    }
-
-    /// Records another behaviour, under which the run takes the same course.
-    pub(super) fn set_behaviour(&mut self, behaviour: Behaviour) {
-        self.recording.setup.behaviour = behaviour;
-    }
-
-    /// Moves the recorded actions out of the run, for a long run whose caller keeps them in less memory.
-    /// From then on, [`Self::recording`] has only later actions, and does not reproduce the run.
-    pub fn take_actions(&mut self) -> Vec<RecordedAction> {
-        self.receipts = Vec::new();
-        std::mem::take(&mut self.recording.actions)
-    }
-
-    /// The recorded action with this index, and what it has set off.
-    #[doc(hidden)]
-    pub fn action(&self, index: usize) -> Option<(&RecordedAction, &Receipt)> {
-        self.recording
-            .actions
-            .get(index)
-            .zip(self.receipts.get(index))
-    }
-
-    /// Stops keeping frames of the past, which only stepping back needs. Each of them holds log entries that the
-    /// nodes have compacted since.
-    pub fn stop_keeping_frames(&mut self) {
-        self.key_frames.stop();
-    }
-
-    /// The number of actions so far.
-    #[must_use]
-    pub fn action_count(&self) -> usize {
-        self.action_count
-    }
-
-    /// What the console has recorded so far.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn memos(&self) -> &Memos {
-        &self.memos
-    }
-
-    /// See [`Simulation::fork`].
-    #[doc(hidden)]
-    #[must_use]
-    pub fn fork_world(&self) -> Option<Box<dyn Simulation>> {
-        self.world.fork()
-    }
-
-    /// The setup of the run.
-    #[must_use]
-    pub fn setup(&self) -> &Setup {
-        &self.recording.setup
-    }
-
-    /// The virtual time since the start of the run.
-    #[must_use]
-    pub fn now(&self) -> Micros {
-        self.world.now()
-    }
-
-    /// The time of the next step.
-    #[must_use]
-    pub fn next_at(&self) -> Option<Micros> {
-        self.world.next_at()
-    }
-
-    /// The number of steps that the world has taken.
-    #[must_use]
-    pub fn steps(&self) -> u64 {
-        self.world.steps()
-    }
-
-    /// The events of the run.
-    #[must_use]
-    pub fn trace(&self) -> &Trace {
-        &self.trace
-    }
-
-    /// The states of each node over the whole run.
-    #[must_use]
-    pub fn timeline(&self) -> &Timeline {
-        &self.timeline
-    }
-
-    /// The real state of an etcd member, for tests that compare a frame with it.
-    #[must_use]
-    pub fn view(&self, node: NodeId) -> Option<MemberView<'_>> {
-        self.member(node).map(Member::view)
-    }
-
-    /// The member of etcd on a node.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn member(&self, node: NodeId) -> Option<&Member> {
-        self.world.program(node)?.downcast_ref()
-    }
-
-    /// What a node of the paper's Raft really holds, for generated questions and for tests that compare a frame with it.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_raft::LoadedNode> {
-        glassraft_raft::inspect(self.world.program(node)?)
-    }
-
-    /// The progress that a leader really holds, by ascending peer, for tests that compare a frame with it.
-    #[doc(hidden)]
-    #[must_use]
-    pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
-        let mut peers = self.world.progress(leader);
-        peers.sort_by_key(PeerProgress::peer);
-        peers
-    }
-
-    /// What a member of etcd says of itself, read without a request; `None` while it is down.
-    #[must_use]
-    pub fn member_status(&self, node: NodeId) -> Option<StatusResponse> {
-        let member: &Member = self.world.program(node)?.downcast_ref()?;
-        member.status()
-    }
-
-    /// Returns what the world has measured since the last call. The first call only begins it.
-    pub fn take_measurements(&mut self) -> Measurements {
-        self.world.take_measurements()
-    }
-
-    /// The state after the last event.
-    #[must_use]
-    pub fn frame(&self) -> &Frame {
-        &self.frame
-    }
-
-    /// Since when two nodes can reach each other; `None` if they cannot.
-    #[must_use]
-    pub fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros> {
-        self.world.connected_since(one, other)
-    }
-
-    /// Checks whether an action is possible now, without any effect.
-    ///
-    /// # Errors
-    /// The error that [`Run::act`] would return, apart from the limit of actions.
-    pub fn check(&self, action: &Action) -> Result<(), ActionError> {
-        match Memo::of(action) {
-            Some(memo) => memo.check(&self.memos),
-            None => self.world.check(action),
-        }
-    }
-
     /// Executes and records a user's action. Returns the id of the request or stream that it
     /// starts, if any.
     ///
@@ -297,7 +135,18 @@ impl Run {
         Ok(id)
     }
 
-    /// Advances the world to the next event and returns the event. `None` if there is none within
+    /// Checks whether an action is possible now, without any effect.
+    ///
+    /// # Errors
+    /// The error that [`Run::act`] would return, apart from the limit of actions.
+    pub fn check(&self, action: &Action) -> Result<(), ActionError> {
+        match Memo::of(action) {
+            Some(memo) => memo.check(&self.memos),
+            None => self.world.check(action),
+        }
+    }
+
+    /// Advances the world to the next event and returns the event. Returns `None` if the world stays silent for
     /// very many steps.
     pub fn step(&mut self) -> Option<EventId> {
         self.step_to_event(Micros::MAX)
@@ -312,6 +161,7 @@ impl Run {
         event
     }
 
+    /// Steps the world until it emits an event, but not beyond the time `until`. Returns the first new event.
     fn step_to_event(&mut self, until: Micros) -> Option<EventId> {
         let first = EventId(self.trace.len());
         for _ in 0..MAX_SILENT_STEPS {
@@ -326,18 +176,23 @@ impl Run {
         None
     }
 
+    /// Advances to the time `at`.
+    pub fn advance(&mut self, at: Micros) {
+        self.advance_to(at, || false);
+    }
+
     /// Advances to the time `at`. Returns whether it was reached before `over_budget` returned
     /// `true`.
     pub fn advance_to(&mut self, at: Micros, mut over_budget: impl FnMut() -> bool) -> bool {
-        let mut until_check = STEPS_PER_CHECK;
+        let mut steps_until_check = STEPS_PER_CHECK;
         while self.step_world(at) {
-            until_check -= 1;
-            if until_check == 0 {
+            steps_until_check -= 1;
+            if steps_until_check == 0 {
                 self.process_new_events();
                 if over_budget() {
                     return false;
                 }
-                until_check = STEPS_PER_CHECK;
+                steps_until_check = STEPS_PER_CHECK;
             }
         }
         self.process_new_events();
@@ -345,11 +200,29 @@ impl Run {
         true
     }
 
-    /// Advances to the time `at`.
-    pub fn advance(&mut self, at: Micros) {
-        self.advance_to(at, || false);
+    /// Takes the next step of the world if it is due no later than `until`, and returns whether it did.
+    /// The caller has to call [`Self::process_new_events`] soon.
+    #[inline]
+    pub(super) fn step_world(&mut self, until: Micros) -> bool {
+        self.world.step_until(until, self.trace.tail_mut())
     }
 
+    /// Applies the new events to everything that is computed from them: the timeline, the frame and the inbox.
+    pub(super) fn process_new_events(&mut self) {
+        let first_new = EventId(self.frame.events);
+        for event in self.trace.slices_since(first_new).flatten() {
+            self.timeline.apply(event, &self.frame);
+            self.frame.apply(event);
+            self.inbox.apply(&event.kind);
+        }
+        if self.trace.start_page_if_full() {
+            self.key_frames.offer(&self.frame, self.trace.dropped());
+        }
+    }
+}
+
+/// What the clients have received.
+impl Run {
     /// Takes the result of a request; `None` while it is open, or if the result was taken before.
     pub fn take_result(&mut self, id: RequestId) -> Option<RequestResult> {
         self.inbox.take_result(id)
@@ -366,24 +239,165 @@ impl Run {
     pub fn take_program_update(&mut self, id: RequestId) -> Option<ProgramUpdate> {
         self.inbox.take_program_update(id)
     }
+}
 
-    /// Takes the next step of the world if it is due at `until` at the latest. Returns whether it
-    /// was. The caller has to call [`Self::process_new_events`] soon.
-    #[inline]
-    pub(super) fn step_world(&mut self, until: Micros) -> bool {
-        self.world.step_until(until, self.trace.tail_mut())
+/// The state and the history of the run.
+impl Run {
+    /// The state after the last event.
+    #[must_use]
+    pub fn frame(&self) -> &Frame {
+        &self.frame
     }
 
-    /// Applies new events to everything that is folded from them.
-    pub(super) fn process_new_events(&mut self) {
-        let first_new = EventId(self.frame.events);
-        for event in self.trace.slices_since(first_new).flatten() {
-            self.timeline.apply(event, &self.frame);
-            self.frame.apply(event);
-            self.inbox.apply(&event.kind);
-        }
-        if self.trace.start_page_if_full() {
-            self.key_frames.offer(&self.frame, self.trace.dropped());
-        }
+    /// The events of the run.
+    #[must_use]
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
+    /// The states of each node over the whole run.
+    #[must_use]
+    pub fn timeline(&self) -> &Timeline {
+        &self.timeline
+    }
+
+    /// The inputs that reproduce the run so far.
+    #[must_use]
+    pub fn recording(&self) -> &Recording {
+        &self.recording
+    }
+
+    /// The setup of the run.
+    #[must_use]
+    pub fn setup(&self) -> &Setup {
+        &self.recording.setup
+    }
+
+    /// The virtual time since the start of the run.
+    #[must_use]
+    pub fn now(&self) -> Micros {
+        self.world.now()
+    }
+
+    /// The time of the next step.
+    #[must_use]
+    pub fn next_at(&self) -> Option<Micros> {
+        self.world.next_at()
+    }
+
+    /// The number of steps that the world has taken.
+    #[must_use]
+    pub fn steps(&self) -> u64 {
+        self.world.steps()
+    }
+
+    /// Records another behaviour, under which the run takes the same course.
+    pub(super) fn set_behaviour(&mut self, behaviour: Behaviour) {
+        self.recording.setup.behaviour = behaviour;
+    }
+
+    /// The recorded action with this index, and what it has caused.
+    #[doc(hidden)]
+    pub fn action(&self, index: usize) -> Option<(&RecordedAction, &Receipt)> {
+        self.recording
+            .actions
+            .get(index)
+            .zip(self.receipts.get(index))
+    }
+
+    /// The number of actions so far.
+    #[must_use]
+    pub fn action_count(&self) -> usize {
+        self.action_count
+    }
+
+    /// What the console has recorded so far.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn memos(&self) -> &Memos {
+        &self.memos
+    }
+
+    /// Since when two nodes can reach each other; `None` if they cannot.
+    #[must_use]
+    pub fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros> {
+        self.world.connected_since(one, other)
+    }
+}
+
+/// The nodes' real state, which is not computed from events.
+impl Run {
+    /// The real state of an etcd member, for tests that compare a frame with it.
+    #[must_use]
+    pub fn view(&self, node: NodeId) -> Option<MemberView<'_>> {
+        self.member(node).map(Member::view)
+    }
+
+    /// The member of etcd on a node.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn member(&self, node: NodeId) -> Option<&Member> {
+        self.world.program(node)?.downcast_ref()
+    }
+
+    /// What a member of etcd says of itself, read without a request; `None` while it is down.
+    #[must_use]
+    pub fn member_status(&self, node: NodeId) -> Option<StatusResponse> {
+        let member: &Member = self.world.program(node)?.downcast_ref()?;
+        member.status()
+    }
+
+    /// What a node of the paper's Raft really holds, for generated questions and for tests that compare a frame with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn real_raft_node(&self, node: NodeId) -> Option<glassraft_raft::LoadedNode> {
+        glassraft_raft::inspect(self.world.program(node)?)
+    }
+
+    /// The progress that a leader really holds, by ascending peer, for tests that compare a frame with it.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn real_progress(&self, leader: NodeId) -> Vec<PeerProgress> {
+        let mut peers = self.world.progress(leader);
+        peers.sort_by_key(PeerProgress::peer);
+        peers
+    }
+
+    /// A copy of the world that can continue on its own. See [`Simulation::fork`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fork_world(&self) -> Option<Box<dyn Simulation>> {
+        self.world.fork()
+    }
+
+    /// Returns what the world has measured since the last call. The first call only starts the measuring.
+    pub fn take_measurements(&mut self) -> Measurements {
+        self.world.take_measurements()
+    }
+}
+
+/// Saving memory in long runs.
+impl Run {
+    /// Moves the recorded actions out of the run, for a long run whose caller keeps them in less memory.
+    /// From then on, [`Self::recording`] has only later actions, and does not reproduce the run.
+    pub fn take_actions(&mut self) -> Vec<RecordedAction> {
+        self.receipts = Vec::new();
+        std::mem::take(&mut self.recording.actions)
+    }
+
+    /// Stops keeping frames of the past, which only stepping back needs. Each of them holds log entries that the
+    /// nodes have compacted since.
+    pub fn stop_keeping_frames(&mut self) {
+        self.key_frames.stop();
+    }
+}
+
+/// Prints only the time and the number of events, because the state of the cluster is too long.
+impl fmt::Debug for Run {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        f.debug_struct("Run")
+            .field("now", &self.now())
+            .field("events", &self.trace.len())
+            .finish_non_exhaustive()
     }
 }

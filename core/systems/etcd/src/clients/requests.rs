@@ -1,4 +1,4 @@
-//! How requests start, are sent and end.
+//! The client's side of a request: starting it, sending it to a member, retrying and giving up.
 
 use std::rc::Rc;
 
@@ -12,13 +12,7 @@ use super::pending::{MAX_REQUESTS, PendingRequest};
 use super::responses::{end_request, fail_request, retry_to_connect};
 use super::state::{ClientMessage, ClientTimer};
 
-pub(crate) fn check_request(world: &World<Etcd>, node: NodeId) -> Result<(), ActionError> {
-    world.member(node)?;
-    let is_full = world.environment.clients.requests.is_full();
-    ensure(!is_full, ActionError::TooManyRequests(MAX_REQUESTS))
-}
-
-/// Starts a request of the user, or of a `client` of the workload.
+/// Starts a request of the user, or of a `client` of the workload: emits `Requested`, schedules the deadline and sends it.
 pub(crate) fn start_request(
     world: &mut World<Etcd>,
     node: NodeId,
@@ -37,10 +31,10 @@ pub(crate) fn start_request(
         client,
         is_external: caller.is_external,
     });
-    let checked = request.check_client_size();
+    let size_check = request.check_client_size();
     let pending = PendingRequest::new(node, request, requested, client, caller);
     environment.clients.requests.insert(id, pending);
-    if let Err(error) = checked {
+    if let Err(error) = size_check {
         end_request(environment, id, Err(error));
         return id;
     }
@@ -50,12 +44,6 @@ pub(crate) fn start_request(
     );
     send_request(world, id);
     id
-}
-
-pub(crate) fn on_request_retry(world: &mut World<Etcd>, id: RequestId) {
-    let pending = world.environment.clients.requests.get(id);
-    world.environment.cause = pending.map(|pending| pending.requested);
-    send_request(world, id);
 }
 
 /// Sends a request to its node, or schedules the next attempt if the node is unreachable.
@@ -72,6 +60,7 @@ fn send_request(world: &mut World<Etcd>, id: RequestId) {
     if !member.serves_clients() {
         retry_to_connect(environment, id);
     } else if let Some(backlog) = &mut environment.node(node).backlog {
+        // The node is paused, so the request waits until it resumes.
         if backlog.request(ClientMessage::Request(id, request, token)) {
             environment.clients.requests.mark_sent(id);
         } else {
@@ -86,10 +75,25 @@ fn send_request(world: &mut World<Etcd>, id: RequestId) {
     }
 }
 
+/// Tries again to send a request when its retry timer expires.
+pub(crate) fn on_request_retry(world: &mut World<Etcd>, id: RequestId) {
+    let pending = world.environment.clients.requests.get(id);
+    world.environment.cause = pending.map(|pending| pending.requested);
+    send_request(world, id);
+}
+
 pub(crate) fn on_request_deadline(world: &mut World<Etcd>, id: RequestId) {
     give_up_request(world, id, Error::DeadlineExceeded);
 }
 
+/// Checks that the node exists and that there is room for another open request.
+pub(crate) fn check_request(world: &World<Etcd>, node: NodeId) -> Result<(), ActionError> {
+    world.member(node)?;
+    let is_full = world.environment.clients.requests.is_full();
+    ensure(!is_full, ActionError::TooManyRequests(MAX_REQUESTS))
+}
+
+/// Checks that the request to be cancelled is still open.
 pub(crate) fn check_cancel_request(world: &World<Etcd>, id: RequestId) -> Result<(), ActionError> {
     let is_open = world.environment.clients.requests.get(id).is_some();
     ensure(is_open, ActionError::NoSuchRequest(id))

@@ -14,22 +14,9 @@ use glassraft_world::raft_log::LogEntry;
 use super::Server;
 use super::leases::min_ttl_s;
 
-/// Whether an operation is refused while the CORRUPT alarm is raised (`etcdserver/apply/corrupt.go`).
-/// Only clients raise it: a member does not compare its hash with those of the others by itself.
-fn is_refused_when_corrupt(operation: &Operation) -> bool {
-    matches!(
-        operation,
-        Operation::Put(_)
-            | Operation::DeleteRange(_)
-            | Operation::Txn(_)
-            | Operation::Compaction(_)
-            | Operation::LeaseGrant(_)
-            | Operation::LeaseRevoke(_)
-    )
-}
-
+/// The path of a committed put, from the log to the response.
 impl Server {
-    /// Applies the committed entry at `index`, which is the next one.
+    /// Applies the committed entry at `index`, which must follow the last applied entry.
     pub(super) fn apply_entry(&mut self, index: u64, host: &mut Host<'_>) {
         self.write_database_if_due(host);
         self.applied = index;
@@ -40,24 +27,16 @@ impl Server {
         }
         match entry.as_ref().and_then(LogEntry::request) {
             Some(request) => {
-                let before = self.catalog.revision();
+                let revision_before = self.catalog.revision();
                 self.apply_request(request, host);
-                if self.applies_next_twice && self.catalog.revision() > before {
-                    self.applies_next_twice = false;
-                    self.apply_request(request, host);
-                }
+                self.apply_again_if_rule_is_broken(request, revision_before, host);
             }
             None => {
-                // The first entry of a leader's term: all entries of former terms are applied.
+                // The no-op entry that begins a leader's term. All entries of earlier terms are now applied.
                 self.report_applied(Changes::new(), host);
                 self.promote_lessor(host);
             }
         }
-    }
-
-    pub(super) fn report_applied(&self, changes: Changes, host: &mut Host<'_>) {
-        let index = self.applied;
-        host.emit(NodeEvent::Applied { index, changes });
     }
 
     /// Applies the request of the entry at `self.applied`, and responds to its client if the client
@@ -74,11 +53,11 @@ impl Server {
             self.update_own_membership(self.cluster.membership().changed_at());
             return;
         }
-        let fits = self.is_within_quota(operation_cost_bytes(operation));
-        let has_no_space = self.catalog.has_alarm(AlarmType::NoSpace);
+        let fits_quota = self.is_within_quota(operation_cost_bytes(operation));
+        let has_no_space_alarm = self.catalog.has_alarm(AlarmType::NoSpace);
         if let Operation::Put(put) = operation
-            && fits
-            && !has_no_space
+            && fits_quota
+            && !has_no_space_alarm
             && !self.catalog.has_alarm(AlarmType::Corrupt)
             && !self.catalog.is_auth_enabled()
         {
@@ -92,11 +71,11 @@ impl Server {
         self.publish_changes(changes, host);
         self.update_lessor(operation, &result, host);
         let waiter = self.requests.take_write(request.id());
-        if result.is_ok() && !fits {
+        if result.is_ok() && !fits_quota {
             // The quota was exceeded after the request was proposed. The request takes effect, and
             // its client gets an error all the same.
             result = Err(Error::NoSpace);
-            if !has_no_space {
+            if !has_no_space_alarm {
                 self.raise_no_space_alarm(waiter.map(|waiter| waiter.request), host.now());
                 return;
             }
@@ -105,22 +84,6 @@ impl Server {
             let result = result.map(|response| self.with_header(response));
             waiter.respond(result, host);
         }
-    }
-
-    /// Checks whether alarms and permissions let an operation take effect (`etcdserver/apply/uber_applier.go`).
-    fn check_apply(
-        &self,
-        request: &InternalRaftRequest,
-        operation: &Operation,
-    ) -> Result<(), Error> {
-        if is_refused_when_corrupt(operation) && self.catalog.has_alarm(AlarmType::Corrupt) {
-            return Err(Error::Corrupt);
-        }
-        let needs_space = operation_cost_bytes(operation).is_some();
-        if needs_space && self.catalog.has_alarm(AlarmType::NoSpace) {
-            return Err(Error::NoSpace);
-        }
-        self.check_write_permission(request, operation)
     }
 
     /// Applies a put where no alarm, quota or permission is in its way. This is the path of nearly
@@ -146,6 +109,31 @@ impl Server {
             self.notify_watchers(&watched, host);
         }
         self.db_size_bytes = self.db_size_bytes.max(self.catalog.cost_bytes());
+    }
+
+    /// Reports that the entry at `self.applied` has been applied, and which keys it has changed.
+    pub(super) fn report_applied(&self, changes: Changes, host: &mut Host<'_>) {
+        let index = self.applied;
+        host.emit(NodeEvent::Applied { index, changes });
+    }
+}
+
+/// All other operations, and the special cases: alarms, permissions and broken rules.
+impl Server {
+    /// Checks whether alarms and permissions let an operation take effect (`etcdserver/apply/uber_applier.go`).
+    fn check_apply(
+        &self,
+        request: &InternalRaftRequest,
+        operation: &Operation,
+    ) -> Result<(), Error> {
+        if is_refused_when_corrupt(operation) && self.catalog.has_alarm(AlarmType::Corrupt) {
+            return Err(Error::Corrupt);
+        }
+        let needs_space = operation_cost_bytes(operation).is_some();
+        if needs_space && self.catalog.has_alarm(AlarmType::NoSpace) {
+            return Err(Error::NoSpace);
+        }
+        self.check_write_permission(request, operation)
     }
 
     /// Executes an operation. Returns the changed keys and the response.
@@ -235,4 +223,32 @@ impl Server {
             _ => {}
         }
     }
+
+    /// Applies a request a second time if it is the first to change the catalog after a restart
+    /// ([`glassraft_base::BrokenRule::ApplyTwice`]).
+    fn apply_again_if_rule_is_broken(
+        &mut self,
+        request: &InternalRaftRequest,
+        revision_before: i64,
+        host: &mut Host<'_>,
+    ) {
+        if self.applies_next_twice && self.catalog.revision() > revision_before {
+            self.applies_next_twice = false;
+            self.apply_request(request, host);
+        }
+    }
+}
+
+/// Whether an operation is refused while the CORRUPT alarm is raised (`etcdserver/apply/corrupt.go`).
+/// Only clients raise it: a member does not compare its hash with those of the others by itself.
+fn is_refused_when_corrupt(operation: &Operation) -> bool {
+    matches!(
+        operation,
+        Operation::Put(_)
+            | Operation::DeleteRange(_)
+            | Operation::Txn(_)
+            | Operation::Compaction(_)
+            | Operation::LeaseGrant(_)
+            | Operation::LeaseRevoke(_)
+    )
 }

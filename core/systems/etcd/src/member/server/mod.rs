@@ -1,6 +1,6 @@
 //! A running node: the raft crate, the catalog and the service for clients (etcd's `EtcdServer`).
 //!
-//! Begin with `node_loop.rs`, which drives Raft, and which every input passes. `raft_node/` is the only
+//! Begin with `node_loop.rs`, which drives Raft, and through which every input passes. `raft_node/` is the only
 //! module that touches the fields of the raft crate. Most other files have the methods of [`Server`] for one
 //! subject, and `state/` has what the server remembers about it.
 
@@ -51,7 +51,7 @@ pub(crate) use state::open_requests::IncomingRequest;
 pub(crate) struct Server {
     identity: Rc<Identity>,
     raft: RaftNode,
-    /// It replaces the election timer of the raft crate.
+    /// Replaces the raft crate's election timer if the user has given a range of timeouts.
     exact_timer: Option<ExactTimer>,
     stall: Stall,
     catalog: Catalog,
@@ -79,7 +79,7 @@ pub(crate) struct Server {
     pending_halt: Option<(HaltReason, Micros)>,
 }
 
-/// The state as of the last events, so that only changes are reported.
+/// Raft's state as the node last reported it in events, so that only changes are reported.
 #[derive(Clone, Debug)]
 struct ReportedState {
     role: Role,
@@ -93,6 +93,7 @@ struct ReportedState {
     election_timeout_at: Option<Micros>,
 }
 
+/// Starting and waking.
 impl Server {
     /// Starts a node with its durable state.
     pub(crate) fn start(
@@ -112,9 +113,9 @@ impl Server {
         let last_index = log.last();
         let applies_twice = identity.starts > 0 && identity.options.breaks(BrokenRule::ApplyTwice);
         let stored_index = database.as_ref().map(|stored| stored.state.index);
-        let repeats_from =
+        let reapply_after =
             stored_index.and_then(|index| before_last_write(&log, index).filter(|_| applies_twice));
-        let applied = repeats_from
+        let applied = reapply_after
             .or(stored_index)
             .unwrap_or(log.snapshot_index());
         let raft = RaftNode::new(&identity, log, applied);
@@ -139,7 +140,7 @@ impl Server {
             requests: OpenRequests::new(identity.first_request_id()),
             tokens: Tokens::new(last_index),
             lessor: Lessor::new(&clock),
-            applies_next_twice: applies_twice && repeats_from.is_none(),
+            applies_next_twice: applies_twice && reapply_after.is_none(),
             watches: WatchStreams::default(),
             reported: ReportedState {
                 role: Role::Follower,
@@ -167,30 +168,6 @@ impl Server {
         server
     }
 
-    pub(crate) fn pending_halt(&self) -> Option<(HaltReason, Micros)> {
-        self.pending_halt
-    }
-
-    /// Changes the rate of the clock, or takes note of a jump.
-    pub(crate) fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
-        self.clock = clock;
-        if let Some(timer) = &mut self.exact_timer {
-            timer.time.set_rate(host.now(), clock.rate_ppm());
-        }
-        self.report_election_timer(host);
-        if self.lessor.set_clock(host.now(), &clock) {
-            self.report_lease_deadlines(host);
-            self.schedule_wake(host);
-        }
-    }
-
-    pub(crate) fn jump_clock(&mut self, span_us: Micros) {
-        self.lessor.jump(span_us);
-        if let Some(timer) = &mut self.exact_timer {
-            timer.time.jump(span_us);
-        }
-    }
-
     /// Handles all deadlines that have passed.
     pub(crate) fn wake(&mut self, host: &mut Host<'_>) {
         self.wake_exact_timer(host);
@@ -203,83 +180,11 @@ impl Server {
         }
         self.drain_ready(host);
     }
+}
 
-    /// Starts an election, if the node may.
-    pub(crate) fn campaign(&mut self, host: &mut Host<'_>) {
-        if self.may_campaign() {
-            if self.wins_by_itself() {
-                self.raft.campaign_as_only_voter();
-            } else {
-                self.raft.campaign();
-            }
-        }
-        self.drain_ready(host);
-    }
-
-    pub(crate) fn set_election_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
-        self.raft.set_election_timeout(ticks);
-        self.drain_ready(host);
-    }
-
-    pub(crate) fn set_timeout_range(&mut self, range: Option<DurationRange>, host: &mut Host<'_>) {
-        self.exact_timer = range.map(|given| ExactTimer::new(given, self.clock, host.now()));
-        self.raft.restart_timer();
-        self.report_election_timer(host);
-    }
-
-    /// Draws the running election timeout again, among those that have not passed yet.
-    pub(crate) fn reseed(&mut self, seed: u64, host: &mut Host<'_>) {
-        Rc::make_mut(&mut self.identity).seed = seed;
-        self.raft.redraw_election_timeout(&self.identity);
-        if let Some(timer) = &mut self.exact_timer
-            && !self.raft.is_leader()
-        {
-            timer.redraw(&self.identity, self.raft.term(), host.now());
-        }
-        self.report_election_timer(host);
-    }
-
-    pub(crate) fn transfer_leader(&mut self, to: NodeId, host: &mut Host<'_>) {
-        self.raft.transfer_leader(to);
-        self.drain_ready(host);
-    }
-
-    /// Whether the node may start an election now. (The raft crate itself would let a learner
-    /// campaign.)
-    pub(crate) fn may_campaign(&self) -> bool {
-        self.raft.is_voter() && self.may_start_election()
-    }
-
-    /// Whether the election timer may expire. It does not
-    /// - before the node knows that it is a member;
-    /// - for the only voter until its log is durable. It wins at once, and the raft crate relies on
-    ///   a durable log then.
-    fn may_start_election(&self) -> bool {
-        if !self.cluster.is_admitted() {
-            return false;
-        }
-        self.raft.is_log_durable() || self.raft.is_leader() || !self.is_only_voter()
-    }
-
-    fn is_only_voter(&self) -> bool {
-        let configuration = self.cluster.configuration();
-        let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
-        voters.all(|voter| *voter == self.identity.node)
-    }
-
-    /// Whether the node needs no vote but its own to be elected.
-    fn wins_by_itself(&self) -> bool {
-        self.identity.behaviour.has(Change::DurableOwnVote)
-            && !self.raft.is_leader()
-            && self.is_only_voter()
-    }
-
-    #[inline]
-    fn breaks(&self, rule: BrokenRule) -> bool {
-        self.identity.options.breaks(rule)
-    }
-
-    /// Reports changes of role, term, leader and vote. A new leader ends some requests.
+/// The events by which the node reports the course of elections and commits.
+impl Server {
+    /// Reports changes of role, term, leader and vote, and reacts to a change of leader.
     fn report_state(&mut self, host: &mut Host<'_>) {
         let role = self.raft.role();
         let leader = NodeId::from_raft(self.raft.leader_id());
@@ -299,7 +204,7 @@ impl Server {
                 self.demote_lessor(host);
             }
         }
-        if let (true, Some(candidate)) = (has_voted, vote) {
+        if has_voted && let Some(candidate) = vote {
             host.emit(NodeEvent::Voted { term, candidate });
         }
         self.reported.role = role;
@@ -325,6 +230,7 @@ impl Server {
         }
     }
 
+    /// Reports the commit index if it has changed.
     fn report_commit(&mut self, host: &mut Host<'_>) {
         let index = self.raft.commit_index();
         if index != self.reported.commit {
@@ -333,16 +239,17 @@ impl Server {
         }
     }
 
+    /// Reports when the election timer will expire, if that time has changed.
     fn report_election_timer(&mut self, host: &mut Host<'_>) {
-        let runs = !self.raft.is_leader() && self.raft.is_voter() && self.cluster.is_admitted();
+        let is_running = !self.raft.is_leader() && self.raft.is_voter() && self.cluster.is_admitted();
         let now = host.now();
         let exact_at = self.exact_timer.as_mut().map(|timer| {
             timer.follow(&mut self.raft, &self.identity, now);
             timer.expires_at()
         });
-        let expires_at = runs.then(|| match exact_at {
+        let expires_at = is_running.then(|| match exact_at {
             Some(at) if at >= now => at,
-            // A stalled disk has held it up.
+            // A stalled disk has held up the exact timer, so it expires at the next tick.
             Some(_) => self.clock.tick_at(0),
             None => self.clock.tick_at(self.raft.ticks_before_election()),
         });
@@ -354,6 +261,125 @@ impl Server {
             host.emit(NodeEvent::TimerReset { expires_at });
             self.schedule_exact_timer(host);
         }
+    }
+
+    /// Tells the world that the node has done everything that follows from one input.
+    #[inline]
+    pub(crate) fn end_step(&self, host: &mut Host<'_>) {
+        if self.raft.is_leader() {
+            host.end_leader_step(self.raft.progress());
+        } else {
+            host.end_raft_step();
+        }
+    }
+}
+
+/// When the node may start an election.
+impl Server {
+    /// Starts an election, if the node may.
+    pub(crate) fn campaign(&mut self, host: &mut Host<'_>) {
+        if self.may_campaign() {
+            if self.wins_by_itself() {
+                self.raft.campaign_as_only_voter();
+            } else {
+                self.raft.campaign();
+            }
+        }
+        self.drain_ready(host);
+    }
+
+    /// Whether the node may start an election now. (The raft crate itself would let a learner
+    /// campaign.)
+    pub(crate) fn may_campaign(&self) -> bool {
+        self.raft.is_voter() && self.may_start_election()
+    }
+
+    /// Whether the election timer may expire. It does not
+    /// - before the node knows that it is a member;
+    /// - for the only voter until its log is durable. It wins at once, and the raft crate relies on
+    ///   a durable log then.
+    fn may_start_election(&self) -> bool {
+        if !self.cluster.is_admitted() {
+            return false;
+        }
+        self.raft.is_log_durable() || self.raft.is_leader() || !self.is_only_voter()
+    }
+
+    /// Whether no other node votes, in either half of a joint configuration.
+    fn is_only_voter(&self) -> bool {
+        let configuration = self.cluster.configuration();
+        let mut voters = configuration.voters.iter().chain(&configuration.outgoing);
+        voters.all(|voter| *voter == self.identity.node)
+    }
+
+    /// Whether the node needs no vote but its own to be elected.
+    fn wins_by_itself(&self) -> bool {
+        self.identity.behaviour.has(Change::DurableOwnVote)
+            && !self.raft.is_leader()
+            && self.is_only_voter()
+    }
+}
+
+/// The user's interventions in leadership, timeouts and the clock.
+impl Server {
+    pub(crate) fn transfer_leader(&mut self, to: NodeId, host: &mut Host<'_>) {
+        self.raft.transfer_leader(to);
+        self.drain_ready(host);
+    }
+
+    pub(crate) fn set_election_timeout(&mut self, ticks: u32, host: &mut Host<'_>) {
+        self.raft.set_election_timeout(ticks);
+        self.drain_ready(host);
+    }
+
+    pub(crate) fn set_timeout_range(&mut self, range: Option<DurationRange>, host: &mut Host<'_>) {
+        self.exact_timer = range.map(|given| ExactTimer::new(given, self.clock, host.now()));
+        self.raft.restart_timer();
+        self.report_election_timer(host);
+    }
+
+    /// Changes the seed, and redraws the running election timeout from the durations that have not passed yet.
+    pub(crate) fn reseed(&mut self, seed: u64, host: &mut Host<'_>) {
+        Rc::make_mut(&mut self.identity).seed = seed;
+        self.raft.redraw_election_timeout(&self.identity);
+        if let Some(timer) = &mut self.exact_timer
+            && !self.raft.is_leader()
+        {
+            timer.redraw(&self.identity, self.raft.term(), host.now());
+        }
+        self.report_election_timer(host);
+    }
+
+    /// Changes the rate of the clock, or takes note of a jump.
+    pub(crate) fn set_clock(&mut self, clock: Clock, host: &mut Host<'_>) {
+        self.clock = clock;
+        if let Some(timer) = &mut self.exact_timer {
+            timer.time.set_rate(host.now(), clock.rate_ppm());
+        }
+        self.report_election_timer(host);
+        if self.lessor.set_clock(host.now(), &clock) {
+            self.report_lease_deadlines(host);
+            self.schedule_wake(host);
+        }
+    }
+
+    pub(crate) fn jump_clock(&mut self, span_us: Micros) {
+        self.lessor.jump(span_us);
+        if let Some(timer) = &mut self.exact_timer {
+            timer.time.jump(span_us);
+        }
+    }
+}
+
+/// Queries about the node's state.
+impl Server {
+    pub(crate) fn pending_halt(&self) -> Option<(HaltReason, Micros)> {
+        self.pending_halt
+    }
+
+    #[inline]
+    fn breaks(&self, rule: BrokenRule) -> bool {
+        self.identity.options.breaks(rule)
     }
 
     /// The header of a response about the store.
@@ -378,16 +404,6 @@ impl Server {
     /// The role and the known leader.
     pub(crate) fn role(&self) -> (Role, Option<NodeId>) {
         (self.reported.role, self.reported.leader)
-    }
-
-    /// Tells the world that the node has done everything that follows from one input.
-    #[inline]
-    pub(crate) fn end_step(&self, host: &mut Host<'_>) {
-        if self.raft.is_leader() {
-            host.end_leader_step(self.raft.progress());
-        } else {
-            host.end_raft_step();
-        }
     }
 
     /// What a leader believes about the log of each member.

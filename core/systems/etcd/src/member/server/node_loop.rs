@@ -16,7 +16,8 @@
 //!     apply its committed entries to the catalog
 //! ```
 //!
-//! A long sync holds up the ticks and the messages (`stall.rs`).
+//! The loop comes first in this file, then its inputs, and last the special cases, such as a long sync that holds up the
+//! ticks and the messages (`stall.rs`).
 //!
 //! To follow a write from its client to the catalog, read on in this order:
 //!
@@ -36,151 +37,8 @@ use glassraft_world::{LEASE_REQUEST, LEASE_RESPONSE, NodeEvent};
 use super::Server;
 use super::raft_node::has_only_messages;
 
+/// The loop, which does what Raft has ready.
 impl Server {
-    /// Handles a tick of the node's clock. Raft counts ticks to time its elections and heartbeats.
-    pub(crate) fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
-        self.clock = clock;
-        self.snapshots.check_transfers(&mut self.raft, host.now());
-        self.write_database_if_due(host);
-        if self.stall.admit_tick() {
-            self.tick_raft(host);
-            self.stall.wait_for(host.running_sync_us());
-        } else if self
-            .reported
-            .election_timeout_at
-            .is_some_and(|at| at <= host.now())
-        {
-            // The timer stands still, so it expires later than was reported.
-            self.report_election_timer(host);
-        }
-        self.schedule_exact_timer(host);
-    }
-
-    /// Asks to be woken if a timeout that the user has given ends before the next tick.
-    pub(super) fn schedule_exact_timer(&self, host: &mut Host<'_>) {
-        if self.exact_timer.is_some()
-            && let Some(at) = self.reported.election_timeout_at
-            && (host.now()..self.clock.tick_at(0)).contains(&at)
-        {
-            host.wake_at(at);
-        }
-    }
-
-    /// Lets such a timeout end between two ticks.
-    pub(super) fn wake_exact_timer(&mut self, host: &mut Host<'_>) {
-        let is_due = self.reported.election_timeout_at == Some(host.now());
-        if self.exact_timer.is_some() && is_due && !self.stall.is_waiting() {
-            self.tick_raft(host);
-        }
-    }
-
-    fn tick_raft(&mut self, host: &mut Host<'_>) {
-        if !self.cluster.is_admitted() && self.identity.behaviour.has(Change::JoiningVoters) {
-            self.raft.tick_without_election();
-        }
-        if !self.may_start_election() {
-            return;
-        }
-        if let Some(timer) = &self.exact_timer {
-            timer.prepare_tick(&mut self.raft, host.now());
-        }
-        let was_leader = self.raft.is_leader();
-        let has_news = if self.wins_by_itself() {
-            self.raft.tick_only_voter()
-        } else {
-            self.raft.tick()
-        };
-        if has_news {
-            if let Some(timer) = self.raft.expired_timer(was_leader) {
-                host.emit(NodeEvent::TimedOut(timer));
-            }
-            self.drain_ready(host);
-        } else if self.exact_timer.is_some() {
-            self.report_election_timer(host);
-        }
-    }
-
-    /// Whether a message is a response to this member. A response goes to the identifier in the request, even if its
-    /// sender has never heard of that member (`rafthttp/util.go`, `addRemoteFromRequest`). A node that does not know yet
-    /// that it is a member has asked nothing.
-    pub(crate) fn is_answered_by(&self, message: &Message) -> bool {
-        self.identity.behaviour.has(Change::JoiningVoters)
-            && self.cluster.is_admitted()
-            && matches!(
-                message.get_msg_type(),
-                MessageType::MsgAppendResponse
-                    | MessageType::MsgHeartbeatResponse
-                    | MessageType::MsgRequestVoteResponse
-                    | MessageType::MsgRequestPreVoteResponse
-            )
-    }
-
-    /// Handles a message from another node. etcd sees to a few kinds itself, and Raft gets all others.
-    pub(crate) fn deliver(&mut self, message: &mut Message, host: &mut Host<'_>) {
-        if self.raft.reveals_log_loss(message) {
-            self.pending_halt = Some((HaltReason::LogLost, host.now()));
-            return;
-        }
-        let is_for_raft = match message.get_msg_type() {
-            MessageType::MsgSnapshot => self.snapshots.receive(message),
-            MessageType::MsgPropose => !self.intercept_proposal(message, host),
-            MessageType::MsgReadIndex => !self.raft.keep_early_read(message),
-            MessageType::MsgHeartbeatResponse => {
-                if let Some(note) = self.raft.confirmation(message) {
-                    host.note(note);
-                }
-                true
-            }
-            // The only voter needs no help of a former leader.
-            MessageType::MsgTimeoutNow => self.may_start_election() && !self.wins_by_itself(),
-            LEASE_REQUEST => {
-                self.handle_lease_request(message, host);
-                false
-            }
-            LEASE_RESPONSE => {
-                self.handle_lease_response(message, host);
-                false
-            }
-            _ => true,
-        };
-        if is_for_raft {
-            if let Some(timer) = &self.exact_timer {
-                timer.prepare_message(&mut self.raft, host.now());
-            }
-            self.raft.step(message);
-            self.drain_ready(host);
-        } else {
-            self.schedule_wake(host);
-        }
-    }
-
-    /// Handles a sync of the disk, which has made the oldest `writes` durable. The messages that waited for
-    /// them leave, and a leader may now count its own copy of the entries towards a majority.
-    pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
-        let Some(synced) = self.raft.log_mut().sync(writes, is_lie) else {
-            return;
-        };
-        let through = self.raft.log().synced_through();
-        host.emit(NodeEvent::Synced { through });
-        if let Some((snapshot, first)) = synced.compacted {
-            host.emit(NodeEvent::Compacted { snapshot, first });
-        }
-        send(self.stall.end(), host);
-        let mut own_vote = None;
-        for messages in synced.messages {
-            if messages.first().is_some_and(|first| first.to == first.from) {
-                own_vote = messages.into_iter().next();
-            } else {
-                send(messages, host);
-            }
-        }
-        self.raft.on_persisted(writes);
-        if let Some(mut vote) = own_vote {
-            self.raft.step(&mut vote);
-        }
-        self.drain_ready(host);
-    }
-
     /// Handles everything that Raft has ready, and starts the queued proposals and reads that have become
     /// possible. Every input ends here.
     pub(super) fn drain_ready(&mut self, host: &mut Host<'_>) {
@@ -277,18 +135,13 @@ impl Server {
     /// Returns the messages that leave at once, and those that wait for the disk.
     fn take_messages(&self, ready: &mut Ready) -> (Vec<Message>, Vec<Message>) {
         let (at_once, after_write) = (ready.take_messages(), ready.take_persisted_messages());
-        let acknowledges =
-            |message: &Message| message.get_msg_type() == MessageType::MsgAppendResponse;
-        if self.breaks(BrokenRule::AcknowledgeUnsynced)
-            && !self.raft.is_leader()
-            && after_write.iter().all(acknowledges)
-        {
+        if self.acknowledges_before_sync(&after_write) {
             return (after_write, Vec::new());
         }
         (at_once, after_write)
     }
 
-    /// Starts to write the term, the vote, a leader's snapshot and new entries, as far as they have changed.
+    /// Starts to write the term, the vote, a leader's snapshot and new entries, if they have changed.
     /// `messages` may leave only when this write and all earlier ones are durable. They are returned if that
     /// is already the case.
     fn persist(
@@ -324,6 +177,180 @@ impl Server {
         }
         host.start_write();
         Vec::new()
+    }
+}
+
+/// The inputs of the loop: ticks, messages and finished disk writes. Requests enter in `requests.rs`.
+impl Server {
+    /// Handles a tick of the node's clock. Raft counts ticks to time its elections and heartbeats.
+    pub(crate) fn tick(&mut self, clock: Clock, host: &mut Host<'_>) {
+        self.clock = clock;
+        self.snapshots.check_transfers(&mut self.raft, host.now());
+        self.write_database_if_due(host);
+        if self.stall.admit_tick() {
+            self.tick_raft(host);
+            self.stall.wait_for(host.running_sync_us());
+        } else {
+            self.postpone_election_timer(host);
+        }
+        self.schedule_exact_timer(host);
+    }
+
+    /// Passes a tick to Raft, which starts an election or sends heartbeats if its timer has expired.
+    fn tick_raft(&mut self, host: &mut Host<'_>) {
+        if self.is_joining() {
+            self.raft.tick_without_election();
+        }
+        if !self.may_start_election() {
+            return;
+        }
+        if let Some(timer) = &self.exact_timer {
+            timer.prepare_tick(&mut self.raft, host.now());
+        }
+        let was_leader = self.raft.is_leader();
+        let may_be_ready = if self.wins_by_itself() {
+            self.raft.tick_only_voter()
+        } else {
+            self.raft.tick()
+        };
+        if may_be_ready {
+            if let Some(timer) = self.raft.expired_timer(was_leader) {
+                host.emit(NodeEvent::TimedOut(timer));
+            }
+            self.drain_ready(host);
+        } else if self.exact_timer.is_some() {
+            self.report_election_timer(host);
+        }
+    }
+
+    /// Handles a message from another node. etcd handles a few kinds itself, and passes all others to Raft.
+    pub(crate) fn deliver(&mut self, message: &mut Message, host: &mut Host<'_>) {
+        if self.raft.reveals_log_loss(message) {
+            self.pending_halt = Some((HaltReason::LogLost, host.now()));
+            return;
+        }
+        if self.screen_message(message, host) {
+            if let Some(timer) = &self.exact_timer {
+                timer.prepare_message(&mut self.raft, host.now());
+            }
+            self.raft.step(message);
+            self.drain_ready(host);
+        } else {
+            self.schedule_wake(host);
+        }
+    }
+
+    /// Handles a sync of the disk, which has made the oldest `writes` durable. The messages that waited for
+    /// them leave, and a leader may now count its own copy of the entries towards a majority.
+    pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool, host: &mut Host<'_>) {
+        let Some(synced) = self.raft.log_mut().sync(writes, is_lie) else {
+            return;
+        };
+        let through = self.raft.log().synced_through();
+        host.emit(NodeEvent::Synced { through });
+        if let Some((snapshot, first)) = synced.compacted {
+            host.emit(NodeEvent::Compacted { snapshot, first });
+        }
+        send(self.stall.end(), host);
+        // A vote that the node has addressed to itself goes to Raft instead of the network.
+        let mut own_vote = None;
+        for messages in synced.messages {
+            if messages.first().is_some_and(|first| first.to == first.from) {
+                own_vote = messages.into_iter().next();
+            } else {
+                send(messages, host);
+            }
+        }
+        self.raft.on_persisted(writes);
+        if let Some(mut vote) = own_vote {
+            self.raft.step(&mut vote);
+        }
+        self.drain_ready(host);
+    }
+}
+
+/// Special cases: etcd's own messages, joining members, stalled disks, exact timers and broken rules.
+impl Server {
+    /// Does etcd's own part of handling a message. Returns whether the message goes on to Raft.
+    #[inline]
+    fn screen_message(&mut self, message: &mut Message, host: &mut Host<'_>) -> bool {
+        match message.get_msg_type() {
+            MessageType::MsgSnapshot => self.snapshots.receive(message),
+            MessageType::MsgPropose => !self.intercept_proposal(message, host),
+            MessageType::MsgReadIndex => !self.raft.keep_early_read(message),
+            MessageType::MsgHeartbeatResponse => {
+                if let Some(note) = self.raft.confirmation(message) {
+                    host.note(note);
+                }
+                true
+            }
+            // The only voter needs no help from a former leader.
+            MessageType::MsgTimeoutNow => self.may_start_election() && !self.wins_by_itself(),
+            LEASE_REQUEST => {
+                self.handle_lease_request(message, host);
+                false
+            }
+            LEASE_RESPONSE => {
+                self.handle_lease_response(message, host);
+                false
+            }
+            _ => true,
+        }
+    }
+
+    /// Whether the node does not know yet that it is a member, and so counts ticks without starting an election.
+    fn is_joining(&self) -> bool {
+        !self.cluster.is_admitted() && self.identity.behaviour.has(Change::JoiningVoters)
+    }
+
+    /// Whether a message is a response to this member. A response goes to the identifier in the request, even if its
+    /// sender has never heard of that member (`rafthttp/util.go`, `addRemoteFromRequest`). A node that does not know yet
+    /// that it is a member has asked nothing.
+    pub(crate) fn is_answered_by(&self, message: &Message) -> bool {
+        self.identity.behaviour.has(Change::JoiningVoters)
+            && self.cluster.is_admitted()
+            && matches!(
+                message.get_msg_type(),
+                MessageType::MsgAppendResponse
+                    | MessageType::MsgHeartbeatResponse
+                    | MessageType::MsgRequestVoteResponse
+                    | MessageType::MsgRequestPreVoteResponse
+            )
+    }
+
+    /// Reports a later election timeout if the reported one has passed, because the timer stands still during a stall.
+    fn postpone_election_timer(&mut self, host: &mut Host<'_>) {
+        let reported_at = self.reported.election_timeout_at;
+        if reported_at.is_some_and(|at| at <= host.now()) {
+            self.report_election_timer(host);
+        }
+    }
+
+    /// Asks to be woken if the exact election timer (`exact_timer.rs`) expires before the next tick.
+    pub(super) fn schedule_exact_timer(&self, host: &mut Host<'_>) {
+        if self.exact_timer.is_some()
+            && let Some(at) = self.reported.election_timeout_at
+            && (host.now()..self.clock.tick_at(0)).contains(&at)
+        {
+            host.wake_at(at);
+        }
+    }
+
+    /// Gives Raft an extra tick if the exact election timer expires now, between two ticks of the clock.
+    pub(super) fn wake_exact_timer(&mut self, host: &mut Host<'_>) {
+        let is_due = self.reported.election_timeout_at == Some(host.now());
+        if self.exact_timer.is_some() && is_due && !self.stall.is_waiting() {
+            self.tick_raft(host);
+        }
+    }
+
+    /// Whether `messages` are a follower's acknowledgements that skip the wait for its disk ([`BrokenRule::AcknowledgeUnsynced`]).
+    fn acknowledges_before_sync(&self, messages: &[Message]) -> bool {
+        let acknowledges =
+            |message: &Message| message.get_msg_type() == MessageType::MsgAppendResponse;
+        self.breaks(BrokenRule::AcknowledgeUnsynced)
+            && !self.raft.is_leader()
+            && messages.iter().all(acknowledges)
     }
 }
 

@@ -21,15 +21,12 @@ use super::Server;
 use super::raft_node::batch_of;
 use super::state::open_requests::{IncomingRequest, Proposal, Waiter};
 
+/// The path of a write, from the request to the proposal.
 impl Server {
+    /// Handles a request from a client.
     pub(crate) fn request(&mut self, request: IncomingRequest, host: &mut Host<'_>) {
         self.start_request(request, host);
         self.drain_ready(host);
-    }
-
-    /// See [`crate::member::Member::cancel`].
-    pub(crate) fn cancel(&mut self, request: RequestId) -> bool {
-        self.requests.cancel(request)
     }
 
     fn start_request(&mut self, request: IncomingRequest, host: &mut Host<'_>) {
@@ -97,30 +94,6 @@ impl Server {
         Ok(())
     }
 
-    /// Whether a learner serves a request (`api/v3rpc/interceptor.go`; `api/v3rpc/util.go`,
-    /// `isRPCSupportedForLearner`).
-    fn serves_as_learner(&self, request: &Request) -> bool {
-        match request {
-            Request::Status(_) => true,
-            Request::Range(range) => range.serializable,
-            Request::Snapshot(_) => self.identity.behaviour.has(Change::SnapshotOfLearner),
-            _ => false,
-        }
-    }
-
-    /// Serves a read from the catalog; `None` for any other request.
-    fn serve_read(&self, request: &Request) -> Option<Result<Response, Error>> {
-        let response = match request {
-            Request::Txn(txn) if txn.is_read_only() => {
-                self.catalog.read_txn(txn).map(Response::Txn)
-            }
-            Request::Range(range) => self.catalog.range(range).map(Response::Range),
-            Request::MemberList(_) => return Some(Ok(self.list_members())),
-            _ => return None,
-        };
-        Some(response.map(|response| self.with_header(response)))
-    }
-
     /// Proposes a client's write, or queues it until there is a leader.
     fn propose(
         &mut self,
@@ -132,17 +105,7 @@ impl Server {
         let now = host.now();
         let caller = self.caller_of_token(token, now)?;
         self.requests.check_limit()?;
-        let mut operation = Operation::of(request.clone());
-        if let Some(Operation::LeaseGrant(grant)) = &mut operation
-            && grant.id == 0
-        {
-            // etcd chooses from the same numbers, those above 0.
-            grant.id = (self.requests.next_id() & (u64::MAX >> 1)).cast_signed();
-        }
-        let request_id = self.requests.next_id();
-        if let Some(operation) = &mut operation {
-            hash_password(operation, request_id);
-        }
+        let (request_id, operation) = self.prepare_operation(request);
         let entry = InternalRaftRequest {
             header: Some(caller.into_header(request_id)),
             operation,
@@ -165,28 +128,23 @@ impl Server {
         Ok(())
     }
 
-    /// The result that a write would have at the leader if it were applied now.
-    fn execute_speculatively(
-        &mut self,
-        request: &InternalRaftRequest,
-        host: &mut Host<'_>,
-    ) -> Option<Result<Response, Error>> {
-        let operation = request.operation.as_ref()?;
-        let is_write = matches!(
-            operation,
-            Operation::Put(_) | Operation::DeleteRange(_) | Operation::Txn(_)
-        );
-        if !is_write || !self.raft.is_leader() {
-            return None;
+    /// Turns a request into an operation for the log. Also returns the ID by which this member recognises the entry later.
+    fn prepare_operation(&mut self, request: &Request) -> (u64, Option<Operation>) {
+        let mut operation = Operation::of(request.clone());
+        if let Some(Operation::LeaseGrant(grant)) = &mut operation
+            && grant.id == 0
+        {
+            // The client has left the lease's ID to the server. Like etcd, the server chooses a positive one.
+            grant.id = (self.requests.next_id() & (u64::MAX >> 1)).cast_signed();
         }
-        let catalog = self.catalog.clone();
-        let (_, executed) = self.execute(operation, host);
-        let result = executed.map(|response| self.with_header(response));
-        self.catalog = catalog;
-        Some(result)
+        let request_id = self.requests.next_id();
+        if let Some(operation) = &mut operation {
+            hash_password(operation, request_id);
+        }
+        (request_id, operation)
     }
 
-    /// Proposes the queued proposals, if there is a leader.
+    /// Hands the queued proposals to Raft, if there is a leader.
     pub(super) fn propose_queued(&mut self, host: &mut Host<'_>) {
         if !self.raft.has_leader() {
             return;
@@ -201,37 +159,10 @@ impl Server {
             }
         }
     }
+}
 
-    /// Whether the quota allows the catalog to grow by `cost_bytes` (`storage/quota.go`,
-    /// `Available`).
-    pub(super) fn is_within_quota(&self, cost_bytes: Option<u64>) -> bool {
-        let quota_bytes = self.identity.options.quota_bytes;
-        cost_bytes.is_none_or(|bytes| self.db_size_bytes + bytes < quota_bytes)
-    }
-
-    /// Raises the NOSPACE alarm for this member (`api/v3rpc/quota.go`, `quotaAlarmer`). The request
-    /// that exceeds the quota fails once the alarm is applied.
-    pub(super) fn raise_no_space_alarm(&mut self, request: Option<RequestId>, now: Micros) {
-        let alarm = Operation::Alarm(AlarmRequest {
-            action: AlarmAction::Activate.into(),
-            member_id: self.cluster.member_id(),
-            alarm: AlarmType::NoSpace.into(),
-        });
-        let id = self.requests.next_id();
-        let alarm = InternalRaftRequest::new(id, alarm).encode_to_vec();
-        let Some(request) = request else {
-            // If the proposal is dropped, the next write raises the alarm.
-            self.raft.propose(alarm);
-            return;
-        };
-        let waiter = Waiter {
-            error: Some(Error::NoSpace),
-            ..Waiter::new(request)
-        };
-        let proposal = Proposal::Request(alarm);
-        self.requests.queue_proposal(id, proposal, waiter, now);
-    }
-
+/// Reads, which need no log entry.
+impl Server {
     /// Requests the read index for the queued reads. Returns whether it did.
     pub(super) fn request_read_index(&mut self, now: Micros) -> bool {
         let context = self.requests.start_read_index_batch(now);
@@ -268,6 +199,27 @@ impl Server {
         }
     }
 
+    /// Serves a read from the catalog. Returns `None` if the request is not a read.
+    fn serve_read(&self, request: &Request) -> Option<Result<Response, Error>> {
+        let response = match request {
+            Request::Txn(txn) if txn.is_read_only() => {
+                self.catalog.read_txn(txn).map(Response::Txn)
+            }
+            Request::Range(range) => self.catalog.range(range).map(Response::Range),
+            Request::MemberList(_) => return Some(Ok(self.list_members())),
+            _ => return None,
+        };
+        Some(response.map(|response| self.with_header(response)))
+    }
+}
+
+/// Requests that are cancelled or take too long.
+impl Server {
+    /// See [`crate::member::Member::cancel`].
+    pub(crate) fn cancel(&mut self, request: RequestId) -> bool {
+        self.requests.cancel(request)
+    }
+
     /// Fails the requests whose time limit has passed, and retries a lost read index.
     pub(super) fn handle_overdue_requests(&mut self, host: &mut Host<'_>) {
         let limit_us = self.identity.options.request_timeout_us();
@@ -287,16 +239,15 @@ impl Server {
     /// (`etcdserver/v3_server.go`, `parseProposeCtxErr`).
     fn timeout_error(&self, started_at: Micros) -> Error {
         let elected_at = self.reported.leader_elected_at;
-        let election_us = 2 * self.identity.options.election_timeout_us();
-        let lost_at = elected_at.saturating_sub(election_us);
+        let longest_election_timeout_us = 2 * self.identity.options.election_timeout_us();
+        let lost_at = elected_at.saturating_sub(longest_election_timeout_us);
         if started_at > lost_at && started_at < elected_at {
             return Error::TimeoutDueToLeaderFail;
         }
         Error::Timeout
     }
 
-    /// Schedules a wake-up for the next deadline. This runs after every message, and mostly no
-    /// request waits.
+    /// Schedules a wake-up for the next deadline. This runs after every message, so it returns quickly if nothing waits.
     #[inline]
     pub(super) fn schedule_wake(&mut self, host: &mut Host<'_>) {
         let is_idle = self.requests.is_idle() && self.lessor.is_idle() && self.watches.is_empty();
@@ -325,6 +276,71 @@ impl Server {
             self.wake_at = Some(next);
             host.wake_at(next);
         }
+    }
+}
+
+/// Special cases: learners, a full database and broken rules.
+impl Server {
+    /// Whether a learner serves a request (`api/v3rpc/interceptor.go`; `api/v3rpc/util.go`,
+    /// `isRPCSupportedForLearner`).
+    fn serves_as_learner(&self, request: &Request) -> bool {
+        match request {
+            Request::Status(_) => true,
+            Request::Range(range) => range.serializable,
+            Request::Snapshot(_) => self.identity.behaviour.has(Change::SnapshotOfLearner),
+            _ => false,
+        }
+    }
+
+    /// The result that a write would have at the leader if it were applied now ([`BrokenRule::AnswerEarly`]).
+    fn execute_speculatively(
+        &mut self,
+        request: &InternalRaftRequest,
+        host: &mut Host<'_>,
+    ) -> Option<Result<Response, Error>> {
+        let operation = request.operation.as_ref()?;
+        let is_write = matches!(
+            operation,
+            Operation::Put(_) | Operation::DeleteRange(_) | Operation::Txn(_)
+        );
+        if !is_write || !self.raft.is_leader() {
+            return None;
+        }
+        let catalog = self.catalog.clone();
+        let (_, executed) = self.execute(operation, host);
+        let result = executed.map(|response| self.with_header(response));
+        self.catalog = catalog;
+        Some(result)
+    }
+
+    /// Whether the quota allows the catalog to grow by `cost_bytes` (`storage/quota.go`,
+    /// `Available`).
+    pub(super) fn is_within_quota(&self, cost_bytes: Option<u64>) -> bool {
+        let quota_bytes = self.identity.options.quota_bytes;
+        cost_bytes.is_none_or(|bytes| self.db_size_bytes + bytes < quota_bytes)
+    }
+
+    /// Raises the NOSPACE alarm for this member (`api/v3rpc/quota.go`, `quotaAlarmer`). The request
+    /// that exceeds the quota fails once the alarm is applied.
+    pub(super) fn raise_no_space_alarm(&mut self, request: Option<RequestId>, now: Micros) {
+        let alarm = Operation::Alarm(AlarmRequest {
+            action: AlarmAction::Activate.into(),
+            member_id: self.cluster.member_id(),
+            alarm: AlarmType::NoSpace.into(),
+        });
+        let id = self.requests.next_id();
+        let alarm = InternalRaftRequest::new(id, alarm).encode_to_vec();
+        let Some(request) = request else {
+            // If the proposal is dropped, the next write raises the alarm.
+            self.raft.propose(alarm);
+            return;
+        };
+        let waiter = Waiter {
+            error: Some(Error::NoSpace),
+            ..Waiter::new(request)
+        };
+        let proposal = Proposal::Request(alarm);
+        self.requests.queue_proposal(id, proposal, waiter, now);
     }
 }
 

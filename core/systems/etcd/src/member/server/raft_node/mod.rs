@@ -31,16 +31,16 @@ use glassraft_world::{PeerProgress, ProgressState};
 
 pub(super) use reads::batch_of;
 
+/// The raft crate's state machine, and the bookkeeping that connects it to the simulated disk and the run's seed.
 pub(crate) struct RaftNode {
     raw: RawNode<Log>,
     /// The number of the latest [`Ready`].
     last_ready: u64,
     /// The pending writes of the log, oldest first.
-    writes: VecDeque<Write>,
+    writes: VecDeque<PendingWrite>,
     /// The last term whose election timeout the user has chosen.
     timeout_chosen_in: Option<u64>,
-    /// A term and its election timeout in ticks.
-    election_timeout: (u64, usize),
+    election_timeout: ElectionTimeout,
     behaviour: Behaviour,
     /// The ReadIndex requests that wait until this leader has committed an entry of its term.
     early_reads: Vec<Message>,
@@ -48,9 +48,16 @@ pub(crate) struct RaftNode {
     read_rounds: u64,
 }
 
+/// The election timeout that a node uses throughout one term.
+#[derive(Clone, Copy)]
+struct ElectionTimeout {
+    term: u64,
+    ticks: usize,
+}
+
 /// What becomes durable with a write of the log.
 #[derive(Clone, Copy, Default)]
-struct Write {
+struct PendingWrite {
     /// The number of the latest [`Ready`].
     ready: u64,
     /// The index of a leader's snapshot.
@@ -59,41 +66,7 @@ struct Write {
     last: Option<(u64, u64)>,
 }
 
-/// A node is only copied between two inputs, when it has nothing ready.
-impl Clone for RaftNode {
-    fn clone(&self) -> Self {
-        let original = &self.raw.raft;
-        let (config, members) = blank_of(original);
-        let logger = slog::Logger::root(slog::Discard, slog::o!());
-        let mut raw = RawNode::new(&config, Log::new(members), &logger)
-            .expect("the options of an existing node, and an empty log");
-
-        // The crate privately remembers which state and entries it has handed out. One `Ready` with a snapshot sets both.
-        let raft = &mut raw.raft;
-        (raft.term, raft.vote) = (original.term, original.vote);
-        (raft.state, raft.leader_id) = (original.state, original.leader_id);
-        raft.raft_log.committed = original.raft_log.committed;
-        raft.raft_log.persisted = original.raft_log.applied;
-        let mut applied = Snapshot::default();
-        applied.mut_metadata().index = original.raft_log.applied;
-        raft.raft_log.unstable.snapshot = Some(applied);
-        let handed_out = raw.ready();
-        let ready = handed_out.number();
-        raw.advance_append_async(handed_out);
-        raw.on_persist_ready(ready);
-
-        copy_raft(original, &mut raw.raft);
-        let writes = self.writes.iter().map(|write| Write { ready, ..*write });
-        Self {
-            raw,
-            last_ready: ready,
-            writes: writes.collect(),
-            early_reads: self.early_reads.clone(),
-            ..*self
-        }
-    }
-}
-
+/// What the node's loop calls, in the order in which a write needs it.
 impl RaftNode {
     /// A node that has applied the entries up to `applied`.
     pub(super) fn new(identity: &Identity, log: Log, applied: u64) -> Self {
@@ -118,11 +91,12 @@ impl RaftNode {
         let raw = RawNode::new(&config, log, &logger)
             .expect("validated options and a log written by the raft crate itself");
         let term = raw.raft.term;
+        let ticks = identity.election_timeout_ticks(term);
         Self {
             last_ready: 0,
             timeout_chosen_in: None,
             writes: VecDeque::new(),
-            election_timeout: (term, identity.election_timeout_ticks(term)),
+            election_timeout: ElectionTimeout { term, ticks },
             behaviour: identity.behaviour,
             read_rounds: 0,
             early_reads: Vec::new(),
@@ -130,6 +104,178 @@ impl RaftNode {
         }
     }
 
+    /// Counts a tick. Returns whether something may have become ready.
+    pub(super) fn tick(&mut self) -> bool {
+        self.raw.tick()
+    }
+
+    /// Steps the raft crate with a message, which is moved out of `message`.
+    pub(super) fn step(&mut self, message: &mut Message) {
+        let message = std::mem::take(message);
+        if message.get_msg_type() == MessageType::MsgReadIndex {
+            self.step_read(message);
+        } else if self.backs_up_too_far(&message) {
+            self.probe_after_match(message.from);
+        } else {
+            // The crate drops the responses of nodes that are not members, and a forwarded proposal while there is
+            // no leader, as etcd does.
+            let _dropped = self.raw.step(message);
+        }
+    }
+
+    /// Proposes an encoded request. Returns false if the raft crate drops it, which it does without
+    /// a leader and during a leadership transfer.
+    pub(super) fn propose(&mut self, request: Vec<u8>) -> bool {
+        self.raw.propose(Vec::new(), request).is_ok()
+    }
+
+    pub(super) fn has_ready(&self) -> bool {
+        self.raw.has_ready()
+    }
+
+    /// What the node has to do next. The crate must not be called again before [`Self::advance`].
+    pub(super) fn ready(&mut self) -> Ready {
+        let ready = self.raw.ready();
+        self.last_ready = ready.number();
+        ready
+    }
+
+    /// Adds the snapshot and the entries of the latest [`Ready`] to the log. `messages` wait for the disk.
+    pub(super) fn write(
+        &mut self,
+        snapshot: Option<Rc<SnapshotState>>,
+        entries: &mut [Entry],
+        messages: Vec<Message>,
+        pool: &mut EntryPool,
+    ) -> Entries {
+        self.writes.push_back(PendingWrite {
+            ready: self.last_ready,
+            snapshot: self.raw.snap().map(|it| it.get_metadata().index),
+            last: entries.last().map(|entry| (entry.index, entry.term)),
+        });
+        self.log_mut().write(snapshot, entries, messages, pool)
+    }
+
+    /// Tells the crate that the log has the contents of a [`Ready`], although the disk may not have them yet.
+    pub(super) fn advance(&mut self, ready: Ready) {
+        let snapshot_index = ready.snapshot().get_metadata().index;
+        self.raw.advance_append_async(ready);
+        if snapshot_index > 0 {
+            // The crate would set it only once the snapshot is durable. Before an election it
+            // looks for entries that are not applied, and would count those of the snapshot.
+            self.raw.raft.raft_log.applied = snapshot_index;
+        }
+        if self.writes.is_empty() {
+            self.raw.on_persist_ready(self.last_ready);
+        }
+    }
+
+    /// Tells the crate that the oldest `writes` are durable.
+    pub(super) fn on_persisted(&mut self, writes: usize) {
+        let count = writes.min(self.writes.len());
+        let mut all = PendingWrite::default();
+        for write in self.writes.drain(..count) {
+            if write.snapshot.is_some() {
+                all = write;
+            }
+            (all.ready, all.last) = (write.ready, write.last.or(all.last));
+        }
+        // `on_persist_ready` would do this, but a copy lacks the crate's records of the writes that it has inherited.
+        if let Some(index) = all.snapshot {
+            self.raw.raft.on_persist_snap(index);
+        }
+        if let Some((index, term)) = all.last {
+            self.raw.raft.on_persist_entries(index, term);
+        }
+        self.raw.on_persist_ready(all.ready);
+    }
+
+    /// Tells the crate that the entries up to `index` are applied.
+    pub(super) fn advance_apply_to(&mut self, index: u64) {
+        self.raw.advance_apply_to(index);
+    }
+}
+
+/// Elections and their timer.
+impl RaftNode {
+    /// Replaces the election timeout that the raft crate has drawn from the thread's random
+    /// numbers, so that it is a function of (seed, node, term). Must run after every call of the
+    /// crate.
+    pub(super) fn pin_election_timeout(&mut self, identity: &Identity) {
+        let raft = &mut self.raw.raft;
+        if self.election_timeout.term != raft.term {
+            self.election_timeout = ElectionTimeout {
+                term: raft.term,
+                ticks: identity.election_timeout_ticks(raft.term),
+            };
+        }
+        if raft.randomized_election_timeout() != self.election_timeout.ticks {
+            raft.set_randomized_election_timeout(self.election_timeout.ticks);
+        }
+    }
+
+    /// The timer that has expired at the last tick, if any. The crate resets the count of such a timer.
+    pub(super) fn expired_timer(&self, was_leader: bool) -> Option<TimerKind> {
+        let raft = &self.raw.raft;
+        match (was_leader, self.is_leader()) {
+            (true, true) => (raft.heartbeat_elapsed() == 0).then_some(TimerKind::Heartbeat),
+            (true, false) => Some(TimerKind::CheckQuorum),
+            (false, _) => (raft.election_elapsed == 0).then_some(TimerKind::Election),
+        }
+    }
+
+    /// How many ticks pass before the one at which the election timer expires.
+    pub(super) fn ticks_before_election(&self) -> u64 {
+        let raft = &self.raw.raft;
+        let timeout = raft.randomized_election_timeout();
+        timeout.saturating_sub(raft.election_elapsed + 1) as u64
+    }
+
+    /// Starts an election. The crate refuses while a committed configuration change is not applied.
+    pub(super) fn campaign(&mut self) {
+        let _refused = self.raw.campaign();
+    }
+
+    pub(super) fn transfer_leader(&mut self, to: NodeId) {
+        self.raw.transfer_leader(to.raft_id());
+    }
+
+    /// Sets the election timeout of the current term.
+    pub(super) fn set_election_timeout(&mut self, ticks: u32) {
+        self.election_timeout = ElectionTimeout {
+            term: self.term(),
+            ticks: ticks as usize,
+        };
+        self.timeout_chosen_in = Some(self.term());
+    }
+
+    /// Draws the current term's election timeout again, unless the user has chosen it.
+    pub(super) fn redraw_election_timeout(&mut self, identity: &Identity) {
+        let (term, elapsed) = (self.term(), self.raw.raft.election_elapsed);
+        if self.timeout_chosen_in != Some(term) {
+            let ticks = identity.election_timeout_after(elapsed, term);
+            self.election_timeout = ElectionTimeout { term, ticks };
+            self.pin_election_timeout(identity);
+        }
+    }
+
+    pub(super) fn restart_timer(&mut self) {
+        self.raw.raft.election_elapsed = 0;
+    }
+
+    /// Makes the election timer expire at the next tick, by setting its count beyond every possible timeout.
+    pub(super) fn expire_timer(&mut self) {
+        self.raw.raft.election_elapsed = 2 * self.raw.raft.election_timeout();
+    }
+
+    /// Whether the election timer has restarted since the last call or tick. Sets the count to 1, so that the next restart shows as 0.
+    pub(super) fn take_timer_restart(&mut self) -> bool {
+        std::mem::replace(&mut self.raw.raft.election_elapsed, 1) == 0
+    }
+}
+
+/// Queries about Raft's state.
+impl RaftNode {
     pub(super) fn log(&self) -> &Log {
         self.raw.store()
     }
@@ -184,6 +330,7 @@ impl RaftNode {
         self.raw.raft.raft_log.last_term()
     }
 
+    /// Whether the disk has synced every entry of the log.
     pub(super) fn is_log_durable(&self) -> bool {
         self.raw.raft.raft_log.persisted == self.last_index()
     }
@@ -198,7 +345,7 @@ impl RaftNode {
         Some(self.raw.raft.prs().get(member)?.matched)
     }
 
-    /// What a leader believes about the log of each member, itself included, in no order. Other nodes have none.
+    /// What a leader believes about the log of each member, itself included, in no order. Empty unless the node leads.
     pub(super) fn progress(&self) -> impl Iterator<Item = PeerProgress> {
         let raft = &self.raw.raft;
         let members = (raft.state == StateRole::Leader).then(|| raft.prs().iter());
@@ -217,6 +364,32 @@ impl RaftNode {
             ))
         })
     }
+}
+
+/// Membership changes and snapshots.
+impl RaftNode {
+    /// Proposes a change of one member. Returns false if the raft crate drops it.
+    pub(super) fn propose_conf_change(&mut self, change: ConfChange) -> bool {
+        self.raw.propose_conf_change(Vec::new(), change).is_ok()
+    }
+
+    /// Proposes a change of several members. The raft crate may drop it without notice.
+    pub(super) fn propose_joint_change(&mut self, change: ConfChangeV2) {
+        let _dropped = self.raw.propose_conf_change(Vec::new(), change);
+    }
+
+    pub(super) fn apply_conf_change(&mut self, change: &ConfChangeV2) -> raft::Result<ConfState> {
+        self.raw.apply_conf_change(change)
+    }
+
+    /// Adds a snapshot of the node's own state to the pending writes.
+    pub(super) fn save_snapshot(&mut self, snapshot: OwnSnapshot<SnapshotState>) {
+        self.writes.push_back(PendingWrite {
+            ready: self.last_ready,
+            ..PendingWrite::default()
+        });
+        self.log_mut().save_snapshot(snapshot);
+    }
 
     /// Whether a member has yet to acknowledge a snapshot that this leader has sent.
     pub(super) fn awaits_snapshot_response(&self, member: u64) -> bool {
@@ -227,63 +400,17 @@ impl RaftNode {
     pub(super) fn report_lost_snapshot(&mut self, member: u64) {
         self.raw.report_snapshot(member, SnapshotStatus::Failure);
     }
+}
 
-    /// Counts a tick. Returns whether something may have become ready.
-    pub(super) fn tick(&mut self) -> bool {
-        self.raw.tick()
-    }
-
-    /// Counts a tick of a node that may not stand (`raft.go`, `tickElection`). With CheckQuorum, a node ignores candidates
-    /// until it has counted an election timeout since the last message of its leader.
+/// Special cases: joining members, a single voter, lost logs, a bug of the raft crate and broken rules.
+impl RaftNode {
+    /// Counts a tick of a node that may not start an election (`raft.go`, `tickElection`). With CheckQuorum, a node
+    /// ignores candidates until it has counted an election timeout since the last message of its leader.
     pub(super) fn tick_without_election(&mut self) {
         self.raw.raft.election_elapsed += 1;
     }
 
-    /// The timer that has expired at the last tick, if any. The crate resets the count of such a timer.
-    pub(super) fn expired_timer(&self, was_leader: bool) -> Option<TimerKind> {
-        let raft = &self.raw.raft;
-        match (was_leader, self.is_leader()) {
-            (true, true) => (raft.heartbeat_elapsed() == 0).then_some(TimerKind::Heartbeat),
-            (true, false) => Some(TimerKind::CheckQuorum),
-            (false, _) => (raft.election_elapsed == 0).then_some(TimerKind::Election),
-        }
-    }
-
-    /// How many ticks pass before the one at which the election timer expires.
-    pub(super) fn ticks_before_election(&self) -> u64 {
-        let raft = &self.raw.raft;
-        let timeout = raft.randomized_election_timeout();
-        timeout.saturating_sub(raft.election_elapsed + 1) as u64
-    }
-
-    pub(super) fn restart_timer(&mut self) {
-        self.raw.raft.election_elapsed = 0;
-    }
-
-    /// Counts more ticks than any election timeout has.
-    pub(super) fn expire_timer(&mut self) {
-        self.raw.raft.election_elapsed = 2 * self.raw.raft.election_timeout();
-    }
-
-    /// Whether the election timer has restarted since the last call or tick. To tell the next time, it counts one tick.
-    pub(super) fn take_timer_restart(&mut self) -> bool {
-        std::mem::replace(&mut self.raw.raft.election_elapsed, 1) == 0
-    }
-
-    /// Starts an election. The crate refuses while a committed configuration change is not applied.
-    pub(super) fn campaign(&mut self) {
-        let _refused = self.raw.campaign();
-    }
-
-    pub(super) fn campaign_as_only_voter(&mut self) {
-        campaign_as_only_voter(&mut self.raw.raft);
-    }
-
-    pub(super) fn transfer_leader(&mut self, to: NodeId) {
-        self.raw.transfer_leader(to.raft_id());
-    }
-
-    /// A tick of a node that is the only voter. Returns whether its election timer has expired.
+    /// Counts a tick of a node that is the only voter. Returns whether its election timer has expired.
     pub(super) fn tick_only_voter(&mut self) -> bool {
         let raft = &mut self.raw.raft;
         raft.election_elapsed += 1;
@@ -294,60 +421,8 @@ impl RaftNode {
         has_expired
     }
 
-    /// Proposes an encoded request. Returns false if the raft crate drops it, which it does without
-    /// a leader and during a leadership transfer.
-    pub(super) fn propose(&mut self, request: Vec<u8>) -> bool {
-        self.raw.propose(Vec::new(), request).is_ok()
-    }
-
-    /// Proposes a change of one member. Returns false if the raft crate drops it.
-    pub(super) fn propose_conf_change(&mut self, change: ConfChange) -> bool {
-        self.raw.propose_conf_change(Vec::new(), change).is_ok()
-    }
-
-    /// Proposes a change of several members, which the raft crate may drop as well.
-    pub(super) fn propose_joint_change(&mut self, change: ConfChangeV2) {
-        let _dropped = self.raw.propose_conf_change(Vec::new(), change);
-    }
-
-    pub(super) fn apply_conf_change(&mut self, change: &ConfChangeV2) -> raft::Result<ConfState> {
-        self.raw.apply_conf_change(change)
-    }
-
-    /// Commits all entries of a leader of which a majority has a copy, whatever their terms
-    /// ([`BrokenRule::CommitByCounting`]). The next heartbeat tells the followers.
-    pub(super) fn commit_by_counting(&mut self) {
-        if self.is_leader() {
-            let (copied, _) = self.raw.raft.mut_prs().maximal_committed_index();
-            self.raw.raft.raft_log.commit_to(copied);
-        }
-    }
-
-    /// Replaces the election timeout that the raft crate has drawn from the thread's random
-    /// numbers, so that it is a function of (seed, node, term). Must run after every call of the
-    /// crate.
-    pub(super) fn pin_election_timeout(&mut self, identity: &Identity) {
-        let raft = &mut self.raw.raft;
-        if self.election_timeout.0 != raft.term {
-            self.election_timeout = (raft.term, identity.election_timeout_ticks(raft.term));
-        }
-        if raft.randomized_election_timeout() != self.election_timeout.1 {
-            raft.set_randomized_election_timeout(self.election_timeout.1);
-        }
-    }
-
-    /// Sets the election timeout of the current term.
-    pub(super) fn set_election_timeout(&mut self, ticks: u32) {
-        self.election_timeout = (self.raw.raft.term, ticks as usize);
-        self.timeout_chosen_in = Some(self.term());
-    }
-
-    pub(super) fn redraw_election_timeout(&mut self, identity: &Identity) {
-        let (term, elapsed) = (self.term(), self.raw.raft.election_elapsed);
-        if self.timeout_chosen_in != Some(term) {
-            self.election_timeout = (term, identity.election_timeout_after(elapsed, term));
-            self.pin_election_timeout(identity);
-        }
+    pub(super) fn campaign_as_only_voter(&mut self) {
+        campaign_as_only_voter(&mut self.raw.raft);
     }
 
     /// Whether a message makes etcd panic ("tocommit is out of range. Was the raft log corrupted,
@@ -366,20 +441,6 @@ impl RaftNode {
             _ => false,
         };
         is_beyond_log && message.term >= self.raw.raft.term
-    }
-
-    /// Steps the raft crate with a message, which is moved out of `message`.
-    pub(super) fn step(&mut self, message: &mut Message) {
-        let message = std::mem::take(message);
-        if message.get_msg_type() == MessageType::MsgReadIndex {
-            self.step_read(message);
-        } else if self.backs_up_too_far(&message) {
-            self.probe_after_match(message.from);
-        } else {
-            // The crate drops the responses of nodes that are not members, and a forwarded proposal while there is
-            // no leader, as etcd does.
-            let _dropped = self.raw.step(message);
-        }
     }
 
     /// Whether a late rejection would make the crate lower nextIndex to an entry that the follower has since acknowledged.
@@ -416,79 +477,13 @@ impl RaftNode {
         }
     }
 
-    pub(super) fn has_ready(&self) -> bool {
-        self.raw.has_ready()
-    }
-
-    /// What the node has to do next. The crate must not be called again before [`Self::advance`].
-    pub(super) fn ready(&mut self) -> Ready {
-        let ready = self.raw.ready();
-        self.last_ready = ready.number();
-        ready
-    }
-
-    /// Adds the snapshot and the entries of the latest [`Ready`] to the log. `messages` wait for the disk.
-    pub(super) fn write(
-        &mut self,
-        snapshot: Option<Rc<SnapshotState>>,
-        entries: &mut [Entry],
-        messages: Vec<Message>,
-        pool: &mut EntryPool,
-    ) -> Entries {
-        self.writes.push_back(Write {
-            ready: self.last_ready,
-            snapshot: self.raw.snap().map(|it| it.get_metadata().index),
-            last: entries.last().map(|entry| (entry.index, entry.term)),
-        });
-        self.log_mut().write(snapshot, entries, messages, pool)
-    }
-
-    /// Adds a snapshot of the node's own state to the pending writes.
-    pub(super) fn save_snapshot(&mut self, snapshot: OwnSnapshot<SnapshotState>) {
-        self.writes.push_back(Write {
-            ready: self.last_ready,
-            ..Write::default()
-        });
-        self.log_mut().save_snapshot(snapshot);
-    }
-
-    /// Tells the crate that the log has the contents of a [`Ready`], although the disk may not have them yet.
-    pub(super) fn advance(&mut self, ready: Ready) {
-        let snapshot_index = ready.snapshot().get_metadata().index;
-        self.raw.advance_append_async(ready);
-        if snapshot_index > 0 {
-            // The crate would set it only once the snapshot is durable. Before an election it
-            // looks for entries that are not applied, and would count those of the snapshot.
-            self.raw.raft.raft_log.applied = snapshot_index;
+    /// Commits all entries of a leader of which a majority has a copy, whatever their terms
+    /// ([`BrokenRule::CommitByCounting`]). The next heartbeat tells the followers.
+    pub(super) fn commit_by_counting(&mut self) {
+        if self.is_leader() {
+            let (replicated, _) = self.raw.raft.mut_prs().maximal_committed_index();
+            self.raw.raft.raft_log.commit_to(replicated);
         }
-        if self.writes.is_empty() {
-            self.raw.on_persist_ready(self.last_ready);
-        }
-    }
-
-    /// Tells the crate that the oldest `writes` are durable.
-    pub(super) fn on_persisted(&mut self, writes: usize) {
-        let count = writes.min(self.writes.len());
-        let mut all = Write::default();
-        for write in self.writes.drain(..count) {
-            if write.snapshot.is_some() {
-                all = write;
-            }
-            (all.ready, all.last) = (write.ready, write.last.or(all.last));
-        }
-        // `on_persist_ready` would do this, but a copy lacks the crate's records of the writes that it has inherited.
-        if let Some(index) = all.snapshot {
-            self.raw.raft.on_persist_snap(index);
-        }
-        if let Some((index, term)) = all.last {
-            self.raw.raft.on_persist_entries(index, term);
-        }
-        self.raw.on_persist_ready(all.ready);
-    }
-
-    /// Tells the crate that the entries up to `index` are applied.
-    pub(super) fn advance_apply_to(&mut self, index: u64) {
-        self.raw.advance_apply_to(index);
     }
 }
 
@@ -498,4 +493,39 @@ pub(super) fn has_only_messages(ready: &Ready) -> bool {
         && ready.hs().is_none()
         && ready.committed_entries().is_empty()
         && ready.read_states().is_empty()
+}
+
+/// A node is only copied between two inputs, when it has nothing ready.
+impl Clone for RaftNode {
+    fn clone(&self) -> Self {
+        let original = &self.raw.raft;
+        let (config, members) = blank_of(original);
+        let logger = slog::Logger::root(slog::Discard, slog::o!());
+        let mut raw = RawNode::new(&config, Log::new(members), &logger)
+            .expect("the options of an existing node, and an empty log");
+
+        // The crate privately remembers which state and entries it has handed out. One `Ready` with a snapshot sets both.
+        let raft = &mut raw.raft;
+        (raft.term, raft.vote) = (original.term, original.vote);
+        (raft.state, raft.leader_id) = (original.state, original.leader_id);
+        raft.raft_log.committed = original.raft_log.committed;
+        raft.raft_log.persisted = original.raft_log.applied;
+        let mut applied = Snapshot::default();
+        applied.mut_metadata().index = original.raft_log.applied;
+        raft.raft_log.unstable.snapshot = Some(applied);
+        let handed_out = raw.ready();
+        let ready = handed_out.number();
+        raw.advance_append_async(handed_out);
+        raw.on_persist_ready(ready);
+
+        copy_raft(original, &mut raw.raft);
+        let writes = self.writes.iter().map(|write| PendingWrite { ready, ..*write });
+        Self {
+            raw,
+            last_ready: ready,
+            writes: writes.collect(),
+            early_reads: self.early_reads.clone(),
+            ..*self
+        }
+    }
 }

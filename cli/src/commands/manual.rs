@@ -5,7 +5,7 @@ use std::process::ExitCode;
 use anyhow::{Context as _, bail};
 use axum::Router;
 use clap::{Arg, ArgMatches, Command};
-use glassraft_manual::{address, headings};
+use glassraft_manual::{address, headings, moved_pages, moved_sections};
 
 use crate::arguments::{repeatable, subcommand, switch, value, values};
 use crate::built_in::similar;
@@ -19,20 +19,6 @@ use crate::{output, server};
 const DESCRIPTION: &str = "\
 Serves the manual on this machine, together with the app, and opens a page in your browser. The manual is part of this \
 program, so it needs no network.";
-
-/// The pages that are merged into others, and the alias of `lesson`, each with its page and section.
-const OTHER_NAMES: [(&str, &str, &str); 10] = [
-    ("consul", "other-systems", "consul"),
-    ("embedding", "publishing", "embedding"),
-    ("internal-limits", "limits", ""),
-    ("kubernetes", "live", "kubernetes"),
-    ("languages", "page", "languages"),
-    ("paper", "paper-raft", "differences-from-etcd"),
-    ("redis", "other-systems", "redis-and-sentinel"),
-    ("scene", "scenes", ""),
-    ("simulation", "etcd", "what-is-real-and-what-is-simulated"),
-    ("zookeeper", "other-systems", "zookeeper"),
-];
 
 pub(crate) fn command() -> Command {
     let topic = repeatable(Arg::new("page").value_name("PAGE"));
@@ -63,7 +49,7 @@ pub(crate) fn manual(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     }
     let typed = values::<String>(matches, "page").join(" ");
     if matches.get_flag("print") {
-        return output::print(&without_marks(find(&typed)?.1));
+        return output::print(&without_comments(find(&typed)?.1));
     }
     serve(&typed, value(matches, "port"), !matches.get_flag("no-open"))
 }
@@ -98,7 +84,7 @@ fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
         if let Some(known) = manual_page(typed) {
             return find(known);
         }
-        if let Some((_, target, start)) = OTHER_NAMES.iter().find(|(other, ..)| *other == name) {
+        if let Some((target, start)) = other_name(name) {
             return match find(&format!("{target}#{anchor}")) {
                 Ok(found) if !anchor.is_empty() => Ok(found),
                 _ => find(&format!("{target}#{start}")),
@@ -118,42 +104,43 @@ fn find(typed: &str) -> anyhow::Result<(String, &'static str)> {
     if anchor.is_empty() {
         return Ok((whole, text));
     }
-    let part = section(text, anchor).with_context(|| {
+    let part = section(file, text, anchor).with_context(|| {
         let known = Vec::from_iter(headings(text).into_iter().map(|it| it.anchor)).join(", ");
         format!("the page `{name}' has no section `{anchor}'; its sections are {known}")
     })?;
     Ok((format!("{whole}#{anchor}"), part))
 }
 
-/// The section that has or contains an anchor, with its subsections.
-fn section<'a>(text: &'a str, anchor: &str) -> Option<&'a str> {
+/// The page and the section for the alias of `lesson`, or for the name of a page that has moved.
+fn other_name(name: &str) -> Option<(&'static str, &'static str)> {
+    if name == "scene" {
+        return Some(("scenes", ""));
+    }
+    let moved = moved_pages().find(|it| page_name(it.old.file) == name)?;
+    Some((page_name(moved.new.file), moved.new.anchor))
+}
+
+/// The section that has an anchor or once had it, with its subsections. `text` is the Markdown of `file`.
+fn section<'a>(file: &str, text: &'a str, anchor: &str) -> Option<&'a str> {
+    let moved = moved_sections(file).find(|it| it.old.anchor == anchor);
+    let anchor = moved.map_or(anchor, |it| it.new.anchor);
     let all = headings(text);
-    let place = all.iter().position(|it| it.anchor == anchor).or_else(|| {
-        let at = text.find(&format!("<a id=\"{anchor}\">"))?;
-        all.iter().rposition(|it| it.range.start <= at)
-    })?;
+    let place = all.iter().position(|it| it.anchor == anchor)?;
     let next = all[place + 1..]
         .iter()
         .find(|it| it.level <= all[place].level);
     Some(&text[all[place].range.start..next.map_or(text.len(), |it| it.range.start)])
 }
 
-/// Markdown without the comments and anchors, which a browser does not show either.
-fn without_marks(markdown: &str) -> String {
+/// Markdown without the comments, which a browser does not show either.
+fn without_comments(markdown: &str) -> String {
     let mut text = String::new();
     for line in markdown.lines() {
         let is_comment = line.trim_start().starts_with("<!--") && line.ends_with("-->");
         if is_comment || line.is_empty() && text.ends_with("\n\n") {
             continue;
         }
-        let mut rest = line;
-        while let Some((before, mark)) = rest.split_once("<a id=\"")
-            && let Some((_, after)) = mark.split_once("\"></a>")
-        {
-            text += before;
-            rest = after;
-        }
-        text.extend([rest, "\n"]);
+        text.extend([line, "\n"]);
     }
     text
 }

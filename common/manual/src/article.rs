@@ -7,6 +7,7 @@ use pulldown_cmark::{Event, Tag, TagEnd, html};
 
 use crate::links::{APP, Links, is_app_address, resolve, to_top};
 use crate::outline::{headings, parse, words_until};
+use crate::redirects::moved_sections;
 
 /// A Markdown file, and where it is shown.
 pub(crate) struct Article<'a> {
@@ -28,7 +29,8 @@ impl Article<'_> {
         while let Some(event) = events.next() {
             let markup = match event {
                 Event::Start(Tag::Heading { level, .. }) if has_anchors => {
-                    format!(r#"<{level} id="{}">"#, anchors.next().unwrap_or_default())
+                    let anchor = anchors.next().unwrap_or_default();
+                    format!(r#"<{level} id="{anchor}">{}"#, self.old_anchors(&anchor))
                 }
                 Event::Start(Tag::Link { dest_url, .. }) => {
                     is_in_link = true;
@@ -72,6 +74,18 @@ impl Article<'_> {
             // The security policy of the pages forbids styles in attributes.
             .replace(r#"<th style="text-align: "#, r#"<th class=""#)
             .replace(r#"<td style="text-align: "#, r#"<td class=""#)
+    }
+
+    /// The elements that keep the old addresses of a heading working.
+    fn old_anchors(&self, anchor: &str) -> String {
+        let file = self.source.strip_prefix("docs/").unwrap_or_default();
+        let mut elements = String::new();
+        for moved in moved_sections(file) {
+            if moved.new.file == file && moved.new.anchor == anchor {
+                elements += &format!(r#"<a id="{}"></a>"#, moved.old.anchor);
+            }
+        }
+        elements
     }
 
     /// The size of a PNG file as attributes, which keep the text from moving when the picture arrives.

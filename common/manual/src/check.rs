@@ -1,8 +1,10 @@
-//! Finds the links that lead nowhere.
+//! Finds the links and redirects that lead nowhere.
 
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::links::{APP, resolve};
+use crate::outline::address;
+use crate::redirects::{Place, Redirect};
 
 /// Each line of `released` has the address of a page, followed by its anchors.
 pub(crate) fn broken_links(files: &BTreeMap<String, Vec<u8>>, released: &str) -> Vec<String> {
@@ -29,6 +31,40 @@ pub(crate) fn broken_links(files: &BTreeMap<String, Vec<u8>>, released: &str) ->
         }
     }
     broken
+}
+
+/// The redirects of which an end is missing, or whose old anchor is also that of a heading or of another redirect.
+pub(crate) fn broken_redirects(
+    files: &BTreeMap<String, Vec<u8>>,
+    table: &[Redirect],
+) -> Vec<String> {
+    let exists_once = |place: Place| {
+        files.get(&address(place.file)).is_some_and(|content| {
+            let html = str::from_utf8(content).unwrap_or_default();
+            let found = values(html, " id=\"").filter(|id| *id == place.anchor);
+            place.anchor.is_empty() || found.count() == 1
+        })
+    };
+    table
+        .iter()
+        .filter(|it| !exists_once(it.old) || !exists_once(it.new))
+        .map(|it| format!("redirects.txt: {}", it.old.address()))
+        .collect()
+}
+
+/// The links to old addresses. They work in the rendered manual, but lead nowhere in the repository.
+pub(crate) fn outdated_links(files: &BTreeMap<String, Vec<u8>>, table: &[Redirect]) -> Vec<String> {
+    let old = BTreeSet::from_iter(table.iter().map(|it| it.old.address()));
+    let mut outdated = Vec::new();
+    for (page, content) in files.iter().filter(|(page, _)| page.ends_with(".html")) {
+        for link in values(str::from_utf8(content).unwrap_or_default(), " href=\"") {
+            let (file, anchor) = link.split_at(link.find('#').unwrap_or(link.len()));
+            if old.contains(&(resolve(page, file) + anchor)) {
+                outdated.push(format!("{page}: {link} (see redirects.txt)"));
+            }
+        }
+    }
+    outdated
 }
 
 /// The values of an attribute in all tags. Examples of HTML are no tags, because their brackets are escaped.

@@ -3,6 +3,7 @@
 use crate::article::escape;
 use crate::links::to_top;
 use crate::outline::{Chapter, Heading, address};
+use crate::redirects::moved_pages;
 
 /// A web page of the manual.
 pub(crate) struct Page<'a> {
@@ -29,7 +30,7 @@ impl Page<'_> {
             top = to_top(self.address),
             title = escape(self.title),
             part = escape(place.map_or("", |at| &chapters[at].part)),
-            is_moved = self.body.contains("</h1>\n<p>This page has moved to "),
+            is_moved = moved_pages().any(|it| it.old.address() == self.address),
             contents = self.contents(chapters),
             body = self.body,
             neighbours = neighbours.map(Option::unwrap_or_default).concat(),

@@ -6,8 +6,9 @@
 //! - A link to `http://127.0.0.1:8080/#…`, and code such as `#learn`, lead to the app that serves the manual.
 //! - `pictures/NAME.png` becomes an embedded run if its page defines the link `[NAME]` as an address with `view=embed`.
 //!   In the repository, where no app is running, it stays a plain picture.
-//! - A page whose text begins with "This page has moved to" forwards the reader to its first link, or to the link in the
-//!   list item that has the wanted anchor. `released.txt` lists the addresses that must keep working.
+//!
+//! `released.txt` lists the addresses that must keep working. For those that the Markdown no longer has, `redirects.txt` names
+//! today's place: an old anchor is added to that heading, and an old page forwards its reader there.
 //!
 //! Every installation compiles this crate, which is why it uses only a Markdown library rather than a site generator.
 
@@ -16,9 +17,11 @@ mod check;
 mod layout;
 mod links;
 mod outline;
+mod redirects;
 mod site;
 #[cfg(test)]
 mod tests;
 
 pub use outline::{Chapter, Heading, address, anchor, chapters, headings};
+pub use redirects::{Place, Redirect, moved_pages, moved_sections};
 pub use site::Manual;

@@ -9,8 +9,9 @@ use std::path::Path;
 use crate::article::{Article, escape};
 use crate::check;
 use crate::layout::Page;
-use crate::links::{Links, is_picture};
+use crate::links::{Links, is_picture, to_top};
 use crate::outline::{Chapter, chapters, headings};
+use crate::redirects::{Place, Redirect, moved_pages, moved_sections, redirects};
 
 const SUMMARY: &str = "docs/SUMMARY.md";
 
@@ -45,6 +46,10 @@ impl Manual {
                 files.insert(address, file(root, &source, &chapters, &mut links)?);
             }
         }
+        for moved in moved_pages() {
+            let page = forwarding_page(root, moved, &chapters);
+            files.insert(moved.old.address(), page.into_bytes());
+        }
         // The first rule of the app's styles has its colours and fonts.
         let base = read(root, "web/style/base.css")?;
         let colours = base.split_inclusive("}\n").next().unwrap_or_default();
@@ -75,9 +80,12 @@ impl Manual {
         Ok(())
     }
 
-    /// The links and the released addresses that lead to a missing page or heading.
+    /// The links, released addresses and redirects that lead to a missing page or heading, and the links to old addresses.
     pub fn broken_links(&self) -> Vec<String> {
         let mut broken = check::broken_links(&self.files, include_str!("../released.txt"));
+        let table = Vec::from_iter(redirects());
+        broken.extend(check::broken_redirects(&self.files, &table));
+        broken.extend(check::outdated_links(&self.files, &table));
         broken.retain(|link| !link.starts_with(WHOLE));
         broken
     }
@@ -88,7 +96,7 @@ fn read(root: &Path, path: &str) -> Result<String> {
         .map_err(|error| Error::new(error.kind(), format!("cannot read {path}: {error}")))
 }
 
-/// The chapters, and the other Markdown files beside them, which say where a page has moved to.
+/// The chapters, and the other Markdown files beside them, which a test then finds missing from the summary.
 fn pages(root: &Path, chapters: &[Chapter]) -> Result<BTreeSet<String>> {
     let mut pages = BTreeSet::from_iter(chapters.iter().map(|it| format!("docs/{}", it.file)));
     for entry in glassraft_sources::entries(&root.join("docs"))? {
@@ -126,6 +134,38 @@ fn file(root: &Path, source: &str, chapters: &[Chapter], links: &mut Links<'_>) 
         body: &body,
     };
     Ok(shown.render(chapters).into_bytes())
+}
+
+/// What stands at the address of a page that has moved. `manual.js` follows the link in the list item that has the wanted anchor,
+/// or else the first link.
+fn forwarding_page(root: &Path, moved: Redirect, chapters: &[Chapter]) -> String {
+    let (address, title) = (&moved.old.address(), &title_of(root, moved.new));
+    let link = |place: Place| {
+        let (top, words) = (to_top(address), escape(&title_of(root, place)));
+        format!(r#"<a href="{top}{}">{words}</a>"#, place.address())
+    };
+    let mut sections = String::new();
+    for Redirect { old, new } in moved_sections(moved.old.file) {
+        sections += &format!(r#"<li id="{}">{}</li>"#, old.anchor, link(new));
+    }
+    let (heading, target) = (escape(title), link(moved.new));
+    let shown = Page {
+        address,
+        title,
+        headings: &[],
+        body: &format!(
+            "<h1>{heading}</h1>\n<p>This page has moved to {target}.</p>\n<ul>{sections}</ul>"
+        ),
+    };
+    shown.render(chapters)
+}
+
+/// The heading of a page or a section. It is empty if there is no such place, which `broken_links` reports.
+fn title_of(root: &Path, place: Place) -> String {
+    let text = read(root, &format!("docs/{}", place.file)).unwrap_or_default();
+    let mut all = headings(&text).into_iter();
+    let found = all.find(|it| place.anchor.is_empty() || it.anchor == place.anchor);
+    found.map(|it| it.title).unwrap_or_default()
 }
 
 /// An exercise with its title in the place of its front matter.

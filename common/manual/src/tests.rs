@@ -2,9 +2,10 @@ use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 
 use crate::article::Article;
-use crate::check::broken_links;
+use crate::check::{broken_links, broken_redirects, outdated_links};
 use crate::links::{Links, is_app_address};
 use crate::outline::headings;
+use crate::redirects::{Place, Redirect};
 use crate::site::Manual;
 
 fn root() -> PathBuf {
@@ -34,7 +35,7 @@ fn every_link_and_released_address_leads_somewhere_without_the_repository() {
             let is_moved = text.contains("data-moved=\"true\"");
             assert_ne!(
                 is_listed, is_moved,
-                "list {address} in SUMMARY.md, or say where it has moved to"
+                "list {address} either in SUMMARY.md or in redirects.txt"
             );
         }
     }
@@ -147,6 +148,32 @@ fn a_missing_page_and_a_missing_heading_are_found() {
             "sub/a.html: c.html",
             "released.txt: b.html#old"
         ]
+    );
+}
+
+#[test]
+fn a_wrong_redirect_and_a_link_to_an_old_address_are_found() {
+    let html = r##"<h2 id="new"><a id="old"></a><a id="astray"></a></h2>
+        <h2 id="taken"><a id="taken"></a></h2><a href="#new"></a><a href="#old"></a>"##;
+    let files = [("a.html".to_owned(), html.into())].into();
+    let file = "a.md";
+    let table = [
+        ("old", "new"),
+        ("astray", "missing"),
+        ("unwritten", "new"),
+        ("taken", "new"),
+    ]
+    .map(|(old, new)| Redirect {
+        old: Place { file, anchor: old },
+        new: Place { file, anchor: new },
+    });
+    assert_eq!(
+        broken_redirects(&files, &table),
+        ["astray", "unwritten", "taken"].map(|old| format!("redirects.txt: a.html#{old}"))
+    );
+    assert_eq!(
+        outdated_links(&files, &table),
+        ["a.html: #old (see redirects.txt)"]
     );
 }
 

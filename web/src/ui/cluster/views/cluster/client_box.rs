@@ -10,7 +10,7 @@ use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::layout::Layout;
-use super::space::Space;
+use super::free_space::Space;
 
 /// The user's client as a box if that has room, and otherwise a mark.
 pub(super) fn draw(

@@ -16,7 +16,7 @@ use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::ui::shared::widgets::px;
 
-use super::card::{card, source_below};
+use super::catalog::{card, source_below};
 use super::content::{Content, NodeContent};
 use super::layout::Layout;
 use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};

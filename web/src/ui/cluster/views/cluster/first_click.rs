@@ -12,7 +12,7 @@ use crate::ui::cluster::views::text_width::bold_em;
 use crate::ui::shared::widgets::px;
 use crate::{browser, texts, words};
 
-use super::front::has_meter;
+use super::meter::has_meter;
 use super::layout::Layout;
 
 /// The key in local storage that says that a node was crashed before.

@@ -14,7 +14,7 @@ use crate::words::legend::Mark;
 use crate::words::{self, ClientStatus};
 
 use super::log::applied_mark;
-use super::queues::stack;
+use super::message_queues::stack;
 
 pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     let count = |class: &'static str| {

@@ -17,26 +17,26 @@ use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::shapes::hatch;
 use crate::ui::shared::widgets::px;
 
-use super::browsing::{Controls, Scroller, controls_em};
+use super::catalog_browsing::{Controls, Scroller, controls_em};
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, lift};
-use super::ends::Ends;
+use super::program_exits::Ends;
 use super::first_click::FirstClick;
-use super::focus::caption_focus;
-use super::front::Fronts;
-use super::heading::Heading;
-use super::labels::Labels;
+use super::caption_focus::caption_focus;
+use super::meter::Fronts;
+use super::catalog_heading::Heading;
+use super::row_labels::Labels;
 use super::layout::Layout;
 use super::leases::Leases;
 use super::links::Links;
-use super::modified::ModifiedLabel;
+use super::broken_rules::ModifiedLabel;
 use super::node::Node;
-use super::node_timer::Timer;
+use super::election_timer::Timer;
 use super::partition::Partition;
-use super::spoken_table::spoken_table;
-use super::strays::Strays;
+use super::catalog_table::spoken_table;
+use super::stray_messages::Strays;
 use super::traffic::Traffic;
-use super::vitals::Vitals;
+use super::member_health::Vitals;
 
 #[derive(PartialEq, Properties)]
 pub(in crate::ui::cluster::views) struct ClusterPictureProps {

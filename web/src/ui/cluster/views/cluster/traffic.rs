@@ -9,10 +9,10 @@ use crate::session::use_view;
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::client;
 
-use super::flights::Flights;
+use super::messages::Flights;
 use super::layout::Layout;
-use super::space::Space;
-use super::{client_box, queues};
+use super::free_space::Space;
+use super::{client_box, message_queues};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TrafficProps {
@@ -30,7 +30,7 @@ pub(super) struct TrafficProps {
 pub(super) fn Traffic(props: &TrafficProps) -> Html {
     let TrafficProps { layout, lifts, .. } = props;
     let (clients, waiting, voice) =
-        use_view(|view| (client::all(view), queues::queues(view), view.voice));
+        use_view(|view| (client::all(view), message_queues::queues(view), view.voice));
     let mut space = Space::of(layout, lifts);
     let boxes: Html = clients
         .iter()
@@ -38,7 +38,7 @@ pub(super) fn Traffic(props: &TrafficProps) -> Html {
         .collect();
     let stacks: Html = waiting
         .into_iter()
-        .filter_map(|queue| queues::draw(queue, layout, lifts, &mut space))
+        .filter_map(|queue| message_queues::draw(queue, layout, lifts, &mut space))
         .collect();
     html! {
         <>

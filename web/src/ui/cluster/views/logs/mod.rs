@@ -16,7 +16,7 @@ mod legend;
 mod majorities;
 mod network;
 mod sheet;
-mod spoken;
+mod spoken_row;
 mod table;
 
 use std::rc::Rc;

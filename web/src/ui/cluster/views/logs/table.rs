@@ -21,7 +21,7 @@ use super::super::text_width::{letters, text_em};
 use super::fields::Field;
 use super::labels::BOLD;
 use super::sheet::{Placed, Sheet};
-use super::{cells, spoken};
+use super::{cells, spoken_row};
 
 /// The size of the index above a column, as a part of the letters in it.
 const INDEX_EM: f64 = 0.78;
@@ -47,7 +47,7 @@ pub(super) fn draw(
         html! {
             <g key={node.node.number()} transform={at(node)}>
                 <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
-                    role="img" aria-label={spoken::row(sheet, node)}>
+                    role="img" aria-label={spoken_row::row(sheet, node)}>
                     <g>{ for fields }</g>
                     { cells::draw(sheet, node, on_entry) }
                     <>{ note(sheet, node) }</>

@@ -16,9 +16,9 @@ use crate::ui::cluster::views::text_width::text_em;
 use super::figures::{
     BAND_LETTERS, Band, Drawing, End, Label, Line, Sign, SignKind, Stretch, chip_width,
 };
-use super::moving::WAITS_BETWEEN;
-use super::naming::{Mention, has_value};
-use super::placing::{Room, Side, Wish};
+use super::in_flight::WAITS_BETWEEN;
+use super::named_values::{Mention, has_value};
+use super::label_placement::{Room, Side, Wish};
 use super::sheet::Sheet;
 use super::wording::{self, Tone};
 

@@ -8,7 +8,7 @@ use crate::ui::cluster::views::lab_trace::{moved, path, text};
 use crate::ui::cluster::views::text_width::bold_em;
 use crate::ui::shared::widgets::px;
 
-use super::traced::{lane_class, term_chip};
+use super::lab_trace::{lane_class, term_chip};
 
 /// The room for the names of the nodes, for half a chip, for the pins of the findings and for the times, in px.
 const LEFT: f64 = 36.0;

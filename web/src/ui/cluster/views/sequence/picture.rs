@@ -23,10 +23,10 @@ use super::badges::Badges;
 use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
-use super::flow::Flow;
+use super::viewport::Flow;
 use super::legend::Legend;
-use super::moving::flying;
-use super::naming::{Mention, mentions};
+use super::in_flight::flying;
+use super::named_values::{Mention, mentions};
 use super::sheet::Sheet;
 
 /// While the run plays, the drawing is renewed each time that the diagram has moved this far, in px.

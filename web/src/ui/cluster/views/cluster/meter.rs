@@ -18,9 +18,9 @@ use crate::ui::cluster::views::appearance::is_outdated;
 use crate::ui::cluster::views::geometry::Area;
 use crate::words;
 
-use super::counter::{self, Part, RESERVED};
+use super::meter_drawing::{self, Part, RESERVED};
 use super::layout::Layout;
-use super::replicas::meter_of;
+use super::meter_replicas::meter_of;
 use super::status::Status;
 use super::status_label;
 
@@ -58,14 +58,14 @@ pub(super) fn Fronts(props: &FrontsProps) -> Html {
     let measures = &props.layout.measures;
     let drawn = fronts.into_iter().filter_map(|(node, front, status)| {
         let room = props.layout.front(node.index(), *props.lifts.get(node.index())?)?;
-        let meter_height = if front.is_some() { (room.height - measures.status).max(counter::ONE_ROW_EM * measures.least) } else { 0.0 };
+        let meter_height = if front.is_some() { (room.height - measures.status).max(meter_drawing::ONE_ROW_EM * measures.least) } else { 0.0 };
         let below_meter = Area { y: room.y + meter_height, height: room.height - meter_height, ..room };
         let mut label = status.and_then(|own| status_label::draw(own, node, measures, below_meter));
         let meter = front.and_then(|Front { class: [kind, colour], index, forms }| {
-            let beside = label.as_ref().and_then(|_| counter::draw_with_names(measures, &forms, Area { height: meter_height, ..room }));
+            let beside = label.as_ref().and_then(|_| meter_drawing::draw_with_names(measures, &forms, Area { height: meter_height, ..room }));
             // The label gives way to the meter if they cannot both be read.
             label.take_if(|_| beside.is_none());
-            let counter = beside.or_else(|| counter::draw(measures, &forms, room))?;
+            let counter = beside.or_else(|| meter_drawing::draw(measures, &forms, room))?;
             Some(html! {
                 <g data-testid={format!("front-{}", node.number())} data-counted={index.map(|counted| counted.to_string())}>
                     <g class={classes!(kind, colour)}>{ counter }</g>

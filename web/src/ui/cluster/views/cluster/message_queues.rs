@@ -10,7 +10,7 @@ use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::undelivered::waits;
 
 use super::layout::Layout;
-use super::space::Space;
+use super::free_space::Space;
 
 /// The stack of so many messages at a node.
 pub(super) fn draw(

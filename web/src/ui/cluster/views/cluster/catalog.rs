@@ -9,7 +9,7 @@ use crate::ui::shared::widgets::px;
 
 use super::content::{Content, NodeContent};
 use super::measures::inset;
-use super::value::Value;
+use super::catalog_value::Value;
 
 /// The entry that has written the value below the pointer.
 pub(super) fn source_below(event: &PointerEvent) -> Option<Source> {

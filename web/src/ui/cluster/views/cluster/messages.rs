@@ -20,7 +20,7 @@ use crate::ui::cluster::views::text_width::text_em;
 use crate::words;
 
 use super::layout::Layout;
-use super::space::Space;
+use super::free_space::Space;
 
 /// Beyond this number of messages, only the oldest of each kind is drawn on a way.
 const CROWD: usize = 16;

@@ -6,13 +6,13 @@ use crate::check::RunObserver;
 use crate::events::{Trace, TraceLimits};
 
 impl Trace {
-    /// The same as [`Self::of_system`], for a [`SystemId`].
+    /// An empty trace, like [`Self::of_system`], but for a [`SystemId`].
     #[must_use]
     pub fn new(system: SystemId, limits: TraceLimits) -> Self {
         Self::of_system(system.into(), limits)
     }
 
-    /// The same as [`Self::system_kind`], but the paper's Raft counts as etcd.
+    /// The trace's system. Unlike [`Self::system_kind`], it counts the paper's Raft as etcd.
     #[must_use]
     pub fn system(&self) -> SystemId {
         self.system_kind().to_system_id()
@@ -20,7 +20,7 @@ impl Trace {
 }
 
 impl RunObserver {
-    /// The same as [`Self::system_kind`], but the paper's Raft counts as etcd.
+    /// The observed run's system. Unlike [`Self::system_kind`], it counts the paper's Raft as etcd.
     #[must_use]
     pub fn system(&self) -> SystemId {
         self.system_kind().to_system_id()

@@ -24,7 +24,7 @@ const HASHED_EVENTS: u64 = 256;
 pub struct Checkpoint {
     /// The number of events before the point.
     pub events: u64,
-    /// The [`TraceHash`] of the last 256 of them.
+    /// The [`TraceHash`] of the last 256 events before the point.
     pub hash: String,
 }
 

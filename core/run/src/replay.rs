@@ -56,7 +56,7 @@ pub enum ReplayError {
     Action {
         /// The index of the action in the recording.
         index: usize,
-        /// Why it is not possible.
+        /// Why the action is not possible.
         error: ActionError,
     },
     /// The run never reaches the target.
@@ -136,7 +136,7 @@ impl Replay {
         })
     }
 
-    /// Also computes the hash of all events, including those that the trace drops on the way.
+    /// Makes the replay compute the hash of all events, including those that the trace drops on the way.
     #[must_use]
     pub fn with_hash(mut self) -> Self {
         self.hash = Some(TraceHash::new());

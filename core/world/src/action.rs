@@ -179,7 +179,7 @@ pub enum Action {
     /// Something is done to a client program.
     Program {
         program: RequestId,
-        /// What is done.
+        /// What is done to the program.
         #[serde(deserialize_with = "json::name_or_object")]
         input: ProgramAction,
     },
@@ -188,7 +188,7 @@ pub enum Action {
         node: NodeId,
         /// The line, without its end.
         line: String,
-        /// Whether it was printed to standard error.
+        /// Whether the line was printed to standard error.
         #[serde(default, skip_serializing_if = "std::ops::Not::not")]
         is_error: bool,
     },

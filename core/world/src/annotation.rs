@@ -16,12 +16,13 @@ pub(crate) struct Marks {
     /// The node whose Raft step begins with the event.
     pub(crate) begins_step_of: Option<NodeId>,
     pub(crate) ends_step: bool,
-    /// Whether it is the first event of an action, or of a step of the world.
+    /// Whether the event is the first event of an action, or of a step of the world.
     pub(crate) is_first: bool,
 }
 
 impl Marks {
-    /// From the lowest bit: one for each flag, seven for the node, and the cause. `None` if a word is too small.
+    /// Packs the marks into a word: from the lowest bit, one for each flag, seven for the node, and the cause. `None` if a word is too
+    /// small.
     #[inline]
     fn pack(self) -> Option<usize> {
         let cause = self.cause.map_or(Some(0), |id| id.0.checked_add(1))?;
@@ -48,14 +49,14 @@ impl Marks {
 #[derive(Clone, Debug)]
 struct Full {
     marks: Marks,
-    /// Oldest first.
+    /// The event's notes, oldest first.
     notes: SmallVec<[Note; 1]>,
 }
 
 #[derive(Clone, Debug, EnumPtr)]
 #[repr(C, usize)]
 enum Word {
-    /// Most events have no notes, and allocate nothing.
+    /// The marks alone, packed into a word. Most events have no notes, and so allocate nothing.
     Packed(ShiftUsize<1>),
     Shared(Rc<Full>),
 }

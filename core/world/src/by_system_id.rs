@@ -4,13 +4,13 @@ use crate::promises::Promise;
 use crate::system_id::SystemId;
 
 impl Promise {
-    /// The same as [`Self::of_system`], for a [`SystemId`].
+    /// The promises of a system, like [`Self::of_system`], but for a [`SystemId`].
     #[must_use]
     pub fn of(system: SystemId) -> &'static [Self] {
         Self::of_system(system.into())
     }
 
-    /// The same as [`Self::is_promised_by`], for a [`SystemId`].
+    /// Whether a system makes this promise, like [`Self::is_promised_by`], but for a [`SystemId`].
     #[must_use]
     pub fn is_made_by(self, system: SystemId) -> bool {
         self.is_promised_by(system.into())

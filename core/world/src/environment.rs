@@ -50,7 +50,7 @@ pub struct Environment<S: Parts> {
     pub now: Micros,
     pub queue: EventQueue<S::Timer>,
     pub network: Network<S::Message>,
-    /// By node number, one for each of the possible nodes.
+    /// The environment of each possible node, in the order of their numbers.
     pub nodes: Vec<NodeEnv<S::ClientMessage>>,
     pub clients: S::Clients,
     pub programs: Programs<S::Program, S::Heard>,
@@ -64,7 +64,7 @@ pub struct Environment<S: Parts> {
     pub(crate) events: Vec<Event>,
     /// The cause of the next event.
     pub cause: Option<EventId>,
-    /// `None` unless the caller has switched measurements on.
+    /// What has been measured; `None` unless the caller has switched measurements on.
     pub(crate) measurements: Option<Box<Measurements>>,
     next_event: EventId,
     /// Whether the next event is the first one of an action, or of a step of the world.

@@ -115,7 +115,7 @@ pub enum EventKind {
     Program {
         /// The program's number. Programs, streams and requests are numbered together.
         id: RequestId,
-        /// The node beside which it runs.
+        /// The node beside which the program runs.
         node: NodeId,
         event: ProgramEvent,
     },

@@ -40,7 +40,7 @@ impl NewCluster {
         Action::StartProgram { node, words }
     }
 
-    /// The order that an action gives, if it is one of these.
+    /// The order to found a new cluster that an action gives, if any.
     #[must_use]
     pub fn of(action: &Action) -> Option<Self> {
         let words = match action {

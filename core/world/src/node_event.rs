@@ -15,7 +15,7 @@ use super::ServiceMessage;
 #[derive(Clone, Debug, PartialEq)]
 pub struct DurableState {
     pub term: u64,
-    /// The vote in that term.
+    /// The node's vote in its durable term.
     pub vote: Option<NodeId>,
     /// The commit index.
     pub commit: u64,
@@ -52,7 +52,7 @@ pub struct RestoredState {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeaseDeadline {
     pub lease: i64,
-    /// Its time to live, in seconds.
+    /// The lease's time to live, in seconds.
     pub ttl_s: i64,
     /// When it expires at the present rate of the leader's clock; the leader revokes it a little
     /// later. `None` once the lease is revoked.
@@ -80,7 +80,7 @@ pub enum NodeEvent {
     TimedOut(TimerKind),
     /// The election timer was reset.
     TimerReset {
-        /// When it expires, unless it is reset again.
+        /// When the timer expires, unless it is reset again.
         expires_at: Micros,
     },
     /// The role, the term or the known leader changed.
@@ -148,7 +148,7 @@ pub enum NodeEvent {
     Logged(Rc<str>),
     /// A program outside of the simulation got a line on its standard input.
     Heard(Rc<str>),
-    /// Such a program sent a request to a service, or the service sent the reply.
+    /// A program outside of the simulation sent a request to a service, or the service sent the reply.
     Service(Rc<ServiceMessage>),
     /// What the program holds has changed. The other events tell this of etcd's members.
     Updated(Contents),

@@ -25,7 +25,7 @@ pub enum Note {
     /// A leader's progress has changed.
     Progress {
         leader: NodeId,
-        /// By ascending peer; empty if the node no longer leads.
+        /// The progress of each peer, in ascending order of peers; empty if the node no longer leads.
         peers: Rc<[PeerProgress]>,
         /// Whether more has changed than the leader's record of its own disk.
         is_about_others: bool,
@@ -55,25 +55,25 @@ pub enum Note {
 /// What a node has done by a rule of sections 6 to 8 of the paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ruling {
-    /// It has disregarded a RequestVote from outside its configuration, because it knows a working leader.
+    /// The node has disregarded a RequestVote from outside its configuration, because it knows a working leader.
     VoteDisregarded,
     /// The joint configuration is committed, so the leader has appended the new one.
     JointCommitted,
     /// A configuration without the leader is committed, so it has stepped down.
     Resigned,
-    /// It has taken a snapshot of its own.
+    /// The node has taken a snapshot of its own.
     SnapshotTaken,
-    /// It has ignored a snapshot that would take it backwards.
+    /// The node has ignored a snapshot that would take it backwards.
     SnapshotIgnored,
-    /// Its log has the snapshot's last entry, so it has kept the entries after that.
+    /// The node's log has the snapshot's last entry, so the node has kept the entries after that.
     SnapshotKeptLog,
-    /// Its log lacks the snapshot's last entry, so it has discarded the log.
+    /// The node's log lacks the snapshot's last entry, so the node has discarded the log.
     SnapshotReplacedLog,
-    /// It has saved a snapshot, and crashed before shortening its log.
+    /// The node has saved a snapshot, and crashed before shortening its log.
     SnapshotInterrupted,
-    /// It has restarted after such a crash, and shortened its log.
+    /// The node has restarted after a crash that interrupted a snapshot, and has shortened its log.
     SnapshotRecovered,
-    /// It has received an AppendEntries that begins within its snapshot.
+    /// The node has received an AppendEntries that begins within its snapshot.
     PrefixCompacted,
     /// The leader has received a read-only query.
     QueryReceived,
@@ -131,7 +131,7 @@ impl PeerProgress {
         }
     }
 
-    /// The member.
+    /// The member whose progress this is.
     #[must_use]
     pub fn peer(&self) -> NodeId {
         self.peer

@@ -40,25 +40,25 @@ pub enum MessageKind {
 }
 
 impl MessageKind {
-    /// Whether it is a heartbeat or the response to one.
+    /// Whether the message is a heartbeat or the response to one.
     #[must_use]
     pub fn is_heartbeat(self) -> bool {
         matches!(self, Self::Heartbeat | Self::HeartbeatResponse)
     }
 
-    /// Whether it is a vote or a pre-vote, also one that refuses.
+    /// Whether the message grants or refuses a vote or a pre-vote.
     #[must_use]
     pub fn is_vote(self) -> bool {
         matches!(self, Self::VoteResponse | Self::PreVoteResponse)
     }
 
-    /// Whether only a leader sends it, so that it restarts the receiver's election timer.
+    /// Whether only a leader sends this kind of message, so that it restarts the receiver's election timer.
     #[must_use]
     pub fn is_from_leader(self) -> bool {
         matches!(self, Self::Append | Self::Heartbeat | Self::Snapshot)
     }
 
-    /// Whether it responds to another message.
+    /// Whether the message responds to another.
     #[must_use]
     pub fn is_response(self) -> bool {
         matches!(

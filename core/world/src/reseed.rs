@@ -25,7 +25,7 @@ impl Reseed {
         }
     }
 
-    /// The order that an action gives, if it is one of these.
+    /// The order to reseed that an action gives, if any.
     #[must_use]
     pub fn of(action: &Action) -> Option<Self> {
         let Action::StartProgram { node, words } = action else {

@@ -9,9 +9,9 @@ use glassraft_base::Micros;
 pub enum Service {
     /// A linearizable key-value store.
     LinKv,
-    /// A sequentially consistent one.
+    /// A sequentially consistent key-value store.
     SeqKv,
-    /// One whose copies keep the last write.
+    /// A key-value store whose copies keep the last write.
     LwwKv,
     /// A source of growing timestamps.
     LinTso,
@@ -20,7 +20,7 @@ pub enum Service {
 impl Service {
     pub const ALL: [Self; 4] = [Self::LinKv, Self::SeqKv, Self::LwwKv, Self::LinTso];
 
-    /// Its address.
+    /// The address at which programs reach the service.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -45,7 +45,7 @@ pub struct ServiceMessage {
     pub line: Rc<str>,
     pub is_reply: bool,
     pub arrives_at: Micros,
-    /// Of a reply of `seq-kv` that comes from a state in which its key had another value.
+    /// How stale a reply of `seq-kv` is, if it comes from a state in which its key had another value.
     pub stale: Option<Staleness>,
 }
 
@@ -56,6 +56,6 @@ pub struct Staleness {
     pub key: String,
     /// The key's value in that state, as JSON; `None` if it had none.
     pub seen: Option<String>,
-    /// Its value now.
+    /// The key's current value.
     pub newest: String,
 }

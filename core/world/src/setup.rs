@@ -40,7 +40,7 @@ impl DurationRange {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum LatencyShape {
-    /// Uniform.
+    /// Latencies are distributed uniformly.
     #[default]
     Even,
     /// Mostly near the middle: the mean of three uniform draws.
@@ -90,7 +90,7 @@ pub struct NetworkSetup {
 }
 
 impl Default for NetworkSetup {
-    /// Slow enough to watch in real time, and fast enough for etcd's default timeouts.
+    /// A default that is slow enough to watch in real time, and fast enough for etcd's default timeouts.
     fn default() -> Self {
         Self {
             latency: Latency {
@@ -252,7 +252,7 @@ impl Setup {
         setup
     }
 
-    /// The same as [`Self::of_system`], for a [`SystemId`].
+    /// The default setup of a system, like [`Self::of_system`], but for a [`SystemId`].
     #[must_use]
     pub fn of(system: SystemId) -> Self {
         Self::of_system(system.into())
@@ -265,7 +265,7 @@ impl Setup {
         self.system.kind_with(self.options.broken_rules)
     }
 
-    /// The same setup for another system.
+    /// Returns the setup with another system.
     #[must_use]
     pub fn with_system(mut self, system: SystemKind) -> Self {
         (self.system, self.options.broken_rules) = system.id_with(self.options.broken_rules);

@@ -36,7 +36,7 @@ pub trait System: Parts<Node: Node<Self>, Program: ProgramHandler<Self>> {
         host: &mut NodeHost<'_, Self>,
     ) -> Self::Node;
 
-    /// See [`Simulation::fork`].
+    /// Copies the world if the system supports it, as [`Simulation::fork`] describes.
     fn fork(_: &World<Self>) -> Option<World<Self>> {
         None
     }

@@ -97,17 +97,17 @@ pub trait Message: Clone + Default + Debug {
 /// What a command of a client program does with keys, for the checks.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyAccess {
-    /// It reads the value of a key.
+    /// The command reads the value of a key.
     Read(String),
-    /// It gives a key a value.
+    /// The command gives a key a value.
     Write(String, String),
-    /// It gives a key a value if the key has another value: key, old value, new value.
+    /// The command gives a key a value if the key has another value: key, old value, new value.
     Replace(String, String, String),
-    /// It adds a text to the end of a key's value, and returns the result.
+    /// The command adds a text to the end of a key's value, and returns the result.
     Append(String, String),
-    /// It deletes a key, and does not tell whether there was one.
+    /// The command deletes a key, and does not tell whether there was one.
     Delete(String),
-    /// It changes a key in a way that the checks do not follow. `None` if it can be any key.
+    /// The command changes a key in a way that the checks do not follow. `None` if it can be any key.
     OtherWrite(Option<String>),
 }
 
@@ -120,18 +120,18 @@ pub(crate) type SplitLine = fn(&str) -> Result<Vec<String>, String>;
 /// What is known of a system without running it.
 #[derive(Debug)]
 pub struct SystemInfo {
-    /// The names of its client programs. The console runs a line without a known command with the first.
+    /// The names of the system's client programs. The console runs a line without a known command with the first.
     pub programs: &'static [&'static str],
     /// How the first program splits a line, if it reads lines. Then the console keeps a session of it at each
     /// node. Otherwise each line starts the program, with the words of the line.
     pub split_line: Option<SplitLine>,
-    /// What `help` says about these programs, with examples.
+    /// What `help` says about the system's client programs, with examples.
     pub help: &'static str,
     /// What a command does, for the checks.
     #[doc(hidden)]
     pub operation: ParseOperation,
     /// The value in the response to a read; `None` if there is no such key.
     pub value: fn(&str) -> Option<String>,
-    /// The names of its messages ([`Packet::label`]).
+    /// The names of the system's messages ([`Packet::label`]).
     pub messages: &'static [&'static str],
 }

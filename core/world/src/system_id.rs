@@ -24,19 +24,19 @@ pub enum SystemId {
 }
 
 impl SystemId {
-    /// Its name, as users write it in links and options.
+    /// The system's name, as users write it in links and options.
     #[must_use]
     pub fn id(self) -> &'static str {
         SystemKind::from(self).id()
     }
 
-    /// Its name in texts.
+    /// The system's name in texts.
     #[must_use]
     pub fn name(self) -> &'static str {
         SystemKind::from(self).name()
     }
 
-    /// The maximum number of its nodes.
+    /// The maximum number of nodes in a cluster of this system.
     #[must_use]
     pub fn max_nodes(self) -> u8 {
         SystemKind::from(self).max_nodes()
@@ -56,7 +56,7 @@ impl SystemId {
 }
 
 impl SystemKind {
-    /// Its name in the older list, in which the paper's Raft counts as etcd.
+    /// The system's name in the older list, in which the paper's Raft counts as etcd.
     #[must_use]
     pub fn to_system_id(self) -> SystemId {
         match self {

@@ -29,7 +29,7 @@ pub enum SystemKind {
 }
 
 impl SystemKind {
-    /// Its name, as users write it in links and options.
+    /// The system's name, as users write it in links and options.
     #[must_use]
     pub fn id(self) -> &'static str {
         match self {
@@ -42,7 +42,7 @@ impl SystemKind {
         }
     }
 
-    /// Its name in texts.
+    /// The system's name in texts.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -55,7 +55,7 @@ impl SystemKind {
         }
     }
 
-    /// The maximum number of its nodes.
+    /// The maximum number of nodes in a cluster of this system.
     #[must_use]
     pub fn max_nodes(self) -> u8 {
         match self {
@@ -70,7 +70,7 @@ impl SystemKind {
         matches!(self, Self::Etcd | Self::Consul | Self::Raft)
     }
 
-    /// Whether it is Redis, ZooKeeper or Consul, with which etcd is compared.
+    /// Whether the system is Redis, ZooKeeper or Consul, with which etcd is compared.
     #[doc(hidden)]
     #[must_use]
     pub fn is_alternative(self) -> bool {

@@ -14,9 +14,9 @@ const MIN_TIMEOUT_US: Micros = 1_000;
 /// range, to the microsecond. It is recorded as the words of an [order](Action::is_order), which never change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct TimeoutRange {
-    /// `None` for all nodes.
+    /// The node whose range is set; `None` for all nodes.
     pub node: Option<NodeId>,
-    /// `None` returns to the ticks of the node's options.
+    /// The range of timeouts; `None` returns to the ticks of the node's options.
     pub range: Option<DurationRange>,
 }
 
@@ -33,7 +33,7 @@ impl TimeoutRange {
         Action::StartProgram { node, words }
     }
 
-    /// The order that an action gives, if it is one of these.
+    /// The order to set a range of timeouts that an action gives, if any.
     #[must_use]
     pub fn of(action: &Action) -> Option<Self> {
         let Action::StartProgram { node, words } = action else {
@@ -59,7 +59,7 @@ impl TimeoutRange {
         })
     }
 
-    /// The nodes that it concerns in a cluster of this size.
+    /// The nodes that the order concerns in a cluster of this size.
     pub fn nodes(self, count: usize) -> impl Iterator<Item = NodeId> {
         let all = NodeId::first(u8::try_from(count).unwrap_or(u8::MAX));
         all.filter(move |node| self.node.is_none_or(|only| only == *node))

@@ -73,18 +73,18 @@ pub struct Branch {
     pub id: BranchId,
     /// The name, unique among the branches.
     pub name: String,
-    /// The branch that it was forked from; `None` for the first.
+    /// The branch that this one was forked from; `None` for the first branch.
     pub parent: Option<BranchId>,
-    /// Where it was forked; the start of the run for the first branch.
+    /// Where the branch was forked; the start of the run for the first branch.
     pub fork_point: RunPosition,
-    /// How far it has come.
+    /// How far the branch has advanced.
     pub head: RunPosition,
 }
 
 /// Why an operation on branches failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum BranchError {
-    /// There are already [`MAX_BRANCHES`].
+    /// There are already [`MAX_BRANCHES`] branches.
     TooMany,
     /// There is no such branch.
     Unknown(BranchId),
@@ -142,7 +142,7 @@ struct StoredBranch {
 #[derive(Clone, Debug, PartialEq)]
 pub struct DeletedBranch {
     stored: StoredBranch,
-    /// The branches forked from it, and where.
+    /// The branches forked from the deleted branch, each with its fork point.
     children: Vec<(BranchId, RunPosition)>,
 }
 
@@ -165,8 +165,7 @@ enum PendingChange {
 pub struct Branches {
     setup: Setup,
     seed: u64,
-    /// By ascending id. Of the active branch, the head and the latest actions are outdated:
-    /// `run` has them.
+    /// The branches, by ascending id. The active branch's head and latest actions are outdated here, because `run` has them.
     branches: Vec<StoredBranch>,
     /// The id of the newest branch, deleted or not.
     last_id: u32,

@@ -46,7 +46,7 @@ pub enum OperationOutcome {
 pub struct Completion {
     /// When the operation ended.
     pub when: EventTime,
-    /// Whether it took effect.
+    /// Whether the operation took effect.
     pub outcome: OperationOutcome,
     /// The response, or the error that the client got.
     pub result: Rc<Result<Response, Error>>,
@@ -102,8 +102,7 @@ impl ClientOperation {
         }
     }
 
-    /// Whether its response may be old by the client's own choice: a serializable read, or one of an old
-    /// revision.
+    /// Whether the operation's response may be old by the client's own choice: a serializable read, or one of an old revision.
     #[must_use]
     pub fn may_be_old(&self) -> bool {
         match &*self.request {
@@ -156,7 +155,7 @@ impl ClientOperation {
         Some(answer.kvs())
     }
 
-    /// Its share of [`MAX_HISTORY_BYTES`].
+    /// How much the operation counts towards [`MAX_HISTORY_BYTES`].
     fn cost_bytes(&self) -> u64 {
         let pairs = self
             .kvs()
@@ -170,10 +169,10 @@ impl ClientOperation {
 /// The newest operations of a run.
 #[derive(Clone, Debug)]
 pub struct ClientHistory {
-    /// By id, which is the order of their starts.
+    /// The operations by id, which is the order in which they started.
     operations: VecDeque<ClientOperation>,
     cost_bytes: u64,
-    /// At most [`MAX_HISTORY_BYTES`].
+    /// The limit on the total cost of the operations that are kept; at most [`MAX_HISTORY_BYTES`].
     max_cost_bytes: u64,
     dropped: u64,
 }

@@ -35,7 +35,7 @@ pub struct RunObserver {
     pub outside_faults: OutsideFaults,
     /// The operations of the clients.
     pub history: ClientHistory,
-    /// Whether these are linearizable.
+    /// Checks whether the clients' operations are linearizable.
     pub linearizability: ClientChecker,
     /// The number of events observed.
     seen: u64,
@@ -120,8 +120,8 @@ impl RunObserver {
         self.all_undecided(true)
     }
 
-    /// The same without that search, for a display that follows the run. Operations that overlap a request in flight are
-    /// judged once it has ended.
+    /// The undecided promises, without the search that [`Self::undecided`] makes, for a display that follows the run. Operations that
+    /// overlap a request in flight are judged once it has ended.
     #[must_use]
     pub fn undecided_so_far(&self) -> Vec<Promise> {
         self.all_undecided(false)

@@ -17,7 +17,7 @@ use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, ProgramEvent
 /// How many events after a request are searched.
 pub const MAX_SEARCHED: u64 = 60_000;
 
-/// Smaller numbers are too likely to be a program's own.
+/// The smallest number by which a request is recognised in messages. Smaller numbers are too likely to be a program's own.
 const MIN_NUMBER: u64 = 1_000;
 
 /// Who can send a message.
@@ -32,13 +32,13 @@ pub enum Party {
 /// What a message was to its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Novelty {
-    /// The first that it heard of the request.
+    /// The message was the first that its receiver heard of the request.
     First,
-    /// It had heard of the request before.
+    /// The receiver had heard of the request before.
     Again,
     /// A reply, or a request to a service.
     Exchange,
-    /// It never arrived.
+    /// The message never arrived.
     Lost,
 }
 
@@ -52,7 +52,7 @@ pub struct Telling {
     pub to: Party,
     pub sent_at: Micros,
     pub ended_at: Micros,
-    /// The event of its end, or of its start if it is one to or from a service.
+    /// The event of the message's end, or of its start if it goes to or comes from a service.
     pub event: EventId,
     pub line: Rc<str>,
     pub told: Novelty,
@@ -64,14 +64,14 @@ pub struct Spread {
     pub words: Rc<[String]>,
     pub node: NodeId,
     pub at: Micros,
-    /// Whether its messages were found by its number, so that they surely belong to it.
+    /// Whether the request's messages were found by its number, so that they surely belong to it.
     pub is_certain: bool,
-    /// In the order in which they were found.
+    /// The request's messages, in the order in which they were found.
     pub tellings: Vec<Telling>,
 }
 
 impl Spread {
-    /// `None` if the event is no request, or is no longer recorded.
+    /// Traces a request across the nodes; `None` if the event is no request, or is no longer recorded.
     #[must_use]
     pub fn of(trace: &Trace, request: EventId) -> Option<Self> {
         let asked = trace.get(request)?;
@@ -114,7 +114,7 @@ impl Spread {
         })
     }
 
-    /// How many of its messages were this to their receivers.
+    /// How many of the request's messages had this novelty for their receivers.
     #[must_use]
     pub fn count(&self, told: Novelty) -> usize {
         self.tellings.iter().filter(|one| one.told == told).count()

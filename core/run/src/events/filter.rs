@@ -15,7 +15,7 @@ use super::Trace;
 const MAX_TYPES: usize = 64;
 
 impl Trace {
-    /// A message as the program that has sent it printed it.
+    /// The line that a program printed to send a message.
     #[must_use]
     pub fn message_line(&self, sent: EventId) -> Option<&str> {
         let EventKind::Acted { action, .. } = &self.get(self.get(sent)?.cause()?)?.kind else {

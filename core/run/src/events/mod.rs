@@ -71,7 +71,7 @@ impl Page {
 #[derive(Debug)]
 pub struct Trace {
     system: SystemKind,
-    /// Oldest first. Never empty, and the first page is the first of its chunk.
+    /// The pages of events, oldest first. There is at least one, and the first page is the first of its chunk.
     pages: VecDeque<Page>,
     /// How many of `pages` belong to the newest chunk.
     pages_in_newest_chunk: usize,
@@ -151,8 +151,8 @@ impl Trace {
             })
     }
 
-    /// Like [`Self::since`], page by page and without ids: faster for the live run, which
-    /// folds every event.
+    /// The events from `id` on, page by page and without ids. This is faster than [`Self::since`] for the live run, which folds every
+    /// event.
     pub(super) fn slices_since(&self, id: EventId) -> impl Iterator<Item = &[Event]> {
         let pages = self.pages.range(self.page_index(id)..);
         pages.map(move |page| page.since(id.0))

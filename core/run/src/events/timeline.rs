@@ -37,7 +37,7 @@ pub struct TimelineCut {
 pub enum MarkKind {
     /// The node won an election.
     Elected {
-        /// The term that it leads.
+        /// The term that the node leads.
         term: u64,
     },
     /// The node crashed.
@@ -51,7 +51,7 @@ pub enum MarkKind {
     },
     /// The node deleted entries that conflict with the leader's log.
     Overwritten {
-        /// The index of the first of them.
+        /// The index of the first deleted entry.
         from: u64,
     },
     /// The node stopped by itself.

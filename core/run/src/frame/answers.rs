@@ -23,7 +23,7 @@ impl Frame {
         &self.exchanges.latest
     }
 
-    /// The latest of those requests, unless the user has done something else since.
+    /// The latest of the user's requests about single keys, unless the user has done something else since.
     #[doc(hidden)]
     #[must_use]
     pub fn current_exchange(&self) -> Option<&Exchange> {
@@ -232,7 +232,7 @@ pub fn asked_by_command(system: SystemKind, typed: &[String]) -> Option<(Bytes, 
     })
 }
 
-/// What the output of such a command means.
+/// What the output of a client program's command about a single key means.
 #[must_use]
 pub fn told_by_program(system: SystemKind, asked: &Asked, output: &Output) -> Told {
     match (output.outcome, asked) {

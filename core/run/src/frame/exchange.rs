@@ -14,35 +14,35 @@ pub struct Exchange {
     pub key: Bytes,
     pub asked: Asked,
     pub told: Told,
-    /// Of a read, what the nodes had when it began.
+    /// For a read, the values that the nodes had when it began.
     pub(super) before: Vec<Option<Bytes>>,
-    /// Of a read, the newest committed value when it began, and the index of its entry.
+    /// For a read, the newest committed value when it began, and the index of that value's entry.
     pub(super) newest: Option<(Option<Bytes>, Option<u64>)>,
 }
 
 /// What a client wants to do with a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Asked {
-    /// Store this value.
+    /// The client wants to store this value.
     Write(Bytes),
-    /// Return its value.
+    /// The client wants to read the key's value.
     Read,
-    /// Remove it.
+    /// The client wants to delete the key.
     Delete,
 }
 
 /// What a client has been told.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Told {
-    /// Nothing yet.
+    /// The client has no response yet.
     Waiting,
     /// The write or deletion has succeeded.
     Ok,
     /// The result of a read.
     Value {
-        /// `None` if there is no such key.
+        /// The value that was read; `None` if there is no such key.
         value: Option<Bytes>,
-        /// If the value had been replaced before the read began, a node that had the newer one, and that one.
+        /// If the value had been replaced before the read began, a node that had the newer value, and that value.
         newer: Option<(NodeId, Option<Bytes>)>,
     },
     /// The system's own error.
@@ -53,7 +53,7 @@ pub enum Told {
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Exchanges {
-    /// The oldest first.
+    /// The latest exchanges, oldest first.
     pub(super) latest: VecDeque<Exchange>,
     /// The running programs that the user has started, with their systems.
     pub(super) programs: BTreeMap<RequestId, SystemKind>,

@@ -6,23 +6,23 @@ use glassraft_world::{EventId, Packet, RaftMessage, Slot};
 /// A message that was sent and has not arrived.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct InFlightMessage {
-    /// The event in which it was sent.
+    /// The event in which the message was sent.
     pub sent: EventId,
     /// The message.
     pub packet: Packet,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Micros,
-    /// When it will arrive; `None` while a user holds it.
+    /// When the message will arrive; `None` while a user holds it.
     pub arrives_at: Option<Micros>,
-    /// Whether it is a duplicate of another message.
+    /// Whether the message is a duplicate of another.
     pub is_copy: bool,
-    /// Whether a user delayed it.
+    /// Whether a user has delayed the message.
     pub is_delayed: bool,
     /// When `arrives_at` was last set.
     rescheduled_at: Micros,
     /// The progress at `rescheduled_at`.
     progress_before: f32,
-    /// See [`RaftMessage`].
+    /// The hint in a rejection, as in [`RaftMessage`].
     reject_hint: Option<u32>,
     is_transfer: bool,
 }

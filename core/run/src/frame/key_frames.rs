@@ -27,7 +27,7 @@ const BYTES_PER_KEY: usize = 96;
 
 #[derive(Debug)]
 struct KeyFrame {
-    /// Its `in_flight` is empty.
+    /// The frame, with an empty `in_flight`.
     frame: Frame,
     /// The messages of the frame, without the free slots.
     in_flight: Vec<(Slot, InFlightMessage)>,
@@ -42,7 +42,7 @@ struct KeyFrame {
 /// is dropped: first of those older than the trace, then of all.
 #[derive(Debug)]
 pub(crate) struct KeyFrames {
-    /// Oldest first. The first one is the frame before the first event.
+    /// The key frames, oldest first. The first one is the frame before the first event.
     frames: Vec<KeyFrame>,
     /// The sum of the frames' `bytes`.
     bytes: usize,

@@ -74,28 +74,28 @@ const MAX_LOST_MESSAGES: usize = 64;
 /// A message that was lost recently.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct LostMessage {
-    /// The event in which it was sent.
+    /// The event in which the message was sent.
     pub sent: EventId,
     /// The message.
     pub packet: Packet,
-    /// When it was sent.
+    /// When the message was sent.
     pub sent_at: Micros,
-    /// When it would have arrived; `None` if a user held it.
+    /// When the message would have arrived; `None` if a user held it.
     pub arrives_at: Option<Micros>,
-    /// When it was lost.
+    /// When the message was lost.
     pub at: Micros,
-    /// Why it was lost.
+    /// Why the message was lost.
     pub reason: LossReason,
-    /// How far it had travelled, from 0 to 1.
+    /// How far the message had travelled, from 0 to 1.
     pub progress: f64,
 }
 
 /// A request without a response so far.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct OpenRequest {
-    /// The node that it was sent to.
+    /// The node that the request was sent to.
     pub node: NodeId,
-    /// Whether Kubernetes has sent it for itself.
+    /// Whether Kubernetes has sent the request for itself.
     pub is_background: bool,
 }
 
@@ -149,12 +149,12 @@ pub struct Frame {
     /// The settings of the paper's Raft.
     raft_settings: Settings,
     changed_rules: RuleChanges,
-    /// The event in which its nodes were given a table to start from.
+    /// The event in which the nodes were given a table to start from.
     loaded_at: Option<EventId>,
     loaded_rows: Rc<[LoadedNode]>,
     initial_members: Option<Rc<[NodeId]>>,
     given_timeouts: Rc<BTreeMap<NodeId, DurationRange>>,
-    /// By [`NodeId::index`].
+    /// The origins of each node's values, by [`NodeId::index`].
     origins: Rc<[revisions::Origins; MAX_NODES as usize]>,
     /// The commit index that each node had in its memory when it last crashed.
     commit_at_crash: Rc<BTreeMap<NodeId, u64>>,

@@ -14,9 +14,9 @@ use super::{Frame, NodeFrame};
 pub enum News {
     /// Entries that the receiver does not have.
     Entries,
-    /// That entries are committed which the receiver has.
+    /// The receiver learns that entries which it has are committed.
     Commit,
-    /// Anything else.
+    /// The message brings some other news.
     Other,
 }
 
@@ -109,7 +109,7 @@ impl Frame {
 pub struct Votes {
     /// The voters whose votes have arrived, the candidate first.
     pub arrived: Vec<NodeId>,
-    /// Those whose votes are on their way.
+    /// The voters whose votes are on their way.
     pub under_way: Vec<NodeId>,
 }
 

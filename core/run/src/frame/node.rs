@@ -45,9 +45,9 @@ impl NodeState {
 /// A running election timer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ElectionTimer {
-    /// When it was last reset.
+    /// When the timer was last reset.
     pub reset_at: Micros,
-    /// When it expires unless it is reset.
+    /// When the timer expires unless it is reset.
     pub expires_at: Micros,
 }
 
@@ -90,7 +90,7 @@ pub struct NodeFrame {
     pub term: u64,
     /// The candidate that got the node's vote in this term.
     pub vote: Option<NodeId>,
-    /// Of a candidate, the voters whose votes or pre-votes it has, itself first.
+    /// For a candidate, the voters whose votes or pre-votes it has received, itself first.
     pub votes: Vec<NodeId>,
     /// The leader that the node knows.
     pub leader: Option<NodeId>,

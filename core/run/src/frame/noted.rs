@@ -8,13 +8,13 @@ use glassraft_world::Packet;
 
 use super::node::ElectionTimer;
 
-/// For how many of the latest messages about entries the index is kept. An older one counts as no news.
+/// The number of recent messages about entries whose index is kept. An older message counts as no news.
 const MAX_MESSAGES: usize = 256;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Noted {
     pub(super) deadlines: Rc<BTreeMap<NodeId, Option<ElectionTimer>>>,
-    /// The oldest first.
+    /// The latest messages about entries, each with its entry's index, oldest first.
     pub(super) indexes: Rc<VecDeque<(Packet, u64)>>,
 }
 

@@ -9,15 +9,15 @@ use glassraft_world::{Output, ProgramEvent};
 /// A client program that runs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ProgramFrame {
-    /// The node beside which it runs.
+    /// The node beside which the program runs.
     pub node: NodeId,
-    /// When it started.
+    /// When the program started.
     pub started_at: Micros,
-    /// The words with which it was started, its name among them.
+    /// The program's command line, including its name.
     pub words: Rc<[String]>,
-    /// The last line that it read.
+    /// The last line that the program read.
     pub typed: Option<Rc<[String]>>,
-    /// What it shows while it waits for a line; `None` while it does something else.
+    /// What the program shows while it waits for a line; `None` while it does something else.
     pub prompt: Option<Rc<str>>,
     /// Whether the process is paused.
     pub is_paused: bool,

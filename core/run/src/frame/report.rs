@@ -19,27 +19,27 @@ const IN_CLUSTER: &str = "; it belongs to cluster ";
 /// What is known of a member of a real cluster.
 #[derive(Clone, PartialEq, Eq, Message)]
 pub struct MemberReport {
-    /// The address at which it is asked; empty if only other members tell of it.
+    /// The address at which the member is asked; empty if only other members tell of it.
     #[prost(string, tag = "1")]
     pub url: String,
-    /// Its status; `None` if it does not give it now.
+    /// The member's status; `None` if it does not report one now.
     #[prost(message, optional, tag = "2")]
     pub status: Option<StatusResponse>,
-    /// Why it does not, or a warning that the status is out of date.
+    /// Why the member reports no status, or a warning that its status is out of date.
     #[prost(string, tag = "3")]
     pub error: String,
-    /// 0 while it is unknown.
+    /// The member's ID; 0 while it is unknown.
     #[prost(uint64, tag = "4")]
     pub id: u64,
-    /// From the list of members, as is the next.
+    /// The member's name, from the list of members.
     #[prost(string, tag = "5")]
     pub name: String,
     #[prost(bool, tag = "6")]
     pub is_learner: bool,
-    /// How long it took for its status.
+    /// How long the member took to report its status.
     #[prost(uint64, tag = "7")]
     pub answer_us: u64,
-    /// The time since its last status, or since it was asked first.
+    /// The time since the member's last status, or since it was first asked.
     #[prost(uint64, tag = "8")]
     pub silent_s: u64,
     #[prost(message, optional, tag = "9")]
@@ -49,16 +49,16 @@ pub struct MemberReport {
 /// What `/metrics` says. A time is one that 99 % have kept in the last minute; `u64::MAX` is above all that etcd counts.
 #[derive(Clone, Copy, PartialEq, Eq, Message)]
 pub struct MemberMetrics {
-    /// A sync of its log.
+    /// The duration of a sync of the member's log.
     #[prost(uint64, optional, tag = "1")]
     pub sync_us: Option<u64>,
-    /// A commit of its database.
+    /// The duration of a commit of the member's database.
     #[prost(uint64, optional, tag = "2")]
     pub commit_us: Option<u64>,
     /// A round trip to another member.
     #[prost(uint64, optional, tag = "3")]
     pub peer_us: Option<u64>,
-    /// Before etcd 3.6, the status does not have it.
+    /// The quota of the member's database, which the status lacks before etcd 3.6.
     #[prost(uint64, optional, tag = "4")]
     pub quota_bytes: Option<u64>,
 }
@@ -80,12 +80,12 @@ pub struct ClusterReport {
     pub hides_values: bool,
 }
 
-/// The first keys of a member when it last gave them.
+/// The first keys of a member, as it last reported them.
 #[derive(Clone, PartialEq, Eq, Message)]
 pub struct MemberCatalog {
     #[prost(message, optional, tag = "1")]
     pub keys: Option<RangeResponse>,
-    /// Why it has not given newer ones; empty if it has.
+    /// Why the member has not reported newer keys; empty if it has.
     #[prost(string, tag = "2")]
     pub error: String,
 }
@@ -246,7 +246,7 @@ fn revision(header: Option<&ResponseHeader>) -> Option<i64> {
 }
 
 impl MemberCatalog {
-    /// The revision of its keys.
+    /// The revision at which the member reported these keys.
     #[must_use]
     pub fn revision(&self) -> Option<i64> {
         revision(self.keys.as_ref()?.header.as_ref())
@@ -254,19 +254,19 @@ impl MemberCatalog {
 }
 
 impl MemberReport {
-    /// Whether it has an address here. A port-forward leads to one member only.
+    /// Whether the member has an address here. A port-forward leads to one member only.
     #[must_use]
     pub fn is_asked(&self) -> bool {
         !self.url.is_empty()
     }
 
-    /// Whether it has a status, and the next one is not overdue.
+    /// Whether the member has a status, and the next one is not overdue.
     #[must_use]
     pub fn is_current(&self) -> bool {
         self.status.is_some() && self.error.is_empty()
     }
 
-    /// The identifier of its cluster, from its status or from [`Self::set_cluster`].
+    /// The identifier of the member's cluster, from its status or from [`Self::set_cluster`].
     #[must_use]
     pub fn cluster(&self) -> Option<u64> {
         match &self.status {
@@ -284,25 +284,25 @@ impl MemberReport {
         }
     }
 
-    /// Whether it responds with one of etcd's errors instead of its status, for example because it requires a login.
+    /// Whether the member responds with one of etcd's errors instead of its status, for example because it requires a login.
     #[must_use]
     pub fn is_refusing(&self) -> bool {
         self.status.is_none() && self.error.starts_with("etcdserver: ")
     }
 
-    /// Its applied index. Before etcd 3.4, the status has none.
+    /// The member's applied index. Before etcd 3.4, the status has none.
     #[must_use]
     pub fn applied(&self) -> Option<u64> {
         Some(self.status.as_ref()?.raft_applied_index).filter(|index| *index > 0)
     }
 
-    /// The revision in its status.
+    /// The revision in the member's status.
     #[must_use]
     pub fn revision(&self) -> Option<i64> {
         revision(self.status.as_ref()?.header.as_ref())
     }
 
-    /// The size at which its database raises the alarm `NOSPACE`.
+    /// The size at which the member's database raises the alarm `NOSPACE`.
     #[must_use]
     pub fn quota_bytes(&self) -> Option<u64> {
         let stated = u64::try_from(self.status.as_ref()?.db_size_quota).ok();
@@ -310,7 +310,7 @@ impl MemberReport {
         stated.into_iter().chain(measured).find(|bytes| *bytes > 0)
     }
 
-    /// The size of its database, in percent of its quota.
+    /// The size of the member's database, in percent of its quota.
     #[must_use]
     pub fn fill_percent(&self) -> Option<u64> {
         Some(

@@ -13,15 +13,15 @@ const MAX_SEARCHED_KEYS: usize = 1_000;
 /// What a client does with an open stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StreamUse {
-    /// It has the lock of this name.
+    /// The client holds the lock of this name.
     Holds(Bytes),
-    /// It waits for the lock of this name.
+    /// The client waits for the lock of this name.
     Queues(Bytes),
-    /// It keeps a lease alive.
+    /// The client keeps a lease alive.
     KeepsAlive,
-    /// It watches this key, or the keys from this one on.
+    /// The client watches this key, or the keys from this one on.
     Watches(Bytes),
-    /// Its connection is broken, and it connects again.
+    /// The client's connection is broken, and it reconnects.
     Reconnects,
 }
 

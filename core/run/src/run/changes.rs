@@ -10,7 +10,7 @@ use glassraft_world::{
 /// What has to be known of a node to recognise a change.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct KnownNode {
-    /// `None` while the node is down.
+    /// The node's role; `None` while it is down.
     pub(super) role: Option<Role>,
     pub(super) commit: u64,
     /// The last index of the log.

@@ -34,7 +34,7 @@ struct Stream {
 /// What the user's clients have received. Those of the workload, and those outside of the simulation, are left out.
 #[derive(Debug, Default)]
 pub(super) struct Inbox {
-    /// None of them is dropped, because a caller waits for each. The world limits their number.
+    /// The requests without a result. None is dropped, because a caller waits for each; the world limits their number.
     open_requests: BTreeSet<RequestId>,
     results: BTreeMap<RequestId, RequestResult>,
     streams: BTreeMap<RequestId, Stream>,

@@ -24,7 +24,7 @@ pub struct KeyVersion {
 /// The versions of a key at one node.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct KeyHistory {
-    /// Newest first.
+    /// The versions, newest first.
     pub versions: Vec<KeyVersion>,
     /// Whether older versions are missing: their events were dropped, or there are more than
     /// [`MAX_KEY_VERSIONS`].

@@ -23,7 +23,7 @@ pub type Memos = BTreeMap<String, Rc<str>>;
 pub struct Memo<'a> {
     /// What the memo is about. Only the console interprets it.
     pub key: &'a str,
-    /// `None` deletes the memo.
+    /// The new value; `None` deletes the memo.
     pub value: Option<&'a str>,
 }
 
@@ -38,7 +38,7 @@ impl<'a> Memo<'a> {
         }
     }
 
-    /// The change that an action records, if it is one.
+    /// The change of a memo that an action records, if any.
     #[must_use]
     pub fn of(action: &'a Action) -> Option<Self> {
         let Action::StartProgram { words, .. } = action else {

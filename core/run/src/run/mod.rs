@@ -152,7 +152,7 @@ impl Run {
         self.step_to_event(Micros::MAX)
     }
 
-    /// Like [`Self::step`], but only up to the time `at`. `None` if there is no event until then.
+    /// Advances the world to the next event, but only up to the time `at`. Returns `None` if there is no event until then.
     pub fn step_until(&mut self, at: Micros) -> Option<EventId> {
         let event = self.step_to_event(at);
         if event.is_none() && self.world.next_at().is_none_or(|next| next > at) {

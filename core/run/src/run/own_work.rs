@@ -15,9 +15,9 @@ use super::changes::KnownNode;
 #[derive(Clone, Debug, Default)]
 pub(super) struct OwnWork {
     has_kubernetes: bool,
-    /// Its open requests.
+    /// The open requests of kube-apiserver.
     requests: BTreeSet<RequestId>,
-    /// The indices of its entries.
+    /// The indices of kube-apiserver's entries.
     entries: BTreeSet<u64>,
 }
 
@@ -34,7 +34,7 @@ impl OwnWork {
         }
     }
 
-    /// Whether an event belongs to it. `nodes` is the state before it.
+    /// Whether an event belongs to the background work of Kubernetes. `nodes` is the state before the event.
     pub(super) fn covers(&self, event: &Event, nodes: &[KnownNode]) -> bool {
         let are_own = |first: u64, last: u64| {
             first <= last && (first..=last).all(|index| self.entries.contains(&index))

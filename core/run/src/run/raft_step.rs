@@ -56,7 +56,7 @@ pub struct RaftStep {
     pub node: NodeId,
     /// The time, in µs since the run began.
     pub at: Micros,
-    /// The numbers of its events. The end of the range is [`Frame::events`] after the step.
+    /// The numbers of the step's events. The end of the range is [`Frame::events`] after the step.
     pub events: Range<u64>,
     /// The input.
     pub trigger: RaftTrigger,
@@ -66,7 +66,7 @@ pub struct RaftStep {
     pub after: Rc<NodeFrame>,
     /// [`Frame::progress_of`] the node before the step.
     pub progress_before: Vec<PeerProgress>,
-    /// The same after the step.
+    /// [`Frame::progress_of`] the node after the step.
     pub progress_after: Vec<PeerProgress>,
     /// The messages of Raft that left, by the order of their events. After a sync, they include those that earlier
     /// steps left waiting.
@@ -76,7 +76,7 @@ pub struct RaftStep {
     pub waiting: Vec<RaftMessage>,
     /// The changes to the paper's Raft that were in force.
     pub changes: RuleChanges,
-    /// Those of them whose rules the node has come to, even if the correct rule would have had the same result.
+    /// The changes in force whose rules the node has reached, even if the correct rule would have had the same result.
     #[doc(hidden)]
     pub reached: RuleChanges,
     /// What a node of the paper's Raft has decided by sections 6 to 8.
@@ -97,7 +97,7 @@ impl RaftStep {
         }
     }
 
-    /// The response to that message, whether it has left or waits for the disk; `None` if there is none.
+    /// The response to the message that triggered the step, whether it has left or waits for the disk; `None` if there is none.
     #[must_use]
     pub fn reply(&self) -> Option<&RaftMessage> {
         let request = self.received()?.packet;
@@ -321,7 +321,7 @@ impl Run {
         Some(self.raft_step_of(first.0..events)?.0)
     }
 
-    /// A step with these of its events, and the frame before it.
+    /// The step that consists of the events `ids`, and the frame before it.
     fn raft_step_of(&self, ids: Range<u64>) -> Option<(OpenStep, Frame)> {
         let node = self.trace.get(EventId(ids.start))?.begins_raft_step()?;
         let frame = self.frame_after(ids.start).ok()?;

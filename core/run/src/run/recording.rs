@@ -20,7 +20,7 @@ pub struct RecordedAction {
 /// What an action has set off at once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
-    /// The numbers of its events. Not every action has one.
+    /// The numbers of the action's events. Not every action has an event.
     pub events: Range<u64>,
     /// The request, stream or client program that it has started.
     pub started: Option<RequestId>,
@@ -53,7 +53,7 @@ impl Recording {
             || orders.any(|order| matches!(order, Order::Set(Setting::Break(_))))
     }
 
-    /// The same recording without the actions taken after this many steps of the world.
+    /// A copy of the recording without the actions taken after this many steps of the world.
     #[must_use]
     pub fn until(&self, step: u64) -> Self {
         let actions = self.actions.iter();

@@ -40,7 +40,7 @@ pub enum StepBy {
 }
 
 impl StepBy {
-    /// The kind of events, if it is one.
+    /// The kind of events to step by; `None` for the steps of Raft.
     #[must_use]
     pub fn kind(self) -> Option<StepKind> {
         match self {
@@ -61,7 +61,7 @@ impl From<StepKind> for StepBy {
 #[derive(Clone, Debug)]
 pub struct StepMatcher {
     kind: StepKind,
-    /// By [`NodeId::index`](glassraft_base::NodeId::index).
+    /// What is known of each node, by [`NodeId::index`](glassraft_base::NodeId::index).
     nodes: Vec<KnownNode>,
     own_work: OwnWork,
     /// Whether a change was seen whose step has not ended.

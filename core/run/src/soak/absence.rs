@@ -22,7 +22,7 @@ pub(super) struct Absence {
     keeps_copies: bool,
     /// The messages that were sent before this event have been dealt with.
     seen: EventId,
-    /// `None` once the node has left. Until then, the network collects messages for it.
+    /// When the node leaves; `None` once it has left. Until then, the network collects messages for it.
     leaves_at: Option<Micros>,
     returns_at: Micros,
     next_request_at: Micros,

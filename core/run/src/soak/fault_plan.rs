@@ -60,11 +60,11 @@ pub struct PlanOptions {
     pub nodes: u8,
     /// Whether the programs know their nodes as n0, n1 ….
     pub counts_from_zero: bool,
-    /// Only programs that report their role have a known leader.
+    /// Whether the leader is known, which it is only if the programs report their roles.
     pub has_leader: bool,
     /// What the clients ask, if they do not read and write keys.
     pub exercise: Option<Exercise>,
-    /// `None` for all that programs of the workload have to survive.
+    /// The classes of faults to draw from; `None` for all that programs of the workload have to survive.
     pub faults: Option<Vec<FaultClass>>,
     /// The requests of all clients in a second.
     pub rate: Option<u32>,
@@ -197,7 +197,7 @@ impl PlannedFault {
 }
 
 impl FaultPlan {
-    /// Whether its lines use a name that only `whole` defines, from which steps were left out.
+    /// Whether the plan's lines use a name that only `whole` defines, from which steps were left out.
     #[must_use]
     pub fn lacks_names(&self, whole: &Self) -> bool {
         let known: Vec<&str> = self.defined_names().collect();
@@ -210,7 +210,7 @@ impl FaultPlan {
             })
     }
 
-    /// The number of its console lines.
+    /// The number of the plan's console lines.
     #[must_use]
     pub fn line_count(&self) -> usize {
         self.lines().count()
@@ -288,7 +288,7 @@ impl FaultPlan {
         plan
     }
 
-    /// The same plan with another number of clients.
+    /// Returns the plan with another number of clients.
     #[must_use]
     pub fn with_clients(mut self, count: u32) -> Self {
         let of_faults = self.faults.iter_mut().flat_map(|fault| &mut fault.lines);

@@ -199,7 +199,7 @@ fn random_partition(random: &mut Pcg32, frame: &Frame) -> Action {
     Action::Partition { groups }
 }
 
-/// The same fault for up to four of the messages in flight.
+/// Actions that inflict `fault` on up to four of the messages in flight.
 fn some_messages(random: &mut Pcg32, frame: &Frame, fault: MessageFault) -> Vec<Action> {
     let mut in_flight = frame.in_flight.by_age();
     in_flight.retain(|message| message.arrives_at.is_some());
@@ -213,7 +213,7 @@ fn some_messages(random: &mut Pcg32, frame: &Frame, fault: MessageFault) -> Vec<
         .collect()
 }
 
-/// From its next start on, the node differs from its peers.
+/// Random options for a node, so that it differs from its peers from its next start on.
 fn random_options(random: &mut Pcg32, run: &Run, node: NodeId) -> Action {
     let options = Box::new(NodeOptions {
         pre_vote: random.gen_ratio(1, 2),

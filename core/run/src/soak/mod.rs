@@ -105,7 +105,7 @@ impl SoakOptions {
         self.system.kind_with(self.broken_rules)
     }
 
-    /// The same soak of another system. Call it after replacing the broken rules.
+    /// Returns the options for a soak of another system. Call it after replacing the broken rules.
     #[must_use]
     pub fn with_system(mut self, system: SystemKind) -> Self {
         (self.system, self.broken_rules) = system.id_with(self.broken_rules);
@@ -117,11 +117,11 @@ impl SoakOptions {
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokenPromise {
     pub promise: Promise,
-    /// The event that broke it.
+    /// The event that broke the promise.
     pub at: EventId,
-    /// The time of that event.
+    /// The time of the event that broke the promise.
     pub time: Micros,
-    /// The proof.
+    /// The evidence that the promise was broken.
     pub evidence: String,
 }
 
@@ -138,7 +138,7 @@ pub struct SoakReport {
     pub operations: u64,
     /// The number of changes that watchers were told.
     pub watched: u64,
-    /// Whether the search for their order was too long.
+    /// Whether the search for an order of the clients' operations was too long.
     pub is_undecided: bool,
     /// The inputs that reproduce the run.
     pub recording: Recording,

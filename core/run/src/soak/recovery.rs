@@ -58,7 +58,7 @@ pub struct Standstill {
     pub recording: Recording,
     /// The number of events when the faults had stopped.
     pub events: u64,
-    /// The time at which they stopped.
+    /// The time at which the faults stopped.
     pub time: Micros,
     /// Which nodes were connected, and what they failed to do.
     pub evidence: String,

@@ -11,7 +11,7 @@ use super::{BrokenPromise, first_broken};
 /// How long a run may take after its last action to break the promise.
 const WAIT_US: Micros = 10_000_000;
 
-/// How often the promise is checked in that time.
+/// How often the promise is checked while a shortened run is tried.
 const CHECK_INTERVAL_US: Micros = 100_000;
 
 /// Finds a recording with few actions that breaks the same promise. `None` if the recording itself does
@@ -63,7 +63,7 @@ struct Step {
 }
 
 impl Step {
-    /// The same step for the most similar message of a frame; `None` if it needs a message and there is none.
+    /// This step, applied to the most similar message of a frame; `None` if it needs a message and there is none.
     fn adapted_to(&self, frame: &Frame) -> Option<Self> {
         let Action::Message { sent, fault } = self.action else {
             return Some(self.clone());

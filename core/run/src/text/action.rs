@@ -206,7 +206,7 @@ fn options_text(options: &NodeOptions) -> String {
     )
 }
 
-/// Nothing for the defaults, so that the hashes of old runs stay the same.
+/// The newer options as text. It is empty for the defaults, so that the hashes of old runs stay the same.
 fn newer_options_text(strict_reconfig_check: bool, progress_notify_us: Micros) -> String {
     let mut text = String::new();
     if !strict_reconfig_check {
@@ -218,7 +218,7 @@ fn newer_options_text(strict_reconfig_check: bool, progress_notify_us: Micros) -
     text
 }
 
-/// Nothing without broken rules, so that the hashes of old runs stay the same.
+/// The broken rules as text. It is empty if there are none, so that the hashes of old runs stay the same.
 fn broken_rules_text(rules: BrokenRules) -> String {
     let rules: Vec<_> = rules.iter().map(BrokenRule::name).collect();
     match rules[..] {

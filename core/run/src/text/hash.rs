@@ -96,7 +96,7 @@ impl TraceHash {
     }
 }
 
-/// 32 hexadecimal digits.
+/// Prints the hash as 32 hexadecimal digits.
 impl fmt::Display for TraceHash {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{:032x}", self.state)

@@ -17,7 +17,7 @@ pub enum Exercise {
     Broadcast,
     /// Clients add to a counter, and read its value.
     GCounter,
-    /// The same, with negative additions.
+    /// Clients add positive and negative numbers to a counter, and read its value.
     PnCounter,
     /// Clients add elements to a set, and read it.
     GSet,
@@ -42,7 +42,7 @@ impl Exercise {
         Self::TxnListAppend,
     ];
 
-    /// Maelstrom's name.
+    /// The workload's name in Maelstrom.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -95,18 +95,18 @@ pub struct MaelstromOptions {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 #[serde(rename_all = "kebab-case")]
 pub enum Topology {
-    /// Each node of all others.
+    /// Each node is a neighbour of all others.
     #[default]
     Total,
     /// Rows of ⌈√n⌉ nodes, each with up to four neighbours.
     Grid,
-    /// A chain.
+    /// The nodes form a chain.
     Line,
     /// A tree that is filled level by level, with two children for each node.
     Tree2,
-    /// The same with three.
+    /// A tree that is filled level by level, with three children for each node.
     Tree3,
-    /// The same with four.
+    /// A tree that is filled level by level, with four children for each node.
     Tree4,
 }
 
@@ -120,7 +120,7 @@ impl Topology {
         Self::Tree4,
     ];
 
-    /// Maelstrom's name.
+    /// The topology's name in Maelstrom.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -184,7 +184,7 @@ pub enum ConsistencyModel {
     SnapshotIsolation,
     /// Some order of the transactions explains all reads.
     Serializable,
-    /// In this order, a transaction follows all that had ended when it began.
+    /// Some order of the transactions explains all reads, and in it each transaction follows all that had ended when it began.
     #[default]
     StrictSerializable,
 }
@@ -198,7 +198,7 @@ impl ConsistencyModel {
         Self::StrictSerializable,
     ];
 
-    /// Maelstrom's name.
+    /// The model's name in Maelstrom.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

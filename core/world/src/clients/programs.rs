@@ -7,7 +7,7 @@ use glassraft_base::{NodeId, RequestId};
 /// A running program.
 #[derive(Clone, Debug)]
 pub struct Program<P, H> {
-    /// The node whose server it uses.
+    /// The node whose server the program uses.
     pub node: NodeId,
     pub state: P,
     /// What waits for the program while it is paused.
@@ -17,7 +17,7 @@ pub struct Program<P, H> {
 /// What reaches a paused program.
 #[derive(Clone, Debug)]
 pub(super) struct Held<H> {
-    /// The messages on its connection.
+    /// The messages on the program's connection.
     pub(super) heard: Vec<H>,
     /// Whether the connection was closed, because the program did not read.
     pub(super) is_closed: bool,
@@ -28,7 +28,7 @@ pub(super) struct Held<H> {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Typed {
     Line(Vec<String>),
-    /// Ctrl-C.
+    /// The user has pressed Ctrl-C.
     Interrupt,
 }
 

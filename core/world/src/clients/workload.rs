@@ -238,7 +238,7 @@ impl WorkloadClients {
         self.workload.maelstrom
     }
 
-    /// `None` for a client of a former workload.
+    /// The client with this number; `None` if it belongs to a former workload.
     fn client(&mut self, number: u32) -> Option<&mut WorkloadClient> {
         let index = number.checked_sub(self.first)?;
         self.clients.get_mut(index as usize)
@@ -256,7 +256,7 @@ impl WorkloadClients {
         Some(self.client(number)?.random.draw(think))
     }
 
-    /// `None` for a client that has ended.
+    /// Draws a client's next operation; `None` if the client has ended.
     pub fn next_operation(&mut self, number: u32) -> Option<Operation> {
         let Workload {
             keys,

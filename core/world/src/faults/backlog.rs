@@ -22,21 +22,21 @@ pub(crate) enum BacklogItem<I> {
     Message(Slot),
     Sync,
     Wake,
-    /// From a client.
+    /// An input from a client.
     Input(I),
 }
 
 /// The input that waits while a node is paused.
 #[derive(Clone, Debug)]
 pub struct Backlog<I> {
-    /// In the order of arrival.
+    /// The waiting inputs, in the order of their arrival.
     items: VecDeque<BacklogItem<I>>,
     has_tick: bool,
     /// Whether the queue holds no further tick for the node.
     pub(crate) is_clock_stopped: bool,
     has_sync: bool,
     has_wake: bool,
-    /// At most [`MAX_REQUESTS`].
+    /// The number of clients' requests among the waiting inputs; at most [`MAX_REQUESTS`].
     requests: u32,
 }
 

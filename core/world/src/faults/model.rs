@@ -13,11 +13,11 @@ use crate::{
 /// What an action means for the guarantees of a system.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ActionClass {
-    /// It is a request, a repair, or a part of the experiment's setup, such as a broken rule or a table to start from.
+    /// The action is a request, a repair, or a part of the experiment's setup, such as a broken rule or a table to start from.
     NoFault,
-    /// Every property must hold in spite of it.
+    /// Every property must hold in spite of this fault.
     Tolerated(Fault),
-    /// It may violate a property, although every node follows the rules.
+    /// This fault may violate a property, although every node follows the rules.
     OutsideModel(OutsideFault),
 }
 

@@ -37,11 +37,11 @@ pub(crate) struct InFlight {
 /// What is known about the copies of a message that is [delivered once](Message::is_delivered_once).
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Copies {
-    /// There are none, or they do not matter.
+    /// The message has no copies, or they do not matter.
     Untracked,
-    /// None of them has arrived. They share the event that sent the original.
+    /// No copy has arrived. All copies share the event that sent the original.
     UnderWay(EventId),
-    /// One of them has arrived, so the others will be discarded.
+    /// One copy has arrived, so the others will be discarded.
     Delivered,
 }
 
@@ -102,7 +102,7 @@ fn tag(sent: EventId) -> u32 {
 struct MessageSlot<M> {
     /// The data of the current message, or of the last one while the slot is free.
     in_flight: InFlight,
-    /// `None` while the slot is free.
+    /// The message in the slot; `None` while the slot is free.
     message: Option<Box<M>>,
 }
 
@@ -115,7 +115,7 @@ impl<M> MessageSlot<M> {
 /// The messages of one direction of a connection that were lost on the way, or came before such a message.
 #[derive(Clone, Debug)]
 pub(crate) struct Stalled {
-    /// Their slots, by the event that sent them. They stay here until they have arrived.
+    /// The slots of the stalled messages, by the event that sent each. A message stays here until it has arrived.
     pub(crate) messages: BTreeMap<EventId, Slot>,
     /// The pause before the next attempt.
     pub(crate) pause_us: Micros,

@@ -35,7 +35,7 @@ struct Link {
     loss_ppm: u32,
     duplicate_ppm: u32,
     reorder_ppm: u32,
-    /// 0 for unlimited.
+    /// The link's bandwidth; 0 for unlimited.
     bandwidth_bytes_per_s: u32,
     is_cut: bool,
     /// The result of [`Self::has_no_faults`], because it is needed for each message.
@@ -137,14 +137,14 @@ pub(crate) enum TransmissionOutcome {
 /// All links, those of nodes that may still join included.
 #[derive(Clone, Debug)]
 pub struct Links {
-    /// By sender, then receiver.
+    /// The links, by sender and then by receiver.
     links: Vec<Link>,
-    /// By sender.
+    /// The random streams of each sender.
     randomness: Vec<SenderRandomness>,
     /// By sender: the set of receivers to which the link is cut, one bit for each. Every
     /// arrival looks here, and the whole array fits two cache lines.
     cuts: [u32; NODES],
-    /// By sender, then receiver: the time at which the link was last healed.
+    /// When each link was last healed, by sender and then by receiver.
     healed_at: Vec<Micros>,
 }
 

@@ -100,7 +100,7 @@ impl Disk {
         (!self.full && !self.lies).then_some(sync_us)
     }
 
-    /// No write waits for an idle disk.
+    /// Checks the invariant that no write waits for an idle disk.
     fn check(&self) {
         invariant!(self.syncing.writes > 0 || self.waiting.writes == 0);
     }

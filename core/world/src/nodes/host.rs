@@ -96,8 +96,7 @@ impl<S: Parts> Environment<S> {
         }
     }
 
-    /// Two nodes are connected while both run and the link between them is up in both
-    /// directions.
+    /// Since when two nodes are connected, which they are while both run and the link between them is up in both directions.
     pub(crate) fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros> {
         if !self.share_cluster(one, other) {
             return None;

@@ -27,7 +27,7 @@ pub trait Checker: Any + Debug {
         false
     }
 
-    /// How many answers to clients it has judged by itself. The order of operations is judged for all systems.
+    /// How many answers to clients the checker has judged by itself. The order of operations is judged for all systems.
     fn judged_answers(&self) -> u64 {
         0
     }

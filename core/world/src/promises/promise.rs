@@ -118,7 +118,7 @@ impl Promise {
         is_linearizable || self != Self::Linearizability
     }
 
-    /// Whether a student's program breaks it by its answers to clients, not by what it reports of itself.
+    /// Whether a student's program breaks the promise by its answers to clients, not by what it reports of itself.
     #[must_use]
     pub fn is_about_answers(self) -> bool {
         matches!(
@@ -150,7 +150,7 @@ impl Promise {
         Self::Linearizability,
     ];
 
-    /// The name. Raft's properties have those of the paper.
+    /// The promise's name. Raft's properties have those of the paper.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -182,7 +182,7 @@ impl Promise {
         }
     }
 
-    /// Where it is stated.
+    /// Where the promise is stated, such as a section of the Raft paper.
     #[must_use]
     pub fn source(self) -> &'static str {
         match self {

@@ -15,7 +15,7 @@ pub enum Verdict {
     Held,
     /// The promise was violated.
     Violated {
-        /// The first event that violated it.
+        /// The first event that violated the promise.
         at: EventId,
         /// The proof of the first violation.
         evidence: String,

@@ -19,7 +19,7 @@ const NORMAL: i32 = EntryType::EntryNormal as i32;
 /// The type of an entry that the raft crate does not know: a command as text.
 const COMMAND: i32 = -1;
 
-/// Entries of a log; mostly one.
+/// Consecutive entries of a log. Usually there is only one.
 pub type Entries = SmallVec<[LogEntry; 1]>;
 
 #[derive(Debug)]
@@ -28,7 +28,7 @@ struct Inner {
     term: u64,
     /// A number of the raft crate's [`EntryType`].
     entry_type: i32,
-    /// Shared, so decoding a request copies no keys and values.
+    /// The entry's data. It is shared, so decoding a request copies no keys and values.
     data: Bytes,
     /// If the command only reads a key, where that key begins in the data. Neither traces nor hashes contain this.
     read_key_at: Option<u8>,
@@ -133,7 +133,7 @@ impl LogEntry {
         self.0.key_end.map(usize::from)
     }
 
-    /// The key of an entry that only reads it.
+    /// The key that the entry's command reads, if it does nothing else.
     #[doc(hidden)]
     #[must_use]
     pub fn read_key(&self) -> Option<&[u8]> {

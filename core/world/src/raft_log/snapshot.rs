@@ -9,13 +9,13 @@ pub trait LogSnapshot: Clone {
     /// Whether the raft crate decides when to send it. Otherwise the crate never gets to see it.
     const IS_SENT_BY_CRATE: bool = true;
 
-    /// The last index that it includes.
+    /// The last index that the snapshot includes.
     fn index(&self) -> u64;
 
-    /// The term of that entry.
+    /// The term of the last entry that the snapshot includes.
     fn term(&self) -> u64;
 
-    /// The configuration after that entry.
+    /// The configuration after the last entry that the snapshot includes.
     fn conf_state(&self) -> &ConfState;
 }
 

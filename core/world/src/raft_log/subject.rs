@@ -146,7 +146,7 @@ impl Subject {
         }
     }
 
-    /// The key that it writes or deletes; of a transaction the first one.
+    /// The key that the entry or request writes or deletes; of a transaction the first one.
     #[must_use]
     pub fn written_key(&self) -> Option<&[u8]> {
         match self {
@@ -164,7 +164,7 @@ impl Subject {
         }
     }
 
-    /// The value that it writes.
+    /// The value that the entry or request writes.
     #[must_use]
     pub fn value(&self) -> Option<&[u8]> {
         match self {

@@ -160,7 +160,7 @@ pub(super) fn answer(system: SystemKind, intent: &Intent, text: &str) -> Answer 
     }
 }
 
-/// `None` if the text cannot be understood.
+/// The keys and values in the response to a read; `None` if its text cannot be understood.
 fn returned(system: SystemKind, reading: &ReadIntent, text: &str) -> Option<Vec<Item>> {
     let [KeyRange::One(asked)] = &reading.covers[..] else {
         return None;

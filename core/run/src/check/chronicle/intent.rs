@@ -12,11 +12,11 @@ pub(super) const MAX_KEYS: usize = 16;
 /// A key that a write can change or that a read has returned.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Item {
-    /// `None` if it can be any key in `range`.
+    /// The key; `None` if it can be any key in `range`.
     pub key: Option<String>,
-    /// `None` if nothing is known that narrows down the keys.
+    /// The range in which the key lies; `None` if nothing is known that narrows down the keys.
     pub(super) range: Option<KeyRange>,
-    /// `None` if it is unknown, or if the write sets no value.
+    /// The value; `None` if it is unknown, or if the write sets no value.
     pub value: Option<String>,
     /// For how long the value is certain not to expire; `None` if it never does.
     pub(super) lifetime_us: Option<Micros>,
@@ -26,12 +26,12 @@ pub struct Item {
 /// What a write does to a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Effect {
-    /// It sets the value and the lifetime. If the value is unknown, it can do anything.
+    /// The write sets the value and the lifetime. If the value is unknown, the write can do anything.
     #[default]
     Set,
-    /// It sets the value, and the key expires when it would have expired anyway.
+    /// The write sets the value, and the key expires when it would have expired anyway.
     SetValue,
-    /// It leaves the value as it is.
+    /// The write sets the lifetime, and leaves the value as it is.
     SetLifetime,
     Delete,
 }
@@ -114,9 +114,9 @@ pub(super) enum Intent {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct ReadIntent {
-    /// The keys that do not exist unless the response has them.
+    /// The keys that the read asks for. Those that its response lacks do not exist.
     pub(super) covers: Vec<KeyRange>,
-    /// Whether it asks for old data, with etcd's `--rev` or Consul's `-stale`.
+    /// Whether the read asks for old data, with etcd's `--rev` or Consul's `-stale`.
     pub(super) wants_past: bool,
     pub(super) form: Form,
 }
@@ -124,10 +124,10 @@ pub(super) struct ReadIntent {
 /// How a response presents its values.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Form {
-    /// As for the system's simplest read.
+    /// The response has the same form as that of the system's simplest read.
     #[default]
     Plain,
-    /// It has no values, or none that can be understood.
+    /// The response has no values, or none that can be understood.
     Opaque,
     /// ZooKeeper's value, followed by the numbers of its znode.
     WithStat,

@@ -40,9 +40,9 @@ pub struct Access {
     queued: Option<Vec<Item>>,
     pub started: EventId,
     started_at: Micros,
-    /// `None` while it is open.
+    /// The event that ended the request, and the outcome; `None` while the request is open.
     pub end: Option<(EventId, Outcome)>,
-    /// The time of its end.
+    /// When the request ended.
     pub ended_at: Option<Micros>,
     /// Whether a read has returned what a write had replaced that was confirmed before the read began.
     pub is_old: bool,
@@ -69,12 +69,12 @@ impl Access {
         first.iter().chain(second)
     }
 
-    /// The values that it writes or has returned, as far as they are known.
+    /// The values that the request writes or has returned, as far as they are known.
     pub fn values(&self) -> impl Iterator<Item = &str> {
         self.items().filter_map(|item| item.value.as_deref())
     }
 
-    /// Whether it is a read that asks for old data, and therefore never counts as stale.
+    /// Whether the request is a read that asks for old data, and therefore never counts as stale.
     pub fn wants_past(&self) -> bool {
         matches!(&self.intent, Intent::Read(reading) if reading.wants_past)
     }
@@ -164,7 +164,7 @@ impl Chronicle {
         }
     }
 
-    /// The other writes that can take effect on a key of a write after it.
+    /// The other writes that can take effect on `key` after `write`.
     pub fn rivals<'a>(
         &'a self,
         write: &'a Access,

@@ -6,7 +6,7 @@ use glassraft_base::Micros;
 
 use super::intent::{Effect, Intent, Item, limited};
 
-/// `None` if nothing more is known about the write than its first key.
+/// What a Redis command does with keys; `None` if nothing more is known about the write than its first key.
 pub(super) fn of_redis(name: &str, arguments: &[&str]) -> Option<Intent> {
     let unless_denied = |items| Intent::Either(items, Vec::new());
     let expire = |key: &str, options: &[&str]| {

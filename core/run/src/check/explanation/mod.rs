@@ -30,11 +30,11 @@ const MAX_MOMENTS: usize = 12;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Explanation {
     pub promise: Promise,
-    /// When it was broken.
+    /// When the promise was broken.
     pub at: EventTime,
-    /// `None` if it was not a write that a later read misses.
+    /// The lost write; `None` unless the violation is a write that a later read misses.
     pub lost: Option<LostWrite>,
-    /// In the order of time.
+    /// The moments that explain the violation, in chronological order.
     pub moments: Vec<Moment>,
     /// The index of the moment that matters most, if one does.
     pub decisive: Option<usize>,
@@ -46,7 +46,7 @@ pub struct LostWrite {
     pub writer: Client,
     pub written: Bytes,
     pub reader: Client,
-    /// `None` if there was no such key.
+    /// The value that the read returned; `None` if there was no such key.
     pub read: Option<Bytes>,
     /// Whether a majority of the logs still had the write at the time of the read, so that only the reader missed it.
     pub is_kept: bool,

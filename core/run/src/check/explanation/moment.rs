@@ -8,7 +8,7 @@ use glassraft_base::{NodeId, RequestId};
 /// A client of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Client {
-    /// `None` if its requests are no longer recorded.
+    /// The client's id; `None` if its requests are no longer recorded.
     pub id: Option<RequestId>,
     pub node: NodeId,
 }
@@ -61,7 +61,7 @@ pub enum What {
 /// The last message that a node had heard before it reported something.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Heard {
-    /// Its process had just started.
+    /// The node's process had just started.
     Start,
     /// A message of this type.
     Message { kind: String, from: String },

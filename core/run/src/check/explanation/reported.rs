@@ -15,11 +15,11 @@ use super::moment::{Heard, Moment, What};
 
 /// The write whose entry is searched.
 pub(super) struct Candidate<'a> {
-    /// `None` if its entry could be that of another write.
+    /// The written value; `None` if the write's entry could be that of another write.
     pub(super) value: Option<&'a [u8]>,
-    /// Its entry is appended after this event.
+    /// The event after which the write's entry is appended.
     pub(super) from: EventId,
-    /// Later entries can belong to another write of the same value.
+    /// The end of the search, because later entries can belong to another write of the same value.
     pub(super) until: EventId,
 }
 
@@ -30,15 +30,15 @@ type Entry = (u64, u64, String);
 #[derive(Clone, Copy, Debug, Default)]
 struct Node {
     has_entry: bool,
-    /// It has started again, and has not reported its log yet.
+    /// Whether the node has restarted, and has not reported its log yet.
     is_unknown: bool,
-    /// The term in which it leads, and since when.
+    /// The term in which the node leads, and since when.
     leads: Option<(u64, EventTime)>,
-    /// Whether it is known that it lacked the entry when it began to lead; `None` before its first report.
+    /// Whether it is known that the node lacked the entry when it began to lead; `None` before its first report.
     led_without: Option<bool>,
-    /// Whether it reports its log.
+    /// Whether the node reports its log.
     has_log: bool,
-    /// The event in which it last heard a message, or started.
+    /// The event in which the node last heard a message, or started.
     heard: Option<EventId>,
 }
 

@@ -30,7 +30,7 @@ pub enum Linearizability {
 /// The operations on some keys.
 #[derive(Clone, Debug)]
 struct KeyGroup {
-    /// `None` once there is no order, or the search for one was too long.
+    /// The search for an order of the operations; `None` once there is no order, or the search has taken too long.
     search: Option<Search>,
 }
 
@@ -38,7 +38,7 @@ struct KeyGroup {
 /// next, such as the numbers of events. An operation is known by its start.
 #[derive(Clone, Debug, Default)]
 pub struct LinearizabilityChecker {
-    /// By number.
+    /// The groups of connected keys, by their numbers.
     groups: BTreeMap<u64, KeyGroup>,
     /// The group of each single key.
     keys: BTreeMap<Bytes, u64>,

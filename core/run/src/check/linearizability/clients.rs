@@ -28,7 +28,7 @@ struct OpenRequest {
 /// The nodes that were restored from the same snapshot, or the first nodes of the run.
 #[derive(Clone, Debug, Default)]
 struct Cluster {
-    /// `None` for the first nodes.
+    /// The restore with which the cluster began; `None` for the first nodes of the run.
     restored_from: Option<RestoreConfig>,
     restored_nodes: Vec<NodeId>,
     checker: LinearizabilityChecker,

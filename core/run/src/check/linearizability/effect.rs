@@ -12,11 +12,11 @@ use super::keys::{Content, Contents, KeySpan, Pair};
 /// What a client knows of its operation.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Outcome {
-    /// It had this effect.
+    /// The operation had this effect.
     Ok(Effect),
-    /// It had no effect, and never will.
+    /// The operation had no effect, and never will.
     Failed,
-    /// It may take effect at any moment after its start, or never.
+    /// The operation may take effect at any moment after its start, or never.
     Unknown,
 }
 
@@ -27,9 +27,9 @@ pub struct Effect(pub Vec<Step>);
 /// An operation that may still need a place.
 #[derive(Clone, Debug)]
 pub(super) struct OpenOperation {
-    /// The keys that it can read or write.
+    /// The keys that the operation can read or write.
     pub(super) spans: Vec<KeySpan>,
-    /// One of these happened.
+    /// The effects that the operation can have had, of which one has happened.
     pub(super) effects: Vec<Effect>,
     /// Whether the operation certainly took effect.
     pub(super) is_certain: bool,
@@ -54,7 +54,7 @@ pub enum Step {
     Compared {
         /// The conditions.
         compares: Vec<Compare>,
-        /// Whether all of them held.
+        /// Whether all conditions held.
         succeeded: bool,
     },
     /// The client saw all pairs in a range.
@@ -87,9 +87,9 @@ pub enum Step {
 
 /// The puts on which an operation can depend.
 pub(super) enum Need<'a> {
-    /// Those that give this key this value.
+    /// The puts that give this key this value.
     Value(&'a Bytes, &'a Bytes),
-    /// All in a range.
+    /// All puts in a range of keys.
     Any(KeySpan),
 }
 

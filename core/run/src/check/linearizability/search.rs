@@ -99,7 +99,7 @@ pub(super) struct Search {
     /// The possible orders up to the last settled end.
     orders: BTreeSet<Order>,
     operations: BTreeMap<u64, OpenOperation>,
-    /// These are not among the `operations`.
+    /// The puts without a response, which are not among the `operations`.
     unanswered: UnansweredPuts,
     /// The number of waiting ends at which they are judged next.
     overdue_at: usize,

@@ -20,7 +20,7 @@ type Written = (Bytes, Bytes);
 #[derive(Clone, Debug)]
 struct EqualPuts {
     operation: OpenOperation,
-    /// Never empty.
+    /// When each of the puts started. The set is never empty.
     starts: BTreeSet<u64>,
 }
 

@@ -7,15 +7,15 @@ use super::keys::KeySpan;
 /// An operation that has ended.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Operation {
-    /// When it started. Identifies the operation.
+    /// When the operation started. This time also identifies it.
     pub start: u64,
-    /// When it ended.
+    /// When the operation ended.
     pub end: u64,
-    /// The keys that it can read and write.
+    /// The keys that the operation can read and write.
     pub spans: Vec<KeySpan>,
-    /// What its client knows of it.
+    /// What the client knows of the operation's result.
     pub outcome: Outcome,
-    /// The effects that it can have had, if the client does not know.
+    /// The effects that the operation can have had, if the client does not know.
     pub effects: Vec<Effect>,
 }
 

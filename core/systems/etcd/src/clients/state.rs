@@ -20,18 +20,18 @@ pub(crate) struct Clients {
 /// What a client does at a later time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ClientTimer {
-    /// It sends its request again.
+    /// The client sends its request again.
     Retry(RequestId),
-    /// It gives its request up.
+    /// The client gives up its request.
     Deadline(RequestId),
-    /// It connects a stream again, keeps leases alive, or gives the stream up.
+    /// The client reconnects a stream, keeps leases alive, or gives up the stream.
     Stream(RequestId),
 }
 
 /// What a client sends to its node. Requests come with the client's auth token.
 #[derive(Clone, Debug)]
 pub(crate) enum ClientMessage {
-    /// A request.
+    /// A request outside any stream, with the client's auth token.
     Request(RequestId, Rc<Request>, Option<Rc<str>>),
     /// The client of a request gave up.
     Cancel(RequestId),

@@ -35,7 +35,7 @@ pub(crate) struct Stored {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct DataDir {
     pub(crate) log: Log,
-    /// `None` if nothing was written to it.
+    /// The member's database; `None` if nothing was written to it.
     pub(crate) database: Option<Rc<Stored>>,
 }
 
@@ -43,12 +43,12 @@ pub(crate) struct DataDir {
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     pub(crate) index: u64,
-    /// The term of that entry.
+    /// The term of the entry to which this state belongs.
     pub(crate) term: u64,
     pub(crate) catalog: CatalogMark,
     pub(crate) conf_state: Rc<ConfState>,
     pub(crate) membership: Rc<Membership>,
-    /// See [`Stored::size_bytes`].
+    /// The size of the database file, as in [`Stored::size_bytes`].
     pub(crate) size_bytes: u64,
 }
 

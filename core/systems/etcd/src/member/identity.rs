@@ -12,7 +12,7 @@ pub(crate) struct InitialCluster {
     pub(crate) members: Vec<NodeId>,
     /// etcd's `--initial-cluster-token`.
     pub(crate) token: String,
-    /// Set if the only member has forced this cluster out of an earlier one.
+    /// The identifiers kept from the earlier cluster, if the only member has forced this cluster out of an earlier one.
     pub(crate) kept: Option<KeptIds>,
 }
 
@@ -56,7 +56,7 @@ pub(crate) struct Identity {
     /// The number of restarts, replacements of the machine included.
     pub(crate) starts: u16,
     pub(crate) initial_cluster: InitialCluster,
-    /// `None` for an initial member.
+    /// How the node joined the cluster; `None` for an initial member.
     pub(crate) join_record: Option<JoinRecord>,
 }
 
@@ -98,7 +98,7 @@ impl Identity {
         }
     }
 
-    /// The same machine as an initial member of another cluster.
+    /// The identity of this machine as an initial member of another cluster.
     pub(crate) fn moved_to(&self, initial_cluster: InitialCluster) -> Self {
         Self {
             starts: self.starts,
@@ -147,14 +147,14 @@ impl Identity {
         self.election_timeout_after(0, term)
     }
 
-    /// The same for a timer that has counted some ticks without expiring.
+    /// The election timeout of a term, in ticks, for a timer that has already counted `elapsed` ticks without expiring.
     pub(crate) fn election_timeout_after(&self, elapsed: usize, term: u64) -> usize {
         let ticks = u64::from(self.options.election_ticks);
         let least = (elapsed as u64 + 1).clamp(ticks, 2 * ticks - 1);
         usize::try_from(least + self.draw(term) % (2 * ticks - least)).unwrap_or(usize::MAX)
     }
 
-    /// The same from a range that the user has given, in µs.
+    /// The election timeout of a term, in µs, drawn from a range that the user has given.
     pub(crate) fn election_timeout_us(&self, term: u64, range: DurationRange) -> Micros {
         range.min_us + self.draw(term) % (range.max_us - range.min_us + 1)
     }

@@ -52,7 +52,7 @@ pub(crate) struct MemberChange {
 /// The members, as of the last applied entry. Snapshots contain it in this encoding.
 #[derive(Clone, PartialEq, prost::Message)]
 pub(crate) struct Membership {
-    /// By node.
+    /// The members, by the Raft ID of their node.
     #[prost(btree_map = "uint64, message", tag = "1")]
     members: BTreeMap<u64, MemberInfo>,
     /// The identifiers of removed members, sorted. They are never used again.
@@ -102,7 +102,7 @@ impl Membership {
         self.removed.contains(&id)
     }
 
-    /// `None` if the bytes are damaged.
+    /// Decodes the members; `None` if the bytes are damaged.
     pub(crate) fn from_bytes(bytes: &[u8]) -> Option<Self> {
         let membership = Self::decode(bytes).ok()?;
         let mut nodes = membership.members.keys();

@@ -77,7 +77,7 @@ pub struct Member {
     data_since: Option<Micros>,
     /// When the node last stopped.
     stopped_at: Micros,
-    /// Its commit index at that time.
+    /// The node's commit index when it last stopped.
     last_commit: u64,
     /// The member's identifier when the node last stopped.
     last_id: u64,
@@ -456,7 +456,8 @@ impl Node<Etcd> for Member {
         self.identity.cluster_id
     }
 
-    /// etcd refuses such messages by their identifiers (`etcdserver/server.go`, `Process`).
+    /// Whether the sender takes this node for another member. etcd refuses such messages by their identifiers (`etcdserver/server.go`,
+    /// `Process`).
     fn is_mistaken_by(&self, sender: &Self, message: &Message) -> bool {
         self.replaces_peer_of(sender)
             && !self

@@ -18,7 +18,7 @@ pub(crate) type Log = LogStorage<SnapshotState>;
 #[derive(Clone, Debug)]
 pub(crate) struct SnapshotState {
     pub(crate) index: u64,
-    /// The term of that entry.
+    /// The term of the last entry that the snapshot includes.
     pub(crate) term: u64,
     pub(crate) conf_state: Rc<ConfState>,
     pub(crate) catalog: Catalog,
@@ -64,7 +64,7 @@ impl SnapshotState {
         }
     }
 
-    /// `None` if the bytes are damaged, or if the members are not those of the configuration.
+    /// Decodes the state in a snapshot; `None` if the bytes are damaged, or if the members are not those of the configuration.
     pub(crate) fn decode(snapshot: &Snapshot) -> Option<Self> {
         let metadata = snapshot.metadata.as_ref()?;
         let conf_state = metadata.conf_state.clone()?;

@@ -8,7 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 /// follows from its events.
 #[derive(Debug)]
 pub struct MemberView<'a> {
-    /// `None` while the node is down.
+    /// The node's role; `None` while it is down.
     pub role: Option<Role>,
     /// The current term.
     pub term: u64,
@@ -32,7 +32,7 @@ pub struct MemberView<'a> {
     pub configuration: Option<&'a Configuration>,
     /// Whether the node was removed from the cluster, and so is down for good.
     pub is_removed: bool,
-    /// `None` while the node is down.
+    /// The node's catalog; `None` while it is down.
     pub catalog: Option<&'a Catalog>,
     /// When the election timer expires; `None` for a leader and while the node is down.
     pub election_timeout_at: Option<Micros>,

@@ -74,7 +74,6 @@ pub(super) fn version(version: &Version) -> u64 {
     mix_bytes(mix_bytes(digest, &kv.key), &kv.value)
 }
 
-/// The digest of a key.
 pub(super) fn key(key: &[u8]) -> u64 {
     mix_bytes(EMPTY, key)
 }

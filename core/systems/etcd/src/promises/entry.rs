@@ -18,7 +18,7 @@ pub(super) struct NodeEntry {
 }
 
 impl NodeEntry {
-    /// For example "n1 has the empty entry of term 2 (event 7)".
+    /// Describes the node's entry with the verb `did`, for example "n1 has the empty entry of term 2 (event 7)".
     pub(super) fn describe(&self, did: &str) -> String {
         let entry = EntryText(self.entry.as_ref());
         format!("{} {did} {entry} (event {})", self.node, self.at.0)

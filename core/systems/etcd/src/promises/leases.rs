@@ -22,18 +22,18 @@ const MAX_LEASES: usize = 500;
 /// looks for expired leases every 0.5 s, and repeats a dropped proposal after 3 s.
 const GRACE_US: Micros = 5_000_000;
 
-/// A leader as the leases depend on it.
+/// What the checks of leases need to know about a leader.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct LeaseLeader<'a> {
     pub(super) node: NodeId,
-    /// When it last renewed all leases, or continued after a pause.
+    /// When the leader last renewed all leases, or continued after a pause.
     pub(super) since: Micros,
     pub(super) log: &'a ObservedLog,
 }
 
 #[derive(Clone, Debug, Default)]
 struct ObservedLease {
-    /// 0 until its client knows the lease.
+    /// The lease's time to live; 0 until its client knows the lease.
     ttl_us: Micros,
     /// The last renewal was not before this time.
     renewed_after: Micros,
@@ -41,9 +41,9 @@ struct ObservedLease {
     renewed_before: Micros,
     /// When the client sent the oldest request to renew it that has no response.
     asked_at: Option<Micros>,
-    /// Whether a client has asked to revoke it.
+    /// Whether a client has asked to revoke the lease.
     is_given_up: bool,
-    /// Index and term of each entry that revokes it.
+    /// The index and the term of each entry that revokes the lease.
     revoked_by: Vec<(u64, u64)>,
 }
 
@@ -58,7 +58,7 @@ impl ObservedLease {
 /// What is known of a node's sense of time.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct LeaderClock {
-    /// Whether it cannot be judged, because its clock or the election timeouts were changed.
+    /// Whether the leader cannot be judged, because its clock or the election timeouts were changed.
     pub(super) is_changed: bool,
     /// When the node last continued after a pause.
     pub(super) resumed_at: Micros,

@@ -36,7 +36,7 @@ struct Revision {
 #[derive(Clone, Debug)]
 struct AcknowledgedPut {
     key: Bytes,
-    /// `None` if the put kept the value.
+    /// The value that was written; `None` if the put kept the old value.
     value: Option<Bytes>,
     at: EventId,
 }

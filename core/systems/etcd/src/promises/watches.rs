@@ -35,7 +35,7 @@ struct Stream {
     /// The requests for watchers without a response, with their times. While the connection is broken they are lost,
     /// and the client repeats them.
     requested: Vec<(Micros, WatchCreateRequest)>,
-    /// By watch ID.
+    /// The watchers, by watch ID.
     watchers: BTreeMap<i64, Watcher>,
 }
 

@@ -15,7 +15,7 @@ use super::responses::{
 };
 use super::state::{ClientStream, MAX_ON_STREAM, MAX_STREAMS};
 
-/// etcd's own tokens have about 20 bytes.
+/// The limit on the size of an auth token. etcd's own tokens have about 20 bytes.
 const MAX_AUTH_TOKEN_BYTES: usize = 100;
 
 pub(crate) fn check_open_stream(world: &World<Etcd>, node: NodeId) -> Result<(), ActionError> {

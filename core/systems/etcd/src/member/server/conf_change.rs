@@ -114,7 +114,7 @@ impl Server {
         Ok(())
     }
 
-    /// `mayRemoveMember` and `IsReadyToRemoveVotingMember`.
+    /// Checks whether a member may be removed (etcd's `mayRemoveMember` and `IsReadyToRemoveVotingMember`).
     fn check_remove(&self, id: u64, host: &Host<'_>) -> Result<(), Error> {
         if !self.identity.options.strict_reconfig_check {
             return Ok(());
@@ -384,7 +384,7 @@ impl Server {
         }))
     }
 
-    /// etcd leaves the revision out of responses about members.
+    /// Completes the header of a response about members, from which etcd leaves out the revision.
     fn with_member_header(&self, mut response: Response) -> Response {
         response.set_header(self.header(0));
         response

@@ -66,7 +66,8 @@ impl ExactTimer {
         }
     }
 
-    /// With CheckQuorum, a follower ignores candidates only until the minimum timeout has passed.
+    /// Marks the raft crate's timer as expired once the minimum timeout has passed, because with CheckQuorum a follower ignores candidates
+    /// only until then.
     pub(super) fn prepare_message(&self, raft: &mut RaftNode, now: Micros) {
         if !raft.is_leader() && self.time.at(now) >= self.started_us + self.range.min_us {
             raft.expire_timer();

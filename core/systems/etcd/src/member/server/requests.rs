@@ -215,7 +215,7 @@ impl Server {
 
 /// Requests that are cancelled or take too long.
 impl Server {
-    /// See [`crate::member::Member::cancel`].
+    /// Cancels a request, as [`crate::member::Member::cancel`] describes.
     pub(crate) fn cancel(&mut self, request: RequestId) -> bool {
         self.requests.cancel(request)
     }

@@ -15,11 +15,11 @@ use glassraft_world::raft_log::{configuration, sorted_conf_state};
 /// The first members of a cluster serve at once, because there is nothing that they could miss.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Service {
-    /// It does not. It may have asked a leader for a read index, with this context.
+    /// The node does not serve clients yet. It may have asked a leader for a read index, with this context.
     Closed {
         read_index: Option<u64>,
     },
-    /// It does once it has applied this entry.
+    /// The node serves clients once it has applied this entry.
     OpenFrom {
         index: u64,
     },

@@ -70,7 +70,7 @@ pub(crate) struct LeaseResponse {
     /// The time that the lease has left, in seconds.
     #[prost(int64, tag = "3")]
     pub(crate) ttl: i64,
-    /// The time to live that it was granted, in seconds.
+    /// The time to live that the lease was granted, in seconds.
     #[prost(int64, tag = "4")]
     pub(crate) granted_ttl: i64,
     #[prost(bytes = "bytes", repeated, tag = "5")]
@@ -126,7 +126,7 @@ pub(crate) struct LeaseClient {
 #[derive(Clone, Debug)]
 struct ForwardedCall {
     client: LeaseClient,
-    /// When to send it, for the first time or again.
+    /// When to send the call, for the first time or again.
     send_at: Micros,
 }
 
@@ -143,7 +143,7 @@ pub(crate) struct LeaseCalls {
 #[derive(Debug)]
 pub(crate) enum DueLeaseCall {
     Send(u64),
-    /// Its time limit has passed.
+    /// The call's time limit has passed.
     Expire(LeaseClient),
 }
 

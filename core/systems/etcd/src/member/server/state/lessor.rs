@@ -48,7 +48,7 @@ impl LocalClock {
 #[derive(Clone, Copy, Debug)]
 struct LeaseExpiry {
     expires_at: Micros,
-    /// When to revoke it: at first `expires_at`, then after each retry interval.
+    /// When to revoke the lease: at first `expires_at`, then after each retry interval.
     check_at: Micros,
 }
 

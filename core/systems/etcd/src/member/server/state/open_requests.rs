@@ -42,7 +42,7 @@ pub(crate) struct Waiter {
     pub(crate) request: RequestId,
     /// The error that the client gets whatever the result is.
     pub(crate) error: Option<Error>,
-    /// Of an authentication: the request, and the auth revision at which its password was checked.
+    /// For an authentication, the request and the auth revision at which its password was checked.
     pub(crate) login: Option<Rc<(AuthenticateRequest, u64)>>,
 }
 
@@ -109,7 +109,7 @@ pub(crate) struct Overdue {
 }
 
 impl OpenRequests {
-    /// `first_id` is the first identifier of a proposal.
+    /// No open requests. The first proposal will have the identifier `first_id`.
     pub(crate) fn new(first_id: u64) -> Self {
         Self {
             next_id: first_id,

@@ -28,7 +28,7 @@ struct Token {
 /// The valid tokens of a member.
 #[derive(Clone, Debug)]
 pub(crate) struct Tokens {
-    /// By age.
+    /// The tokens, ordered by age.
     tokens: VecDeque<Token>,
     /// Entries up to this index were in the log when the node started. Their tokens were lost with
     /// the node's memory and do not come back when the entries are applied again.

@@ -1,4 +1,9 @@
 //! The console: runs typed lines and keeps their output.
+//!
+//! [`Console::submit`] gives a line an entry for its output, parses it, and lets the shell start its command. A command that
+//! takes time, such as `etcdctl put`, becomes a [`Process`], which [`Console::poll`] continues until it ends.
+//!
+//! The file follows that order. Pasted texts, standard input, signals and accessors come afterwards.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -33,31 +38,34 @@ const _: () = assert!(
 );
 
 /// How many commands a line may run without any time passing. With `sh -c`, a short line can run very many.
-const MAX_AT_ONCE: usize = 10_000;
+const MAX_COMMANDS_PER_INSTANT: usize = 10_000;
 
 /// The maximum number of lines in the history.
 const MAX_HISTORY: usize = 200;
 
-/// The maximum number of lines that wait for the end of those before.
+/// The maximum number of pasted lines that wait for earlier lines to end.
 pub const MAX_WAITING: usize = 1_000;
 
-/// A console with its history.
+/// The exit status of a command that Ctrl-C has ended: 128 plus the number of `SIGINT`.
+const EXIT_INTERRUPTED: i32 = 130;
+
+/// A terminal that runs typed lines without blocking, and keeps their output and their history.
 #[derive(Debug, Default)]
 pub struct Console {
     state: SharedState,
-    /// Oldest first: `wait` sees the end of an older command in the same poll.
+    /// The running commands, oldest first, so that `wait` sees the end of an older command in the same poll.
     running: Vec<RunningCommand>,
-    /// The lines of a text that wait for the end of those before.
+    /// The lines of a pasted text that wait for earlier lines to end.
     waiting: VecDeque<(Place, String)>,
-    /// The last of these lines that was started.
-    started: Option<EntryId>,
+    /// The pasted line that was started last, for which the next one waits. `None` after a background job.
+    last_pasted: Option<EntryId>,
     history: VecDeque<String>,
 }
 
 /// The parts of a console that its commands use.
 #[derive(Debug, Default)]
 struct SharedState {
-    /// What the command that is being started or polled has asked for.
+    /// What the command that is being started or polled asks of the console, such as printing. These are not requests to the cluster.
     requests: Vec<Request>,
     entries: Entries,
     files: Files,
@@ -74,7 +82,7 @@ struct SharedState {
 #[derive(Clone, Debug)]
 pub(crate) struct Place {
     pub(crate) node: NodeId,
-    /// The host in its pasted prompt.
+    /// The host name in the line's prompt, if the line was pasted with one.
     pub(crate) host: Option<String>,
 }
 
@@ -87,43 +95,324 @@ struct RunningCommand {
     process: Box<dyn Process>,
 }
 
-impl SharedState {
-    fn is_paused(&self, id: EntryId) -> bool {
-        self.entries.get(id).is_some_and(|entry| entry.is_paused)
-    }
-
-    fn context<'a>(
-        &'a mut self,
-        run: &'a mut Run,
-        place: &Place,
-        input: Option<&'a str>,
-    ) -> CommandContext<'a> {
-        CommandContext {
-            run,
-            node: place.node,
-            host: place.host.clone(),
-            is_in_container: false,
-            is_piped: false,
-            requests: &mut self.requests,
-            is_prompt_chosen: !self.lacks_prompt,
-            input,
-            input_is_complete: input.is_some() || !self.interactive,
-            observer: &self.observer,
-            entries: &self.entries,
-            files: &mut self.files,
-            sessions: &mut self.sessions,
-            variables: &mut self.variables,
-            depth: 0,
-            start_nested,
-        }
-    }
-}
-
 impl Console {
     /// An empty console.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
+    }
+
+    /// Starts the command of a line that the user typed at a node's prompt. The lines of its
+    /// here-document follow the first.
+    pub fn submit(&mut self, run: &mut Run, node: NodeId, line: &str) -> EntryId {
+        self.submit_at(run, Place { node, host: None }, line)
+    }
+
+    pub(crate) fn submit_at(&mut self, run: &mut Run, place: Place, line: &str) -> EntryId {
+        let id = self.start_line(run, place, line);
+        self.poll(run);
+        id
+    }
+
+    /// Adds the entry of a line and starts its command, which either ends at once or joins the running commands.
+    fn start_line(&mut self, run: &mut Run, place: Place, line: &str) -> EntryId {
+        // `show` and `expect` report the checks of all events up to now.
+        let _reported_by_show = self.observe(run);
+        self.add_to_history(line);
+        let id = self.state.entries.add(place.node, line);
+        let started = self.parse_and_start(run, id, &place, line);
+        self.serve_requests(run, id);
+        match started {
+            Started::Ended(output) => {
+                if output.exit != 0 {
+                    self.state.entries.note_failure(id);
+                }
+                self.state.entries.finish(id, output);
+            }
+            Started::Waiting(process) => self.running.push(RunningCommand {
+                entry: id,
+                place,
+                is_prompt_chosen: !self.state.lacks_prompt,
+                is_told_to_end: false,
+                process,
+            }),
+            Started::Clear => self.state.entries.clear(Some(id)),
+            Started::Signal(targets, signal) => {
+                for target in targets {
+                    self.signal(run, target, signal);
+                }
+                self.state.entries.finish(id, CommandOutput::default());
+            }
+        }
+        id
+    }
+
+    /// Parses a line, and hands its commands to the shell.
+    fn parse_and_start(&mut self, run: &mut Run, id: EntryId, place: &Place, line: &str) -> Started {
+        if let Err(output) = self.check_limits(line) {
+            return Started::Ended(output);
+        }
+        let system = run.setup().system_kind();
+        if is_session_line(system, line) {
+            return self.start_in_session(run, id, place, line);
+        }
+        if is_commented_command(system, line) {
+            let hint = "glassraft: this line is a comment and did not run; if `#' is root's prompt, replace it with `$'";
+            return Started::Ended(CommandOutput::failure(hint.to_owned(), 0));
+        }
+        let parsed = match Line::parse(line) {
+            Ok(parsed) => parsed,
+            Err(error) => return Started::Ended(error.into()),
+        };
+        if parsed.background {
+            self.state.entries.make_job(id);
+        }
+        list::start_line(&mut self.state.context(run, place, None), parsed, start)
+    }
+
+    /// Continues the running commands, which print and act on the run, and starts the lines that waited for them.
+    pub fn poll(&mut self, run: &mut Run) {
+        self.poll_running(run);
+        self.start_waiting(run);
+    }
+
+    /// Polls each running command that is not paused. A request to the console may affect any command, so polling then starts over.
+    fn poll_running(&mut self, run: &mut Run) {
+        let _reported_by_show = self.observe(run);
+        let (mut index, mut rounds) = (0, 0);
+        while let Some(command) = self.running.get_mut(index) {
+            if self.state.is_paused(command.entry) {
+                index += 1;
+                continue;
+            }
+            let id = command.entry;
+            let mut printed = Vec::new();
+            let mut context = self.state.context(run, &command.place, None);
+            context.is_prompt_chosen = command.is_prompt_chosen;
+            let ended = command.process.poll(&mut context, &mut printed);
+            if let Some(output) = &ended {
+                if output.exit != 0 && !command.is_told_to_end {
+                    self.state.entries.note_failure(id);
+                }
+                self.running.remove(index);
+            } else {
+                index += 1;
+            }
+            let has_asked = self.serve_requests(run, id);
+            self.state.entries.print(id, printed);
+            if let Some(output) = ended {
+                self.state.entries.finish(id, output);
+            } else if has_asked && rounds >= MAX_COMMANDS_PER_INSTANT {
+                let error = ShellError::TooMany("commands at one instant", MAX_COMMANDS_PER_INSTANT);
+                self.kill(run, id, error.into());
+            }
+            if has_asked {
+                (index, rounds) = (0, rounds + 1);
+            }
+        }
+    }
+
+    /// Carries out what a command has asked of the console. Returns whether it has asked for anything.
+    fn serve_requests(&mut self, run: &mut Run, id: EntryId) -> bool {
+        if self.state.requests.is_empty() {
+            return false;
+        }
+        for request in std::mem::take(&mut self.state.requests) {
+            match request {
+                Request::Continue => {}
+                Request::NoteFailure => self.state.entries.note_failure(id),
+                Request::Print(lines) => self.state.entries.print(id, lines),
+                Request::Clear => self.state.entries.clear(None),
+                Request::Signal(targets, signal) => {
+                    for target in targets {
+                        self.signal(run, target, signal);
+                    }
+                }
+            }
+        }
+        let _reported_by_show = self.observe(run);
+        true
+    }
+
+    /// Refuses a line that is too long, or that would exceed the number of running commands.
+    fn check_limits(&self, line: &str) -> Result<(), CommandOutput> {
+        if line.len() > MAX_LINE_BYTES {
+            let bytes = line.len();
+            let message =
+                format!("a line of {bytes} bytes is too long; the limit is {MAX_LINE_BYTES} bytes");
+            return Err(CommandOutput::failure(message, 2));
+        }
+        if self.running.len() >= MAX_RUNNING {
+            let message =
+                format!("bash: too many commands are running; the limit is {MAX_RUNNING}");
+            return Err(CommandOutput::failure(message, 1));
+        }
+        Ok(())
+    }
+
+    /// Starts a line that bypasses the shell, because it belongs to a session of a client such as `redis-cli`.
+    fn start_in_session(&mut self, run: &mut Run, id: EntryId, place: &Place, line: &str) -> Started {
+        let job = line
+            .trim_end()
+            .strip_suffix('&')
+            .filter(|line| line.ends_with(char::is_whitespace));
+        if job.is_some() {
+            self.state.entries.make_job(id);
+        }
+        let mut context = self.state.context(run, place, None);
+        start_session_line(&mut context, job.unwrap_or(line))
+    }
+
+    /// Runs the lines of a text one after the other, as a terminal does with a pasted text. A command that reads
+    /// input gets the lines after its own.
+    pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
+        let system = run.setup().system_kind();
+        let (commands, cleaned) = (text_commands(system, text), clean_text(text));
+        let typed: Vec<&str> = cleaned.lines().collect();
+        let place = |command: &TextCommand| Place {
+            node: command.node_or(node),
+            host: typed
+                .get(command.offset)
+                .and_then(|line| prompt_host(system, line)),
+        };
+        if let [command] = &commands[..] {
+            self.submit_at(run, place(command), &command.text);
+            return;
+        }
+        if self.waiting.len() + commands.len() > MAX_WAITING {
+            let id = self.state.entries.add(node, &commands[0].text);
+            let message = format!("bash: too many lines are queued; the limit is {MAX_WAITING}");
+            self.state
+                .entries
+                .finish(id, CommandOutput::failure(message, 1));
+            return;
+        }
+        if self.waiting.is_empty() {
+            // Commands of earlier texts go on beside these.
+            self.last_pasted = None;
+        }
+        let lines = commands
+            .into_iter()
+            .map(|command| (place(&command), command.text));
+        self.waiting.extend(lines);
+        self.poll(run);
+    }
+
+    /// Starts the waiting lines of a pasted text, up to one that takes time. A command that reads input gets them instead.
+    fn start_waiting(&mut self, run: &mut Run) {
+        while let Some((place, line)) = self.waiting.front().cloned() {
+            let last = self.last_pasted;
+            let mut running = self.running.iter();
+            if let Some(command) = running.find(|command| Some(command.entry) == last) {
+                if !command.process.reads_input() {
+                    return;
+                }
+                let id = command.entry;
+                if line.starts_with(SKIPPED_NOTE) {
+                    self.state
+                        .entries
+                        .print(id, lines(StdStream::Stderr, &line).collect());
+                } else {
+                    self.type_without_poll(id, Some(&line));
+                }
+            } else if !line.trim().is_empty() {
+                let id = self.start_line(run, place, &line);
+                let is_job = self.entry(id).is_some_and(|entry| entry.job.is_some());
+                self.last_pasted = (!is_job).then_some(id);
+            }
+            self.waiting.pop_front();
+            self.poll_running(run);
+        }
+    }
+
+    /// The newest command that waits for a line of standard input.
+    #[must_use]
+    pub fn entry_reading_input(&self) -> Option<EntryId> {
+        let mut running = self.running.iter();
+        let reader = running.rfind(|command| command.process.reads_input());
+        reader.map(|command| command.entry)
+    }
+
+    /// Types a line of standard input for a command. `None` ends its input, as Ctrl-D does.
+    pub fn type_line(&mut self, run: &mut Run, id: EntryId, line: Option<&str>) {
+        self.type_without_poll(id, line);
+        self.poll(run);
+    }
+
+    fn type_without_poll(&mut self, id: EntryId, line: Option<&str>) {
+        let mut running = self.running.iter_mut();
+        let reader = running.find(|command| command.entry == id && command.process.reads_input());
+        if let Some(command) = reader {
+            let prompt = command.process.prompt().to_owned();
+            command.process.type_line(line);
+            let echo = line.map(|line| OutputLine {
+                stream: StdStream::Stdin,
+                text: prompt + &displayed(line),
+            });
+            self.state.entries.print(id, echo.into_iter().collect());
+        }
+    }
+
+    /// Interrupts a command, as Ctrl-C does. `etcdctl lock` releases its lock first. The lines that wait are dropped.
+    pub fn stop(&mut self, run: &mut Run, id: EntryId) {
+        self.waiting.clear();
+        self.signal(run, id, Signal::Interrupt);
+        self.poll(run);
+    }
+
+    /// Ends every running `run`, `step` and `until`, as Ctrl-C does.
+    pub fn interrupt(&mut self, run: &mut Run) {
+        self.waiting.clear();
+        while let Some(id) = self.time_advancing_entry().map(|entry| entry.id) {
+            self.kill(run, id, CommandOutput::failure("interrupted", EXIT_INTERRUPTED));
+        }
+    }
+
+    /// Ends all running commands because the console continues with another run.
+    pub fn abort_all(&mut self) {
+        self.state.observer = RunObserver::new();
+        self.state.sessions.clear();
+        self.state.variables = Variables::default();
+        self.waiting.clear();
+        for command in self.running.drain(..) {
+            let message = "interrupted by a switch to another branch of the run";
+            let output = CommandOutput::failure(message, EXIT_INTERRUPTED);
+            self.state.entries.finish(command.entry, output);
+        }
+    }
+
+    /// Ends a running command without letting it clean up.
+    pub(crate) fn kill(&mut self, run: &mut Run, id: EntryId, output: CommandOutput) {
+        if let Some(index) = self.index_of(id) {
+            let mut command = self.running.remove(index);
+            let mut context = self.state.context(run, &command.place, None);
+            command.process.close(&mut context);
+        }
+        self.state.entries.finish(id, output);
+    }
+
+    fn signal(&mut self, run: &mut Run, id: EntryId, signal: Signal) {
+        let Some(index) = self.index_of(id) else {
+            return;
+        };
+        let command = &mut self.running[index];
+        let mut context = self.state.context(run, &command.place, None);
+        if let Signal::Stop | Signal::Continue = signal {
+            let pause = signal == Signal::Stop;
+            command.process.pause(&mut context, pause);
+            self.state.entries.pause(id, pause);
+            return;
+        }
+        command.is_told_to_end = true;
+        if !command.process.signal(&mut context, signal) {
+            self.running.remove(index);
+            let output = CommandOutput::silent(signal.exit_status());
+            self.state.entries.finish(id, output);
+        }
+    }
+
+    fn index_of(&self, id: EntryId) -> Option<usize> {
+        self.running.iter().position(|command| command.entry == id)
     }
 
     /// An empty console with limits for the output of each command.
@@ -167,7 +456,7 @@ impl Console {
         self.state.entries.get(id)
     }
 
-    /// Whether this line has a failure that no `||` has handled. Unlike its exit status, this counts one before a `;`, and
+    /// Whether a line has a failure that no `||` has handled. Unlike the exit status, this counts a failure before a `;`, and
     /// does not count how a command ends after a signal.
     #[doc(hidden)]
     #[must_use]
@@ -179,213 +468,6 @@ impl Console {
     #[must_use]
     pub fn history(&self) -> &VecDeque<String> {
         &self.history
-    }
-
-    /// Runs the lines of a text one after the other, as a terminal does with a pasted text. A command that reads
-    /// input gets the lines after its own.
-    pub fn submit_text(&mut self, run: &mut Run, node: NodeId, text: &str) {
-        let system = run.setup().system_kind();
-        let (commands, cleaned) = (text_commands(system, text), clean_text(text));
-        let typed: Vec<&str> = cleaned.lines().collect();
-        let place = |command: &TextCommand| Place {
-            node: command.node_or(node),
-            host: typed
-                .get(command.offset)
-                .and_then(|line| prompt_host(system, line)),
-        };
-        if let [command] = &commands[..] {
-            self.submit_at(run, place(command), &command.text);
-            return;
-        }
-        if self.waiting.len() + commands.len() > MAX_WAITING {
-            let id = self.state.entries.add(node, &commands[0].text);
-            let message = format!("bash: too many lines are queued; the limit is {MAX_WAITING}");
-            self.state
-                .entries
-                .finish(id, CommandOutput::failure(message, 1));
-            return;
-        }
-        if self.waiting.is_empty() {
-            // Commands of earlier texts go on beside these.
-            self.started = None;
-        }
-        let lines = commands
-            .into_iter()
-            .map(|command| (place(&command), command.text));
-        self.waiting.extend(lines);
-        self.poll(run);
-    }
-
-    /// Starts the next lines, up to one that takes time.
-    fn start_waiting(&mut self, run: &mut Run) {
-        while let Some((place, line)) = self.waiting.front().cloned() {
-            let last = self.started;
-            let mut running = self.running.iter();
-            if let Some(command) = running.find(|command| Some(command.entry) == last) {
-                if !command.process.reads_input() {
-                    return;
-                }
-                let id = command.entry;
-                if line.starts_with(SKIPPED_NOTE) {
-                    self.state
-                        .entries
-                        .print(id, lines(StdStream::Stderr, &line).collect());
-                } else {
-                    self.type_without_poll(id, Some(&line));
-                }
-            } else if !line.trim().is_empty() {
-                let id = self.start_line(run, place, &line);
-                let is_job = self.entry(id).is_some_and(|entry| entry.job.is_some());
-                self.started = (!is_job).then_some(id);
-            }
-            self.waiting.pop_front();
-            self.poll_running(run);
-        }
-    }
-
-    /// Starts the command of a line that the user typed at a node's prompt. The lines of its
-    /// here-document follow the first.
-    pub fn submit(&mut self, run: &mut Run, node: NodeId, line: &str) -> EntryId {
-        self.submit_at(run, Place { node, host: None }, line)
-    }
-
-    pub(crate) fn submit_at(&mut self, run: &mut Run, place: Place, line: &str) -> EntryId {
-        let id = self.start_line(run, place, line);
-        self.poll(run);
-        id
-    }
-
-    fn start_line(&mut self, run: &mut Run, place: Place, line: &str) -> EntryId {
-        // `show` and `expect` report the checks of all events up to now.
-        let _reported_by_show = self.observe(run);
-        self.add_to_history(line);
-        let id = self.state.entries.add(place.node, line);
-        let started = self.start(run, id, &place, line);
-        self.serve_requests(run, id);
-        match started {
-            Started::Ended(output) => {
-                if output.exit != 0 {
-                    self.state.entries.note_failure(id);
-                }
-                self.state.entries.finish(id, output);
-            }
-            Started::Waiting(process) => self.running.push(RunningCommand {
-                entry: id,
-                place,
-                is_prompt_chosen: !self.state.lacks_prompt,
-                is_told_to_end: false,
-                process,
-            }),
-            Started::Clear => self.state.entries.clear(Some(id)),
-            Started::Signal(targets, signal) => {
-                for target in targets {
-                    self.signal(run, target, signal);
-                }
-                self.state.entries.finish(id, CommandOutput::default());
-            }
-        }
-        id
-    }
-
-    fn start(&mut self, run: &mut Run, id: EntryId, place: &Place, line: &str) -> Started {
-        let refuse = |message: String, exit| Started::Ended(CommandOutput::failure(message, exit));
-        if line.len() > MAX_LINE_BYTES {
-            let bytes = line.len();
-            let message =
-                format!("a line of {bytes} bytes is too long; the limit is {MAX_LINE_BYTES} bytes");
-            return refuse(message, 2);
-        }
-        if self.running.len() >= MAX_RUNNING {
-            let message =
-                format!("bash: too many commands are running; the limit is {MAX_RUNNING}");
-            return refuse(message, 1);
-        }
-        if is_session_line(run.setup().system_kind(), line) {
-            let job = line
-                .trim_end()
-                .strip_suffix('&')
-                .filter(|line| line.ends_with(char::is_whitespace));
-            if job.is_some() {
-                self.state.entries.make_job(id);
-            }
-            let mut context = self.state.context(run, place, None);
-            return start_session_line(&mut context, job.unwrap_or(line));
-        }
-        if is_commented_command(run.setup().system_kind(), line) {
-            let hint = "glassraft: this line is a comment and did not run; if `#' is root's prompt, replace it with `$'";
-            return refuse(hint.to_owned(), 0);
-        }
-        let parsed = match Line::parse(line) {
-            Ok(parsed) => parsed,
-            Err(error) => return Started::Ended(error.into()),
-        };
-        if parsed.background {
-            self.state.entries.make_job(id);
-        }
-        list::start_line(&mut self.state.context(run, place, None), parsed, start)
-    }
-
-    /// Carries out what a command has asked for. Returns whether there was anything.
-    fn serve_requests(&mut self, run: &mut Run, id: EntryId) -> bool {
-        if self.state.requests.is_empty() {
-            return false;
-        }
-        for request in std::mem::take(&mut self.state.requests) {
-            match request {
-                Request::Continue => {}
-                Request::NoteFailure => self.state.entries.note_failure(id),
-                Request::Print(lines) => self.state.entries.print(id, lines),
-                Request::Clear => self.state.entries.clear(None),
-                Request::Signal(targets, signal) => {
-                    for target in targets {
-                        self.signal(run, target, signal);
-                    }
-                }
-            }
-        }
-        let _reported_by_show = self.observe(run);
-        true
-    }
-
-    /// Continues the running commands, which print and act on the run, and starts the lines that waited for them.
-    pub fn poll(&mut self, run: &mut Run) {
-        self.poll_running(run);
-        self.start_waiting(run);
-    }
-
-    fn poll_running(&mut self, run: &mut Run) {
-        let _reported_by_show = self.observe(run);
-        let (mut index, mut rounds) = (0, 0);
-        while let Some(command) = self.running.get_mut(index) {
-            if self.state.is_paused(command.entry) {
-                index += 1;
-                continue;
-            }
-            let id = command.entry;
-            let mut printed = Vec::new();
-            let mut context = self.state.context(run, &command.place, None);
-            context.is_prompt_chosen = command.is_prompt_chosen;
-            let ended = command.process.poll(&mut context, &mut printed);
-            if let Some(output) = &ended {
-                if output.exit != 0 && !command.is_told_to_end {
-                    self.state.entries.note_failure(id);
-                }
-                self.running.remove(index);
-            } else {
-                index += 1;
-            }
-            let has_asked = self.serve_requests(run, id);
-            self.state.entries.print(id, printed);
-            if let Some(output) = ended {
-                self.state.entries.finish(id, output);
-            } else if has_asked && rounds >= MAX_AT_ONCE {
-                let error = ShellError::TooMany("commands at one instant", MAX_AT_ONCE);
-                self.kill(run, id, error.into());
-            }
-            if has_asked {
-                (index, rounds) = (0, rounds + 1);
-            }
-        }
     }
 
     /// The checks of the run, up to the last call of [`Console::observe`].
@@ -424,7 +506,7 @@ impl Console {
     #[must_use]
     pub fn next_deadline(&self) -> Option<Micros> {
         let deadlines = self
-            .polled()
+            .unpaused_commands()
             .filter_map(|command| command.process.next_deadline());
         deadlines.min()
     }
@@ -441,70 +523,14 @@ impl Console {
         self.find_running(|process| process.ends_without_input())
     }
 
-    /// The running commands that are not paused.
-    fn polled(&self) -> impl Iterator<Item = &RunningCommand> {
+    fn unpaused_commands(&self) -> impl Iterator<Item = &RunningCommand> {
         let running = self.running.iter();
         running.filter(|command| !self.state.is_paused(command.entry))
     }
 
     fn find_running(&self, is_wanted: impl Fn(&dyn Process) -> bool) -> Option<&Rc<ConsoleEntry>> {
-        let found = self.polled().find(|command| is_wanted(&*command.process))?;
+        let found = self.unpaused_commands().find(|command| is_wanted(&*command.process))?;
         self.entry(found.entry)
-    }
-
-    /// Ends every running `run`, `step` and `until`, as Ctrl-C does.
-    pub fn interrupt(&mut self, run: &mut Run) {
-        self.waiting.clear();
-        while let Some(id) = self.time_advancing_entry().map(|entry| entry.id) {
-            self.kill(run, id, CommandOutput::failure("interrupted", 130));
-        }
-    }
-
-    /// Ends all running commands because the console continues with another run.
-    pub fn abort_all(&mut self) {
-        self.state.observer = RunObserver::new();
-        self.state.sessions.clear();
-        self.state.variables = Variables::default();
-        self.waiting.clear();
-        for command in self.running.drain(..) {
-            let message = "interrupted by a switch to another branch of the run";
-            let output = CommandOutput::failure(message, 130);
-            self.state.entries.finish(command.entry, output);
-        }
-    }
-
-    /// Ends a running command without letting it clean up.
-    pub(crate) fn kill(&mut self, run: &mut Run, id: EntryId, output: CommandOutput) {
-        if let Some(index) = self.index_of(id) {
-            let mut command = self.running.remove(index);
-            let mut context = self.state.context(run, &command.place, None);
-            command.process.close(&mut context);
-        }
-        self.state.entries.finish(id, output);
-    }
-
-    fn signal(&mut self, run: &mut Run, id: EntryId, signal: Signal) {
-        let Some(index) = self.index_of(id) else {
-            return;
-        };
-        let command = &mut self.running[index];
-        let mut context = self.state.context(run, &command.place, None);
-        if let Signal::Stop | Signal::Continue = signal {
-            let pause = signal == Signal::Stop;
-            command.process.pause(&mut context, pause);
-            self.state.entries.pause(id, pause);
-            return;
-        }
-        command.is_told_to_end = true;
-        if !command.process.signal(&mut context, signal) {
-            self.running.remove(index);
-            let output = CommandOutput::silent(signal.exit_status());
-            self.state.entries.finish(id, output);
-        }
-    }
-
-    fn index_of(&self, id: EntryId) -> Option<usize> {
-        self.running.iter().position(|command| command.entry == id)
     }
 
     /// The files that commands have written, such as snapshots.
@@ -518,41 +544,6 @@ impl Console {
         &mut self.state.files
     }
 
-    /// The newest command that waits for a line of standard input.
-    #[must_use]
-    pub fn entry_reading_input(&self) -> Option<EntryId> {
-        let mut running = self.running.iter();
-        let reader = running.rfind(|command| command.process.reads_input());
-        reader.map(|command| command.entry)
-    }
-
-    /// Types a line of standard input for a command. `None` ends its input, as Ctrl-D does.
-    pub fn type_line(&mut self, run: &mut Run, id: EntryId, line: Option<&str>) {
-        self.type_without_poll(id, line);
-        self.poll(run);
-    }
-
-    fn type_without_poll(&mut self, id: EntryId, line: Option<&str>) {
-        let mut running = self.running.iter_mut();
-        let reader = running.find(|command| command.entry == id && command.process.reads_input());
-        if let Some(command) = reader {
-            let prompt = command.process.prompt().to_owned();
-            command.process.type_line(line);
-            let echo = line.map(|line| OutputLine {
-                stream: StdStream::Stdin,
-                text: prompt + &displayed(line),
-            });
-            self.state.entries.print(id, echo.into_iter().collect());
-        }
-    }
-
-    /// Interrupts a command, as Ctrl-C does. `etcdctl lock` releases its lock first. The lines that wait are dropped.
-    pub fn stop(&mut self, run: &mut Run, id: EntryId) {
-        self.waiting.clear();
-        self.signal(run, id, Signal::Interrupt);
-        self.poll(run);
-    }
-
     /// Adds a line to the history, unless it is too long to display.
     pub fn add_to_history(&mut self, line: &str) {
         let line = line.trim();
@@ -564,5 +555,37 @@ impl Console {
             self.history.pop_front();
         }
         self.history.push_back(line.to_owned());
+    }
+}
+
+impl SharedState {
+    fn is_paused(&self, id: EntryId) -> bool {
+        self.entries.get(id).is_some_and(|entry| entry.is_paused)
+    }
+
+    fn context<'a>(
+        &'a mut self,
+        run: &'a mut Run,
+        place: &Place,
+        input: Option<&'a str>,
+    ) -> CommandContext<'a> {
+        CommandContext {
+            run,
+            node: place.node,
+            host: place.host.clone(),
+            is_in_container: false,
+            is_piped: false,
+            requests: &mut self.requests,
+            is_prompt_chosen: !self.lacks_prompt,
+            input,
+            input_is_complete: input.is_some() || !self.interactive,
+            observer: &self.observer,
+            entries: &self.entries,
+            files: &mut self.files,
+            sessions: &mut self.sessions,
+            variables: &mut self.variables,
+            depth: 0,
+            start_nested,
+        }
     }
 }

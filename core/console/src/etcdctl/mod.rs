@@ -1,7 +1,7 @@
 //! `etcdctl` and `etcdutl` of version 3.7: their flags, texts and exit statuses.
 //!
 //! [`start`] parses a line with the table in `commands.rs` and turns it into a
-//! [`Program`](program::Program). The programs are in `programs/`; `put`, for example, is
+//! [`Program`]. The programs are in `programs/`; `put`, for example, is
 //! [`programs::kv::put`], which makes a `PutRequest` of the arguments. A [`ToolProcess`]
 //! runs the program: its client applies the request to the run, and prints the response as
 //! `print/` formats it.
@@ -40,7 +40,7 @@ use command_line::{ParsedCommand, bad_args, usage_error};
 use login::{Login, PROMPT};
 use print::Printer;
 use process::ToolProcess;
-use program::ProgramResult;
+use program::{Program, ProgramResult};
 use programs::{
     auth, check_perf, endpoints, files, kv, lease, locks, maintenance, members, snapshot, txn,
     watch,
@@ -53,13 +53,7 @@ pub(crate) use go::strconv::parse_bool;
 pub(crate) use programs::named_members;
 
 /// Flags that would choose another cluster or user.
-const UNSIMULATED: [&str; 2] = ["discovery-srv", "auth-jwt-token"];
-
-/// Whether etcdctl has a command with this name.
-pub(crate) fn is_command(name: &str) -> bool {
-    let mut commands = Tool::Etcdctl.root().children();
-    commands.any(|command| command.name() == name)
-}
+const UNSIMULATED_FLAGS: [&str; 2] = ["discovery-srv", "auth-jwt-token"];
 
 /// Starts the command in the words after the name of the tool. The error is what the tool prints at once: a
 /// help text or an error message.
@@ -80,49 +74,24 @@ pub(crate) fn start(
     // etcdctl reports invalid arguments before invalid global flags.
     let program = program(&command, context.variables)?;
     if command.spec.tool == Tool::Etcdutl {
-        // It has no client.
-        let mut client = ClientState::new(ClientOptions::local(context.node), Stdin::empty());
-        if tool == Tool::Etcdctl {
-            let note = format!("`etcdctl {path}' is `etcdutl {path}' since etcd 3.6");
-            client.printed.extend(lines(StdStream::Stderr, &note));
-        }
-        return Ok(Started::waiting(ToolProcess { program, client }));
+        return Ok(start_offline(context, tool, path, program));
     }
     command.flags.read_environment(context.variables)?;
-    if let Some(flag) = UNSIMULATED
-        .into_iter()
-        .find(|flag| !command.flags.text(flag).is_empty())
-    {
-        return Err(CommandOutput::failure(
-            format!("Error: the simulation does not support --{flag}"),
-            exit::ERROR,
-        ));
-    }
+    refuse_unsimulated_flags(&command)?;
     let credentials = command.credentials();
     let (endpoints, notes) = parse_endpoints(context, &command)?;
-    let printer = Printer::new(&command.flags).map_err(|error| {
-        let asks_password = credentials
-            .as_ref()
-            .is_some_and(|credentials| credentials.password.is_none());
-        // etcdctl asks for the password before it looks at the output format.
-        let mut output = if asks_password {
-            CommandOutput::success(PROMPT)
-        } else {
-            CommandOutput::default()
-        };
-        output
-            .lines
-            .extend(notes.iter().cloned().chain(error.lines));
-        output.exit = error.exit;
-        output
-    })?;
+    let asks_password = credentials
+        .as_ref()
+        .is_some_and(|credentials| credentials.password.is_none());
+    let printer = Printer::new(&command.flags)
+        .map_err(|error| output_format_error(error, asks_password, &notes))?;
     let options = ClientOptions {
         endpoints,
         printer,
         timeout_us: command.flags.command_timeout_us(),
     };
     let program = match path {
-        // These log in later.
+        // These commands log in by themselves, after a warning or a prompt.
         "del" | "user add" | "user passwd" => program,
         // The client that reads the member list has credentials of its own.
         _ if command.flags.is_set("cluster") => Login::asking_twice(program, credentials),
@@ -135,30 +104,15 @@ pub(crate) fn start(
     Ok(Started::waiting(ToolProcess { program, client }))
 }
 
-/// Checks `ETCDCTL_API`, which chooses the version of the API.
-fn check_api_version(variables: &Variables) -> Result<(), CommandOutput> {
-    match variables.exported("ETCDCTL_API") {
-        None | Some("" | "3") => Ok(()),
-        Some("2") => {
-            let message = "ETCDCTL_API=2: the simulation does not support the v2 API";
-            Err(CommandOutput::failure(message, exit::ERROR))
-        }
-        Some(version) => {
-            let message = format!("unsupported API version {version}");
-            Err(CommandOutput::failure(message, exit::ERROR))
-        }
-    }
-}
-
-/// The program of a command.
+/// Checks the arguments of a command, and builds the state machine that carries it out.
 fn program(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
     match command.spec.tool {
-        Tool::Etcdctl => client_program(command, variables),
-        Tool::Etcdutl => file_program(command),
+        Tool::Etcdctl => etcdctl_program(command, variables),
+        Tool::Etcdutl => etcdutl_program(command),
     }
 }
 
-fn client_program(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
+fn etcdctl_program(command: &ParsedCommand<'_>, variables: &Variables) -> ProgramResult {
     match command.spec.path {
         "alarm disarm" => maintenance::alarm_disarm(command),
         "alarm list" => maintenance::alarm_list(command),
@@ -206,20 +160,71 @@ fn client_program(command: &ParsedCommand<'_>, variables: &Variables) -> Program
         "version" => maintenance::version(Tool::Etcdctl),
         "watch" => watch::watch(command, variables),
         "completion" => completion(command),
-        "check datascale" => without_use(command, "all nodes share the memory of one process"),
+        "check datascale" => not_applicable(command, "all nodes share the memory of one process"),
         "make-mirror" if command.arguments().len() != 1 => {
             Err(bad_args("make-mirror takes one destination argument"))
         }
-        "make-mirror" => without_use(command, "there is no second cluster"),
+        "make-mirror" => not_applicable(command, "there is no second cluster"),
         "downgrade enable" | "downgrade validate" if command.arguments().is_empty() => {
             Err(bad_args("TARGET_VERSION not provided"))
         }
-        _ => without_use(command, "all members always run the same version"),
+        _ => not_applicable(command, "all members always run the same version"),
     }
 }
 
-/// The program of a command of etcdutl.
-fn file_program(command: &ParsedCommand<'_>) -> ProgramResult {
+/// Starts a command of etcdutl, which works on files and connects to no node. `tool` is the tool that the user has typed.
+fn start_offline(context: &CommandContext<'_>, tool: Tool, path: &str, program: Box<dyn Program>) -> Started {
+    let mut client = ClientState::new(ClientOptions::local(context.node), Stdin::empty());
+    if tool == Tool::Etcdctl {
+        let note = format!("`etcdctl {path}' is `etcdutl {path}' since etcd 3.6");
+        client.printed.extend(lines(StdStream::Stderr, &note));
+    }
+    Started::waiting(ToolProcess { program, client })
+}
+
+fn refuse_unsimulated_flags(command: &ParsedCommand<'_>) -> Result<(), CommandOutput> {
+    if let Some(flag) = UNSIMULATED_FLAGS
+        .into_iter()
+        .find(|flag| !command.flags.text(flag).is_empty())
+    {
+        return Err(CommandOutput::failure(
+            format!("Error: the simulation does not support --{flag}"),
+            exit::ERROR,
+        ));
+    }
+    Ok(())
+}
+
+/// The output for an invalid output format. It may begin with a prompt, because etcdctl asks for the password first.
+fn output_format_error(error: CommandOutput, asks_password: bool, notes: &[OutputLine]) -> CommandOutput {
+    let mut output = if asks_password {
+        CommandOutput::success(PROMPT)
+    } else {
+        CommandOutput::default()
+    };
+    output
+        .lines
+        .extend(notes.iter().cloned().chain(error.lines));
+    output.exit = error.exit;
+    output
+}
+
+/// Checks `ETCDCTL_API`, which chooses the version of the API.
+fn check_api_version(variables: &Variables) -> Result<(), CommandOutput> {
+    match variables.exported("ETCDCTL_API") {
+        None | Some("" | "3") => Ok(()),
+        Some("2") => {
+            let message = "ETCDCTL_API=2: the simulation does not support the v2 API";
+            Err(CommandOutput::failure(message, exit::ERROR))
+        }
+        Some(version) => {
+            let message = format!("unsupported API version {version}");
+            Err(CommandOutput::failure(message, exit::ERROR))
+        }
+    }
+}
+
+fn etcdutl_program(command: &ParsedCommand<'_>) -> ProgramResult {
     let required = |flags: &[&str]| {
         let missing: Vec<String> = flags
             .iter()
@@ -237,7 +242,7 @@ fn file_program(command: &ParsedCommand<'_>) -> ProgramResult {
         "completion" => completion(command),
         "defrag" => {
             required(&["data-dir"])?;
-            without_use(
+            not_applicable(
                 command,
                 "only a running member can be defragmented, with `etcdctl defrag'",
             )
@@ -248,24 +253,24 @@ fn file_program(command: &ParsedCommand<'_>) -> ProgramResult {
         "version" => maintenance::version(Tool::Etcdutl),
         _ => {
             required(&["data-dir", "target-version"])?;
-            without_use(command, "all data directories have the same format")
+            not_applicable(command, "all data directories have the same format")
         }
     }
 }
 
 fn completion(command: &ParsedCommand<'_>) -> ProgramResult {
     command.exactly_one_argument()?;
-    without_use(command, "the console has Tab completion built in")
+    not_applicable(command, "the console has Tab completion built in")
 }
 
 /// The error of a command that has nothing to work on in the simulation.
-fn without_use(command: &ParsedCommand<'_>, why: &str) -> ProgramResult {
+fn not_applicable(command: &ParsedCommand<'_>, why: &str) -> ProgramResult {
     let (tool, path) = (command.spec.tool.name(), command.spec.path);
     let message = format!("Error: `{tool} {path}' does not apply to the simulation: {why}");
     Err(CommandOutput::failure(message, exit::ERROR))
 }
 
-/// The endpoints in `--endpoints`, and what to say about new ones. The default is the node of the prompt.
+/// The endpoints in `--endpoints`, and notes about addresses that appear for the first time. The default is the node of the prompt.
 fn parse_endpoints(
     context: &mut CommandContext<'_>,
     command: &ParsedCommand<'_>,
@@ -293,4 +298,10 @@ fn parse_endpoints(
         endpoints.collect(),
         machines.finish().map_err(bad_args)?.lines,
     ))
+}
+
+/// Whether etcdctl has a command with this name.
+pub(crate) fn is_command(name: &str) -> bool {
+    let mut commands = Tool::Etcdctl.root().children();
+    commands.any(|command| command.name() == name)
 }

@@ -16,6 +16,7 @@ use super::print::ResponseText;
 /// The program of a line, or the output for an invalid line.
 pub(crate) type ProgramResult = Result<Box<dyn Program>, CommandOutput>;
 
+/// A running command of etcdctl or etcdutl, which reacts to one event at a time.
 pub(crate) trait Program: fmt::Debug {
     /// Handles an event. `Continue` waits for the next, `Break` exits with a status.
     fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32>;
@@ -34,14 +35,40 @@ pub(crate) trait Program: fmt::Debug {
 /// Sends one request and prints the response.
 #[derive(Debug)]
 pub(crate) struct SingleRequest {
-    /// `None` once sent.
+    /// The request, until it has been sent.
     request: Option<Request>,
     text: ResponseText,
-    /// Describes the purpose in the error message: `failed to grant lease`.
+    /// What the request is for, as its error message says: `grant lease` in `failed to grant lease`.
     purpose: Option<&'static str>,
     has_timeout: bool,
     /// The exit status if the request fails.
-    failure: i32,
+    failure_status: i32,
+}
+
+impl Program for SingleRequest {
+    fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
+        if let Some(request) = self.request.take() {
+            if !self.has_timeout {
+                client.disable_timeout();
+            }
+            return client.send(request);
+        }
+        let ClientEvent::Response(result, _) = event else {
+            return Continue(());
+        };
+        if let (Err(error), Some(purpose)) = (&*result, self.purpose) {
+            return client.fail(format_args!("failed to {purpose} ({error})"), ERROR);
+        }
+        let response = match &*result {
+            Ok(response) => response,
+            Err(error) => return client.fail_request(error, self.failure_status),
+        };
+        if let Err(output) = client.printer().check_flags_of_get() {
+            return client.exit_with(output);
+        }
+        client.print_response(response, &self.text)?;
+        Break(0)
+    }
 }
 
 impl SingleRequest {
@@ -51,7 +78,7 @@ impl SingleRequest {
             text: ResponseText::Response,
             purpose: None,
             has_timeout: true,
-            failure: ERROR,
+            failure_status: ERROR,
         }
     }
 
@@ -78,38 +105,12 @@ impl SingleRequest {
 
     /// Exits with this status if the request fails.
     pub(crate) fn exit_on_failure(mut self, status: i32) -> Self {
-        self.failure = status;
+        self.failure_status = status;
         self
     }
 
     pub(crate) fn boxed(self) -> ProgramResult {
         Ok(Box::new(self))
-    }
-}
-
-impl Program for SingleRequest {
-    fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
-        if let Some(request) = self.request.take() {
-            if !self.has_timeout {
-                client.disable_timeout();
-            }
-            return client.send(request);
-        }
-        let ClientEvent::Response(result, _) = event else {
-            return Continue(());
-        };
-        if let (Err(error), Some(purpose)) = (&*result, self.purpose) {
-            return client.fail(format_args!("failed to {purpose} ({error})"), ERROR);
-        }
-        let response = match &*result {
-            Ok(response) => response,
-            Err(error) => return client.fail_request(error, self.failure),
-        };
-        if let Err(output) = client.printer().check_flags_of_get() {
-            return client.exit_with(output);
-        }
-        client.print_response(response, &self.text)?;
-        Break(0)
     }
 }
 

@@ -1,4 +1,7 @@
 //! Starting a command by its name.
+//!
+//! [`start`] applies the assignments before a command, and [`dispatch`] looks at its first word: a command of the lab, `etcdctl`, or
+//! another program. The rest of the file handles `timeout` and unknown names, and recognises commands in a pasted text.
 
 use crate::admin;
 use crate::client_program;
@@ -19,60 +22,17 @@ use super::variables::{self, is_assignment, name_len};
 use super::words;
 use super::{echo, filters, jobs, wrappers};
 
-/// How many commands may run another: `timeout 5 retry 2 …`.
+/// How deeply `timeout` and `retry` may be nested, as in `timeout 5 retry 2 …`.
 const MAX_DEPTH: u32 = 8;
 
-/// How many words after `timeout` may be its own.
+/// How many words after `timeout` may be its options and its duration.
 const MAX_TIMEOUT_WORDS: usize = 32;
+
+/// The shell's exit status for a command that does not exist.
+const EXIT_NOT_FOUND: i32 = 127;
 
 /// The commands for variables and texts. Redis and ZooKeeper have sessions instead of a shell.
 const SHELL_ONLY: [&str; 3] = ["echo", "export", "unset"];
-
-/// The name of a client program without its folder, as first pages write it: `./etcdctl`, `bin/zkCli.sh`. Any other
-/// word stays as it is.
-#[must_use]
-pub fn program_name(system: SystemKind, word: &str) -> &str {
-    let file = word.rsplit(['/', '\\']).next().unwrap_or(word);
-    let name = file.strip_suffix(".exe").unwrap_or(file);
-    let is_tool =
-        system == SystemKind::Etcd && (Tool::parse(name).is_some() || admin::NAMES.contains(&name));
-    if is_tool || systems::info(system).programs.contains(&name) {
-        name
-    } else {
-        word
-    }
-}
-
-/// Whether a line begins with a command that the console of a system knows, so that it is not the output of one.
-pub(crate) fn is_command(system: SystemKind, line: &str) -> bool {
-    let mut words = line.split_whitespace();
-    let has_shell = systems::info(system).split_line.is_none();
-    if has_shell && is_assignment(line.trim_start()) || runs_other_program(line) {
-        return true;
-    }
-    let name = program_name(system, words.next().unwrap_or_default());
-    lab::find_command(system, name).is_some()
-        || systems::info(system).programs.contains(&name)
-        || system == SystemKind::Etcd
-            && (Tool::parse(name).is_some() || admin::is_command(name, words.next()))
-        || has_shell && SHELL_ONLY.contains(&name)
-}
-
-/// Whether a line begins with a wrapper, a variable or a program that is not simulated. A single word is more likely to
-/// be a key or a value that was printed.
-fn runs_other_program(line: &str) -> bool {
-    line.trim().split_once(' ').is_some_and(|(name, _)| {
-        let variable = name.strip_prefix('$').map(|it| it.trim_start_matches('{'));
-        wrappers::is_wrapper(name)
-            || advice::refusal(name).is_some()
-            || variable.is_some_and(|it| name_len(it) > 0)
-    })
-}
-
-/// Whether a line begins with a command of a real machine, rather than one of the lab.
-pub(super) fn is_program_line(system: SystemKind, line: &str) -> bool {
-    is_command(system, line) && lab::find_command(system, lab::command_name(line)).is_none()
-}
 
 /// Starts a command that has no pipes.
 pub(crate) fn start(context: &mut CommandContext<'_>, tokens: &[Token]) -> Started {
@@ -86,34 +46,15 @@ pub(crate) fn start(context: &mut CommandContext<'_>, tokens: &[Token]) -> Start
             return Started::Ended(output);
         }
     }
-    let started = start_at_depth(context, command, 0).unwrap_or_else(Started::Ended);
+    let started = dispatch(context, command, 0).unwrap_or_else(Started::Ended);
     if let Some(before) = before {
         *context.variables = before;
     }
     started
 }
 
-/// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
-pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -> Started {
-    let split = systems::info(context.run.setup().system_kind()).split_line;
-    let words = split.map_or_else(|| Ok(Vec::new()), |split| split(line));
-    let started = words
-        .map_err(|error| CommandOutput::failure(error, 1))
-        .and_then(|words| client_program::run_line(context, &words));
-    started.unwrap_or_else(Started::Ended)
-}
-
-/// Starts a command that another command runs.
-pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Process> {
-    if context.depth >= MAX_NESTED {
-        let message = format!("etcdctl: nested more than {MAX_NESTED} deep");
-        return Box::new(CommandOutput::failure(message, 1));
-    }
-    let tokens: Vec<Token> = words.iter().map(|word| Token::word(word)).collect();
-    start(context, &tokens).into_process(context)
-}
-
-fn start_at_depth(
+/// Starts the command that the first token names. `depth` counts the `timeout` and `retry` commands around it.
+fn dispatch(
     context: &mut CommandContext<'_>,
     tokens: &[Token],
     depth: u32,
@@ -124,47 +65,45 @@ fn start_at_depth(
     words::words(std::slice::from_ref(first))?;
     let system = context.run.setup().system_kind();
     let name = program_name(system, &first.text);
-    if system == SystemKind::Etcd
-        && name == "set"
-        && arguments
-            .first()
-            .is_some_and(|it| is_shell_option(&it.text))
-    {
-        let instead = "skip this line, and join commands with && to stop at an error";
-        return Err(not_simulated(
-            "bash: set",
-            "changing the shell's options",
-            instead,
-        ));
-    }
+    refuse_shell_options(system, name, arguments)?;
     if let Some(command) = lab::find_command(system, name) {
-        return start_command(context, command, name, arguments, depth);
+        return start_builtin(context, command, name, arguments, depth);
     }
     let words = words::words(arguments)?;
-    let has_shell = systems::info(system).split_line.is_none();
     if system == SystemKind::Etcd
         && let Some(tool) = Tool::parse(name)
     {
         return etcdctl::start(context, tool, &words);
     }
+    start_other_program(context, name, &words)
+}
+
+/// Starts a program other than `etcdctl` and `etcdutl`: the client of another system, `echo`, a wrapper such as `sudo`, and so on.
+fn start_other_program(
+    context: &mut CommandContext<'_>,
+    name: &str,
+    words: &[String],
+) -> Result<Started, CommandOutput> {
+    let system = context.run.setup().system_kind();
+    let has_shell = systems::info(system).split_line.is_none();
     Ok(match name {
-        // The real one formats its replies only for a terminal.
+        // The real `redis-cli` formats its replies only for a terminal.
         "redis-cli" if context.is_piped && system == SystemKind::Redis => {
-            client_program::start(context, name, &[&["--raw".to_owned()], &words[..]].concat())?
+            client_program::start(context, name, &[&["--raw".to_owned()], words].concat())?
         }
         _ if client_program::is_known(context.run, name) => {
-            client_program::start(context, name, &words)?
+            client_program::start(context, name, words)?
         }
-        "echo" if system != SystemKind::Redis => Started::Ended(echo::echo(&words)),
+        "echo" if system != SystemKind::Redis => Started::Ended(echo::echo(words)),
         "true" | "false" => Started::Ended(CommandOutput::silent((name == "false").into())),
         _ if system == SystemKind::Etcd
-            && let Some(started) = admin::start(context, name, &words) =>
+            && let Some(started) = admin::start(context, name, words) =>
         {
             started?
         }
-        _ if wrappers::is_wrapper(name) => wrappers::start(context, name, &words, start)?,
-        "export" if has_shell => Started::Ended(variables::export(context.variables, &words)),
-        "unset" if has_shell => Started::Ended(variables::unset(context.variables, &words)),
+        _ if wrappers::is_wrapper(name) => wrappers::start(context, name, words, start)?,
+        "export" if has_shell => Started::Ended(variables::export(context.variables, words)),
+        "unset" if has_shell => Started::Ended(variables::unset(context.variables, words)),
         "watch"
             if system == SystemKind::Etcd
                 && words
@@ -187,18 +126,12 @@ fn start_at_depth(
             ));
         }
         _ if systems::info(system).programs.is_empty() => return Err(not_found(name)),
-        _ => client_program::run_line(context, &[&[name.to_owned()], &words[..]].concat())?,
+        _ => client_program::run_line(context, &[&[name.to_owned()], words].concat())?,
     })
 }
 
-/// Whether a word after `set` is meant for bash, as in `set -eu`.
-fn is_shell_option(word: &str) -> bool {
-    word.strip_prefix(['-', '+'])
-        .is_some_and(|it| it.starts_with(['a', 'e', 'E', 'o', 'u', 'x']))
-}
-
 /// Starts a command of the shell or the lab.
-fn start_command(
+fn start_builtin(
     context: &mut CommandContext<'_>,
     command: CommandName,
     name: &str,
@@ -212,7 +145,7 @@ fn start_command(
         }
         CommandName::Timeout => return start_timeout(context, arguments, depth),
         CommandName::Retry => {
-            return Retry::start(context, arguments, depth + 1, start_at_depth);
+            return Retry::start(context, arguments, depth + 1, dispatch);
         }
         _ if command.takes_symbols() => words::words_and_symbols(arguments)?,
         _ => words::words(arguments)?,
@@ -257,10 +190,10 @@ fn start_timeout(
     if !is_program && !lab::is_name(name) && !wrappers::is_wrapper(name) {
         let name = displayed(name);
         let message = format!("timeout: failed to run command ‘{name}’: No such file or directory");
-        return Err(CommandOutput::failure(message, 127));
+        return Err(CommandOutput::failure(message, EXIT_NOT_FOUND));
     }
     let now = context.run.now();
-    let started = start_at_depth(context, command, depth + 1)?;
+    let started = dispatch(context, command, depth + 1)?;
     Ok(match (started, options.after_us) {
         (Started::Waiting(process), Some(after_us)) => {
             Started::waiting(Timeout::new(process, options, now.saturating_add(after_us)))
@@ -286,5 +219,95 @@ fn not_found(name: &str) -> CommandOutput {
         None => "Type `help' for a list of commands.".to_owned(),
     };
     let name = displayed(name);
-    CommandOutput::failure(format!("bash: {name}: command not found\n{help}"), 127)
+    CommandOutput::failure(format!("bash: {name}: command not found\n{help}"), EXIT_NOT_FOUND)
+}
+
+/// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
+pub(crate) fn start_session_line(context: &mut CommandContext<'_>, line: &str) -> Started {
+    let split = systems::info(context.run.setup().system_kind()).split_line;
+    let words = split.map_or_else(|| Ok(Vec::new()), |split| split(line));
+    let started = words
+        .map_err(|error| CommandOutput::failure(error, 1))
+        .and_then(|words| client_program::run_line(context, &words));
+    started.unwrap_or_else(Started::Ended)
+}
+
+/// Starts a command that another command runs.
+pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -> Box<dyn Process> {
+    if context.depth >= MAX_NESTED {
+        let message = format!("etcdctl: nested more than {MAX_NESTED} deep");
+        return Box::new(CommandOutput::failure(message, 1));
+    }
+    let tokens: Vec<Token> = words.iter().map(|word| Token::word(word)).collect();
+    start(context, &tokens).into_process(context)
+}
+
+/// Refuses a `set` that would change the options of bash.
+fn refuse_shell_options(system: SystemKind, name: &str, arguments: &[Token]) -> Result<(), CommandOutput> {
+    if system == SystemKind::Etcd
+        && name == "set"
+        && arguments
+            .first()
+            .is_some_and(|it| is_shell_option(&it.text))
+    {
+        let instead = "skip this line, and join commands with && to stop at an error";
+        return Err(not_simulated(
+            "bash: set",
+            "changing the shell's options",
+            instead,
+        ));
+    }
+    Ok(())
+}
+
+/// Whether a word after `set` is meant for bash, as in `set -eu`.
+fn is_shell_option(word: &str) -> bool {
+    word.strip_prefix(['-', '+'])
+        .is_some_and(|it| it.starts_with(['a', 'e', 'E', 'o', 'u', 'x']))
+}
+
+/// The name of a client program without its folder, which tutorials often include: `./etcdctl`, `bin/zkCli.sh`. Any other
+/// word stays as it is.
+#[must_use]
+pub fn program_name(system: SystemKind, word: &str) -> &str {
+    let file = word.rsplit(['/', '\\']).next().unwrap_or(word);
+    let name = file.strip_suffix(".exe").unwrap_or(file);
+    let is_tool =
+        system == SystemKind::Etcd && (Tool::parse(name).is_some() || admin::NAMES.contains(&name));
+    if is_tool || systems::info(system).programs.contains(&name) {
+        name
+    } else {
+        word
+    }
+}
+
+/// Whether a line begins with a command that the console of a system knows, so that it is not the output of one.
+pub(crate) fn is_command(system: SystemKind, line: &str) -> bool {
+    let mut words = line.split_whitespace();
+    let has_shell = systems::info(system).split_line.is_none();
+    if has_shell && is_assignment(line.trim_start()) || runs_other_program(line) {
+        return true;
+    }
+    let name = program_name(system, words.next().unwrap_or_default());
+    lab::find_command(system, name).is_some()
+        || systems::info(system).programs.contains(&name)
+        || system == SystemKind::Etcd
+            && (Tool::parse(name).is_some() || admin::is_command(name, words.next()))
+        || has_shell && SHELL_ONLY.contains(&name)
+}
+
+/// Whether a line begins with a wrapper, a variable or a program that is not simulated. A single word is more likely to
+/// be a key or a value that was printed.
+fn runs_other_program(line: &str) -> bool {
+    line.trim().split_once(' ').is_some_and(|(name, _)| {
+        let variable = name.strip_prefix('$').map(|it| it.trim_start_matches('{'));
+        wrappers::is_wrapper(name)
+            || advice::refusal(name).is_some()
+            || variable.is_some_and(|it| name_len(it) > 0)
+    })
+}
+
+/// Whether a line begins with a command of a real machine, rather than one of the lab.
+pub(super) fn is_program_line(system: SystemKind, line: &str) -> bool {
+    is_command(system, line) && lab::find_command(system, lab::command_name(line)).is_none()
 }

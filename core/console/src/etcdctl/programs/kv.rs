@@ -25,9 +25,43 @@ use glassraft_base::stdio::CommandOutput;
 /// The key and the range end that together mean all keys.
 const ALL: &[u8] = b"\0";
 
+/// `etcdctl put KEY VALUE`: sends one request, and prints `OK` when the response arrives.
 pub(crate) fn put(command: &ParsedCommand<'_>) -> ProgramResult {
     let request = put_request(&command.flags, command.input)?;
     SingleRequest::new(Request::Put(request)).boxed()
+}
+
+/// The request for the arguments and flags of `put`. Without a second argument, the value is the standard input.
+pub(crate) fn put_request(
+    flags: &FlagSet,
+    input: Option<&str>,
+) -> Result<PutRequest, CommandOutput> {
+    const MISSING_ARGUMENTS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
+    let ignore_value = flags.is_set("ignore-value");
+    let (key, value) = match flags.arguments.as_slice() {
+        [key] if ignore_value => (key, ""),
+        [] => return Err(bad_args(MISSING_ARGUMENTS)),
+        [key] => match input.filter(|input| !input.is_empty()) {
+            Some(input) => (key, input),
+            None => return Err(bad_args(MISSING_ARGUMENTS)),
+        },
+        _ if ignore_value => {
+            return Err(bad_args(
+                "put command needs only 1 argument when 'ignore-value' is set",
+            ));
+        }
+        [key, value, ..] => (key, value.as_str()),
+    };
+    let lease = parse_int(flags.get("lease").unwrap_or("0"), 16)
+        .map_err(|why| bad_args(format!("bad lease ID ({why}), expecting ID in Hex")))?;
+    Ok(PutRequest {
+        key: bytes(key),
+        value: bytes(value),
+        lease,
+        prev_kv: flags.is_set("prev-kv"),
+        ignore_value,
+        ignore_lease: flags.is_set("ignore-lease"),
+    })
 }
 
 pub(crate) fn get(command: &ParsedCommand<'_>) -> ProgramResult {
@@ -94,38 +128,6 @@ pub(crate) fn reads_value(command: &ParsedCommand<'_>) -> bool {
     command.spec.path == "put"
         && command.arguments().len() == 1
         && !command.flags.is_set("ignore-value")
-}
-
-pub(crate) fn put_request(
-    flags: &FlagSet,
-    input: Option<&str>,
-) -> Result<PutRequest, CommandOutput> {
-    const NEEDS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
-    let ignore_value = flags.is_set("ignore-value");
-    let (key, value) = match flags.arguments.as_slice() {
-        [key] if ignore_value => (key, ""),
-        [] => return Err(bad_args(NEEDS)),
-        [key] => match input.filter(|input| !input.is_empty()) {
-            Some(input) => (key, input),
-            None => return Err(bad_args(NEEDS)),
-        },
-        _ if ignore_value => {
-            return Err(bad_args(
-                "put command needs only 1 argument when 'ignore-value' is set",
-            ));
-        }
-        [key, value, ..] => (key, value.as_str()),
-    };
-    let lease = parse_int(flags.get("lease").unwrap_or("0"), 16)
-        .map_err(|why| bad_args(format!("bad lease ID ({why}), expecting ID in Hex")))?;
-    Ok(PutRequest {
-        key: bytes(key),
-        value: bytes(value),
-        lease,
-        prev_kv: flags.is_set("prev-kv"),
-        ignore_value,
-        ignore_lease: flags.is_set("ignore-lease"),
-    })
 }
 
 pub(crate) fn range_request(flags: &FlagSet) -> Result<RangeRequest, CommandOutput> {

@@ -13,7 +13,7 @@ use glassraft_run::{Frame, NodeFrame, NodeState, Run};
 use glassraft_world::{Setup, SetupError};
 
 use super::entries::{EntryId, OutputLimits};
-use super::patience::Patience;
+use super::wait_limit::Patience;
 use super::shell::prompt::prompt_host;
 use super::shell::script::{CommandReader, TextCommand};
 use super::terminal::{Console, Place};

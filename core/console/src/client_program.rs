@@ -15,7 +15,7 @@ use glassraft_world::{Action, Outcome, Output, ProgramAction, SystemKind};
 
 use super::context::{CommandContext, Process, Started};
 use super::shell::signal::Signal;
-use super::unsimulated;
+use super::unsimulated_lines;
 
 /// A program, or one line that was typed at a session.
 #[derive(Debug)]
@@ -157,7 +157,7 @@ fn start_program(
     node: NodeId,
     words: Vec<String>,
 ) -> Result<RequestId, CommandOutput> {
-    unsimulated::check(run.setup().system_kind(), &words)?;
+    unsimulated_lines::check(run.setup().system_kind(), &words)?;
     let started = run
         .act(Action::StartProgram { node, words })
         .map_err(|error| CommandOutput::failure(error.to_string(), 1))?;
@@ -166,7 +166,7 @@ fn start_program(
 
 fn act(run: &mut Run, program: RequestId, input: ProgramAction) -> Result<(), CommandOutput> {
     if let ProgramAction::Line(words) = &input {
-        unsimulated::check(run.setup().system_kind(), words)?;
+        unsimulated_lines::check(run.setup().system_kind(), words)?;
     }
     let acted = run.act(Action::Program { program, input });
     acted

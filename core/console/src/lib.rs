@@ -25,13 +25,13 @@ mod lab;
 mod logs;
 mod machines;
 pub mod notation;
-mod patience;
 mod player;
 mod shell;
 mod terminal;
 #[cfg(test)]
 mod tests;
-mod unsimulated;
+mod unsimulated_lines;
+mod wait_limit;
 
 pub use blocking::{BlockingConsole, prompt_node};
 pub use client_program::is_misunderstood;

@@ -1,6 +1,6 @@
 //! Puts the events of a trace into words.
 
-use crate::saved::VotePlace;
+use crate::saved_state::VotePlace;
 use crate::trace::{Event, Reply, Request, Test, What};
 
 impl Request {

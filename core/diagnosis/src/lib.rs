@@ -17,7 +17,7 @@ mod observation;
 mod observe;
 mod read;
 mod rule;
-mod saved;
+mod saved_state;
 mod summary;
 mod trace;
 mod verdict;

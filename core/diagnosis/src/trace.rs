@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use crate::entries::{CommandId, Entries};
 pub use crate::entries::{EntryId, Index, Term};
-use crate::saved::{Item, Layout, Save};
+use crate::saved_state::{Item, Layout, Save};
 
 /// A whole file.
 #[derive(Debug)]

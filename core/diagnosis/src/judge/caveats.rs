@@ -1,7 +1,7 @@
 //! Says what could not be checked in a test, and why.
 
 use super::state::Judge;
-use crate::saved::VotePlace;
+use crate::saved_state::VotePlace;
 use crate::trace::{Oddity, What};
 
 impl Judge<'_> {

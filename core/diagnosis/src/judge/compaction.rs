@@ -6,7 +6,7 @@
 use super::state::Judge;
 use crate::entries::{Index, NULL_COMMAND};
 use crate::rule::Rule;
-use crate::saved::{Item, ItemId, MAX_ITEM_NUMBERS};
+use crate::saved_state::{Item, ItemId, MAX_ITEM_NUMBERS};
 
 /// A save that has only removed the front of a log.
 struct Compaction<'a> {

@@ -6,7 +6,7 @@ use super::node::{Handler, Vote};
 use super::state::{Answer, Judge, nodes_text};
 use crate::entries::{EntryId, Term};
 use crate::rule::Rule;
-use crate::saved::VotePlace;
+use crate::saved_state::VotePlace;
 use crate::trace::{Reply, Request};
 use crate::verdict::Property;
 

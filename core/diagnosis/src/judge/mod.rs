@@ -13,7 +13,7 @@ mod saved_logs;
 mod state;
 mod terms;
 
-use crate::saved::Interpretation;
+use crate::saved_state::Interpretation;
 use crate::trace::{Event, Reply, Request, Test, What};
 use crate::verdict::Verdict;
 use node::Handler;

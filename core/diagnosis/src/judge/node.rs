@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::entries::{CommandId, EntryId, Index, Term};
-use crate::saved::SavedLog;
+use crate::saved_state::SavedLog;
 
 /// A handler that has begun and not yet ended. It may have held the lock at any time since, so this collects the most
 /// favourable of the node's states.

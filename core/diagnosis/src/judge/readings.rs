@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use super::state::Judge;
-use crate::saved::{Interpretation, VotePlace};
+use crate::saved_state::{Interpretation, VotePlace};
 use crate::verdict::{Departure, Verdict};
 
 impl Judge<'_> {

@@ -9,7 +9,7 @@ use super::node::{LogDoubt, Node};
 use super::state::Judge;
 use crate::entries::{EntryId, Index, Term};
 use crate::rule::Rule;
-use crate::saved::Item;
+use crate::saved_state::Item;
 use crate::trace::{Call, Request};
 use crate::verdict::Property;
 

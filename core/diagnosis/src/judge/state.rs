@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use super::node::Node;
 use crate::entries::{CommandId, EntryId, Index, Term, Tree};
 use crate::rule::Rule;
-use crate::saved::Interpretation;
+use crate::saved_state::Interpretation;
 use crate::trace::{Test, What};
 use crate::verdict::{Departure, Property, Verdict, Violation};
 

@@ -4,7 +4,7 @@ use super::node::{Handler, Vote, VoteDoubt};
 use super::state::Judge;
 use crate::entries::Term;
 use crate::rule::Rule;
-use crate::saved::VotePlace;
+use crate::saved_state::VotePlace;
 use crate::trace::{Reply, Request, What};
 use crate::verdict::Departure;
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::entries::Term;
-use crate::saved::Save;
+use crate::saved_state::Save;
 use crate::trace::{Request, Test, What};
 
 /// The share of the evidence, in percent, that an explanation must fit. A faulty lab contradicts even the right one.

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use super::acts::{is_nearly_all, saves};
 use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
-use crate::saved::{Item, ItemId, MAX_ITEM_NUMBERS, Save, Told, VotePlace};
+use crate::saved_state::{Item, ItemId, MAX_ITEM_NUMBERS, Save, Told, VotePlace};
 use crate::trace::Test;
 
 /// The only list with entries.

@@ -9,7 +9,7 @@ mod log;
 mod term;
 mod vote;
 
-use crate::saved::{Givens, Interpretation, Save, Told, VotePlace};
+use crate::saved_state::{Givens, Interpretation, Save, Told, VotePlace};
 use crate::trace::Test;
 
 /// Each reading costs a pass through the test. If more fit, the saved term and vote count as not recognised.

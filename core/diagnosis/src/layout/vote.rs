@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::acts::{Act, is_nearly_all, saves};
 use crate::entries::Term;
-use crate::saved::{OTHER_VALUES, Told, VotePlace};
+use crate::saved_state::{OTHER_VALUES, Told, VotePlace};
 use crate::trace::{Test, What};
 
 /// The values of one place.

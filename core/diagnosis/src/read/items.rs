@@ -8,7 +8,7 @@ use serde_json::value::RawValue;
 use super::fields::{Field, Shape, Vocabulary, simplified};
 use super::json::{self, Object};
 use crate::entries::{CommandId, NULL_COMMAND};
-use crate::saved::{Item, ItemId, MAX_ITEM_NUMBERS};
+use crate::saved_state::{Item, ItemId, MAX_ITEM_NUMBERS};
 
 /// How much of a command is shown.
 const MAX_COMMAND_CHARS: usize = 24;

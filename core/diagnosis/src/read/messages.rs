@@ -8,7 +8,7 @@ use super::fields::{Field, Shape, Vocabulary, is_ignored, simplified};
 use super::items::Items;
 use super::json::{self, Object};
 use super::numbering::Numbering;
-use super::sent::{Parts, Sent, is_compact, zip};
+use super::request_entries::{Parts, Sent, is_compact, zip};
 use crate::entries::{CommandId, EntryId, Index, Term};
 use crate::trace::{Oddity, Reply, Request, Test, What};
 

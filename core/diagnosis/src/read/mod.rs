@@ -7,7 +7,7 @@ mod messages;
 mod numbering;
 mod runs;
 mod saves;
-mod sent;
+mod request_entries;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

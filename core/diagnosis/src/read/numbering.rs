@@ -1,7 +1,7 @@
 //! Tells a lab that numbers its entries differently from one whose nextIndex has fallen too far.
 
 use crate::entries::{EntryId, Index};
-use crate::saved::Item;
+use crate::saved_state::Item;
 use crate::trace::Test;
 
 /// What the requests with entries have shown about the start of the log.

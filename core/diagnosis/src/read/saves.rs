@@ -7,7 +7,7 @@ use serde_json::value::RawValue;
 use super::fields::{Field, FieldNames, Vocabulary, simplified};
 use super::items::Items;
 use super::json::{self, Object};
-use crate::saved::{Givens, ListChange, OTHER_VALUES, Save, Told};
+use crate::saved_state::{Givens, ListChange, OTHER_VALUES, Save, Told};
 
 /// Further numbers and lists of a save are ignored.
 const MAX_PLACES: usize = 16;

@@ -2,7 +2,7 @@
 //!
 //! A [`Condition`] is about one moment: a frame, and what has happened before it ([`ConditionContext`]). A
 //! [`Objective`] follows conditions over time. A new kind needs a variant of [`Condition`], a case in `parse.rs`,
-//! `display.rs` and `seen.rs`, and a line in the help.
+//! `display.rs` and `observation.rs`, and a line in the help.
 
 mod cluster;
 mod count;
@@ -13,9 +13,9 @@ mod logs;
 mod members;
 mod metric;
 mod objective;
+mod observation;
 mod parse;
 mod progress;
-mod seen;
 
 pub use count::Past;
 pub use figure::NOT_CERTAIN;

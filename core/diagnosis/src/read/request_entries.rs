@@ -8,7 +8,7 @@ use super::fields::Vocabulary;
 use super::items::Items;
 use super::json::{self, Object};
 use crate::entries::{Entries, EntryId, Index, Known, Term};
-use crate::saved::{Item, ItemId};
+use crate::saved_state::{Item, ItemId};
 
 /// How many entries the requests of a test may place at new indexes. References could otherwise make a small file take
 /// any amount of time and memory.

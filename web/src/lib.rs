@@ -1,11 +1,12 @@
-//! The page: a live cluster in one browser tab.
+//! The app: a simulated cluster in one browser tab, and the teaching material around it.
 //!
-//! This crate has the components, in `ui`, with one folder for each panel. They rest on `web/session/`, which holds the run,
-//! and on the crates in `web/layers/`, which need no browser.
+//! This crate has only the components. They are in `ui`, which has a folder for each of the app's four destinations (`cluster`, `learn`,
+//! `exam` and `teach`), and `shared` for what these have in common. The components rest on `web/session/`, which holds the run, and on
+//! the crates in `web/layers/`, which need no browser. The session and `web/layers/words/` have the same five folders, so you can
+//! follow a feature through the layers.
 //!
-//! Components send commands to the `Store`. After each animation frame with a change,
-//! the store publishes an immutable `View`. A component selects its part of the view,
-//! and renders again only when that part changes.
+//! Components send commands to the `Store`. After each animation frame with a change, the store publishes an immutable `View`.
+//! A component selects its part of the view, and renders again only when that part changes.
 
 // These tests render private components. As a crate of their own, they would compile the app a second time.
 #[cfg(all(test, not(target_family = "wasm")))]

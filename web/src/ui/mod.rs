@@ -1,7 +1,13 @@
-//! The components.
+//! The components, grouped by the destination under which the user finds them.
 //!
-//! [`App`] is the page. Each panel is a folder or a file; what several of them use is in
-//! [`widgets`]. Components keep almost no state: they select from the view and send commands.
+//! - [`cluster`] is *Cluster*: the views of the run, the panel beside them, the playback controls and the tools.
+//! - [`learn`] is *Learn*: lessons, tasks, quizzes, assignments, experiments and the traces of labs.
+//! - [`exam`] is *Exam practice*: tables of logs, changed rules, generated questions, timing and the exhaustive search.
+//! - [`teach`] is *Teach*: lectures, the speaker's window and class votes.
+//! - [`shared`] has what all destinations need, such as the header, its dialogs and the [`widgets`](shared::widgets).
+//!
+//! [`App`] is the root, which chooses what to show. Lessons and lectures play on a run too, so they reuse the views of [`cluster`].
+//! Components keep almost no state: they select from the view and send commands.
 
 #![allow(
     clippy::shadow_unrelated,

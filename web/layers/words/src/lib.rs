@@ -1,4 +1,14 @@
-//! Which of the [`texts`] tells what has happened, and what a thing is called.
+//! Chooses the text that tells what has happened, or that names a thing. The [`texts`] themselves are in Fluent files.
+//!
+//! The folders follow the app's destinations, as those of the components and of the session do:
+//!
+//! - `cluster` has the captions, Raft's rules, and the words of the views, panels and menus;
+//! - `learn` has the words of the course, its lessons and the experiments;
+//! - `exam` has those of tables of logs, changed rules, generated questions and the exhaustive search;
+//! - `teach` describes the parts of a lecture;
+//! - `shared` has what several destinations need, such as names, notices and forms.
+//!
+//! These five modules are private. Callers use what this file exports from them, as in [`phases::caption`].
 
 mod cluster;
 mod exam;

@@ -1,38 +1,26 @@
-//! The run on the page, and everything that the user does with it.
+//! The run in the app, and everything that the user does with it.
 //!
-//! [`Session`] owns the run with its branches. The core may be ahead of what is shown: the
-//! session applies recorded events one by one to the shown [`picture`], so that a step can
-//! stop between two events of the same instant. The shown moment is either the newest of the
-//! run ("live") or a past one. An action in the past starts a branch.
+//! [`Session`] owns the run with its branches. The core may be ahead of what is shown: the session applies recorded events one by one
+//! to the [shown moment](cluster::time::shown_moment), so that a step can stop between two events of the same instant. The shown
+//! moment is either the newest of the run ("live") or a past one. An action in the past starts a branch.
 //!
-//! The rest of its state is in parts with private fields:
+//! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per animation frame, and publishes an
+//! immutable [`View`] to the components. For anything else, [`Store::query`] lends them a shared reference to the session.
 //!
-//! - [`playback`]: the shown moment, and what playing waits for;
-//! - [`stepping_state`]: the step that is under way;
-//! - [`futures_state`]: the futures of a moment, and the branches that show examples of them;
-//! - [`coursework`]: the open lesson or task, and what the student has achieved;
-//! - [`origin`]: where the run comes from, and whether it may be saved;
-//! - [`findings`]: the results of checking, hashing and comparing branches;
-//! - [`undo_stack`]: the branches as they were before each action;
-//! - [`caches`]: what queries remember.
+//! The session's methods, and the parts of its state, are grouped by the app's destinations:
 //!
-//! While the run plays, [`telling`] chooses the phase that the caption is about, and [`paced_play`] lets the run wait for it.
+//! - [`cluster`] acts on the run and answers the queries of its views. [`cluster::time`] plays, steps and branches, and
+//!   [`cluster::captions`] chooses what the caption says, for which a playing run waits. [`cluster::live`] follows the cluster of
+//!   `glassraft live`, and [`cluster::programs`] is about students' programs.
+//! - [`learn`] has lessons, which move along a run that was played before, and tasks, which judge a student's run.
+//!   [`learn::coursework`] holds the one that is open, and what the student has achieved.
+//! - [`exam`] has the tools of *Exam practice*.
+//! - [`teach`] has the [lecture](teach::lecture) and the votes of the [class](teach::class).
+//! - [`shared`] has what all of them need: saving, [caches](shared::caches) and [videos](shared::video). Work that takes longer than
+//!   an animation frame, such as a replay, continues in the next frames as a [`Work`](shared::work::Work).
 //!
-//! Work that takes longer than an animation frame, for example a replay, continues in the
-//! next frames as a [`shared::work::Work`].
-//!
-//! A [`lesson`] moves along a run that was played before, and a [`task`] judges the run of a student.
-//!
-//! A [`video`] is a list of moments of a copy of the run.
-//!
-//! A page of `glassraft live` follows the cluster of that process ([`following`]).
-//!
-//! [`Store`] drives the session: it executes [`SessionCommand`]s, advances the run once per
-//! animation frame, and publishes an immutable [`View`] to the components. For anything else,
-//! [`Store::query`] lends them a shared reference to the session.
-//!
-//! The [`lecture`], the [`class`] and the [`exam`] tools outlive a run, so their states are parts of the view. Each has
-//! private fields and executes its own commands. For anything beyond itself, it returns effects that the store carries out.
+//! The lecture, the class and the exam tools outlive a run, so their states are parts of the view. Each has private fields and
+//! executes its own commands. For anything beyond itself, it returns effects that the store carries out.
 
 mod cluster;
 mod command;

@@ -1,4 +1,16 @@
-//! The destination *Learn*: the path through lessons and tasks, and quizzes.
+//! The destination *Learn*, where students work on their own.
+//!
+//! [`page`] shows the path through the [`topics`], and [`next_step`] suggests where to go on. These panels accompany a run:
+//!
+//! - [`lessons`] explains a prepared run, pause by pause, and [`quiz`] asks the questions of lessons again;
+//! - [`tasks`] sets goals that the student reaches by acting on the cluster, and checks what a class hands in.
+//!
+//! The other features have pages of their own:
+//!
+//! - [`assignment`] is the homework that a teacher has set;
+//! - [`experiment`] draws charts in which every point is a run;
+//! - [`side_by_side`] puts several systems through the same fault;
+//! - [`lab_trace`] shows what went wrong in a student's own implementation of Raft.
 
 pub(crate) mod assignment;
 pub(crate) mod experiment;

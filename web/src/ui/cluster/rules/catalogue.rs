@@ -72,7 +72,8 @@ pub(crate) fn Catalogue(props: &CatalogueProps) -> Html {
         <>
             if is_complete {
                 <label class="rules-filter">
-                    <input type="checkbox" data-testid="only-reported" checked={lists.is_filtered} {onchange} />{ rule_changes::only_reported() }
+                    <input type="checkbox" data-testid="only-reported" checked={lists.is_filtered} {onchange} />
+                    { rule_changes::only_reported() }
                 </label>
             }
             <div class="rules-groups"><>{ for groups }</>{ lists.clients() }</div>

@@ -92,7 +92,8 @@ pub(super) fn Actions(props: &DraftProps) -> Html {
                     { check("variant-no-op", log_table::no_op(), variants.no_op(), toggle(Setting::NoOp(!variants.no_op()))) }
                     { check("variant-fast-back-up", log_table::fast_back_up(), variants.fast_back_up(),
                         toggle(Setting::FastBackUp(!variants.fast_back_up()))) }
-                    { check("variant-one-entry", log_table::one_entry(), is_single, toggle(Setting::MaxEntries((!is_single).then_some(1)))) }
+                    { check("variant-one-entry", log_table::one_entry(), is_single,
+                        toggle(Setting::MaxEntries((!is_single).then_some(1)))) }
                     { check("variant-manual", log_table::manual(), is_manual, toggle_manual) }
                     <details open={!variants.broken().is_empty()}>
                         <summary data-testid="variant-changes">{ rule_changes::title() }</summary>

@@ -1,5 +1,10 @@
 //! The captions and titles of phases.
+//!
+//! A *phase* is a part of a story that has one caption. In a write, the leader receives the request and replicates the entry, the
+//! followers acknowledge it, the client gets its response, and the followers apply the entry. In an election, the timers run out,
+//! a node becomes a candidate, and the others vote. The core finds the phases, and this module chooses their texts.
 
+use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::story::{Ballots, Content, Silence, Stage};
 use glassraft_world::SystemKind;
@@ -10,67 +15,87 @@ use crate::texts::{
     Phrase, Voice, duration, list, phases, phrase, redis, stages, stops, zookeeper,
 };
 
-/// The caption of a phase that has words of its own. `names_keys` is whether a value needs its key beside it.
+/// The caption of a phase, or `None` if the phase borrows the words of a stop or of the narrator.
+///
+/// `names_keys` says whether a value is shown with its key, as in `x=5`.
 pub fn caption(
     voice: Voice,
     system: SystemKind,
     content: &Content,
     names_keys: bool,
 ) -> Option<Phrase> {
-    let named = |subject: &Subject| {
+    let entry_name = |subject: &Subject| {
         keyed_writes::writes(
             names::entry(voice, subject),
             names_keys.then(|| subject.clone()).as_slice(),
         )
     };
     Some(match content {
-        Content::Stop | Content::Sentence | Content::Rest(_) => return None,
+        // The phases of a write.
         Content::Request { leader, subject } => {
-            phrase!(phases::Request, voice, leader, entry = named(subject))
+            phrase!(phases::Request, voice, leader, entry = entry_name(subject))
         }
-        Content::Copies { leader, subject } => match system {
-            SystemKind::Redis => phrase!(redis::Copies, leader, entry = named(subject)),
-            SystemKind::ZooKeeper => phrase!(zookeeper::Proposes, leader, entry = named(subject)),
-            _ => phrase!(phases::Copies, voice, leader, entry = named(subject)),
-        },
-        Content::Acknowledgements { leader, quorum } => {
-            let stored = Phrase::from(phases::acknowledge(voice));
-            match *quorum {
-                Some(Tally { count, of }) => stored.then(phrase!(phases::Needs, leader, count, of)),
-                None => stored,
-            }
+        Content::Copies { leader, subject } => {
+            replication(voice, system, *leader, entry_name(subject))
         }
-        Content::Success(subject) => phases::success(voice, named(subject)),
-        Content::Catalogs(subject) if system == SystemKind::Redis => {
-            redis::catalogs(named(subject))
-        }
-        Content::Catalogs(subject) => phases::catalogs(voice, named(subject)),
-        Content::Timers {
-            silence: Silence::CutOff,
-            ..
-        } => phases::cut_off(voice).into(),
-        Content::Timers { silence, is_random } => {
-            let cause = if *silence == Silence::Stopped {
-                phases::no_heartbeats(voice)
-            } else {
-                phases::no_leader(voice)
-            };
-            Phrase::from(cause).then(if *is_random {
-                phases::random_wait(voice)
-            } else {
-                phases::wait(voice)
-            })
-        }
-        Content::Patience(wait_us) if system == SystemKind::Redis => {
-            redis::patience(duration(*wait_us))
-        }
-        Content::Patience(wait_us) => zookeeper::patience(duration(*wait_us)),
-        Content::Milestone(node, reached) => milestones::sentence(*node, *reached),
+        Content::Acknowledgements { leader, quorum } => acknowledgements(voice, *leader, *quorum),
+        Content::Success(subject) => phases::success(voice, entry_name(subject)),
+        Content::Catalogs(subject) => followers_apply(voice, system, entry_name(subject)),
+
+        // The phases of an election.
+        Content::Timers { silence, is_random } => election_timers(voice, *silence, *is_random),
         Content::Rival { node, term } => phrase!(phases::Rival, voice, node, term),
         Content::Votes(ballots) => votes(voice, ballots),
+
+        // The phases that only Redis, ZooKeeper and Consul have.
+        Content::Patience(wait_us) => failure_detection(system, *wait_us),
+        Content::Milestone(node, reached) => milestones::sentence(*node, *reached),
+
+        Content::Stop | Content::Sentence | Content::Rest(_) => return None,
     })
 }
 
+/// Says that the leader sends an entry to its followers.
+fn replication(voice: Voice, system: SystemKind, leader: NodeId, entry: Phrase) -> Phrase {
+    match system {
+        SystemKind::Redis => phrase!(redis::Copies, leader, entry),
+        SystemKind::ZooKeeper => phrase!(zookeeper::Proposes, leader, entry),
+        _ => phrase!(phases::Copies, voice, leader, entry),
+    }
+}
+
+/// Says that the followers acknowledge an entry, and how many copies the leader needs. During joint consensus, `quorum` is `None`.
+fn acknowledgements(voice: Voice, leader: NodeId, quorum: Option<Tally>) -> Phrase {
+    let stored = Phrase::from(phases::acknowledge(voice));
+    match quorum {
+        Some(Tally { count, of }) => stored.then(phrase!(phases::Needs, leader, count, of)),
+        None => stored,
+    }
+}
+
+/// Says that the followers apply an entry to their catalogs.
+fn followers_apply(voice: Voice, system: SystemKind, entry: Phrase) -> Phrase {
+    match system {
+        SystemKind::Redis => redis::catalogs(entry),
+        _ => phases::catalogs(voice, entry),
+    }
+}
+
+/// Says why the followers receive no heartbeats, and that they wait for their election timeouts.
+fn election_timers(voice: Voice, silence: Silence, is_random: bool) -> Phrase {
+    let cause = match silence {
+        Silence::Stopped => phases::no_heartbeats(voice),
+        Silence::NoLeader => phases::no_leader(voice),
+        Silence::CutOff => return phases::cut_off(voice).into(),
+    };
+    Phrase::from(cause).then(if is_random {
+        phases::random_wait(voice)
+    } else {
+        phases::wait(voice)
+    })
+}
+
+/// Says who has voted for each candidate, who has refused because of its log, and whether the vote is split.
 fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
     let granted = ballots.granted.iter().map(|(candidate, voters)| {
         phrase!(
@@ -104,7 +129,15 @@ fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
         .unwrap_or_default()
 }
 
-/// The name of a phase in the panel.
+/// Says how long the sentinels of Redis or the followers of ZooKeeper wait for a silent leader.
+fn failure_detection(system: SystemKind, wait_us: Micros) -> Phrase {
+    match system {
+        SystemKind::Redis => redis::patience(duration(wait_us)),
+        _ => zookeeper::patience(duration(wait_us)),
+    }
+}
+
+/// The name of a phase in the Explain panel.
 pub fn title(stage: Stage) -> &'static str {
     match stage {
         Stage::Request => stages::request(),

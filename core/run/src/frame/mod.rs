@@ -6,7 +6,7 @@
 //! ([`SharedLog`]) and keys ([`SharedKeyspace`]) with each other as far as they agree.
 
 mod answers;
-mod background;
+mod kubernetes_work;
 mod catalogs;
 mod compare;
 mod exchange;
@@ -20,7 +20,7 @@ mod logs;
 mod merge;
 mod news;
 mod node;
-mod noted;
+mod notes;
 mod origins;
 mod other_systems;
 mod paper_raft;
@@ -159,7 +159,7 @@ pub struct Frame {
     /// The commit index that each node had in its memory when it last crashed.
     commit_at_crash: Rc<BTreeMap<NodeId, u64>>,
     exchanges: Rc<exchange::Exchanges>,
-    noted: noted::Noted,
+    noted: notes::Noted,
 }
 
 impl Frame {
@@ -198,7 +198,7 @@ impl Frame {
             given_timeouts: Rc::default(),
             origins: Rc::default(),
             commit_at_crash: Rc::default(),
-            noted: noted::Noted::default(),
+            noted: notes::Noted::default(),
             exchanges: Rc::default(),
         }
     }

@@ -4,7 +4,7 @@ mod changes;
 mod inbox;
 mod key_history;
 mod memo;
-mod own_work;
+mod kubernetes_work;
 mod raft_step;
 mod recording;
 mod search;

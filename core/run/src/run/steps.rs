@@ -4,7 +4,7 @@ use crate::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, NodeEvent, Packet};
 
 use super::changes::{KnownNode, is_change};
-use super::own_work::OwnWork;
+use super::kubernetes_work::OwnWork;
 
 /// The kind of event to step to.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]

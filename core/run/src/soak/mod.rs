@@ -23,7 +23,7 @@
 
 mod absence;
 mod actions;
-mod electable;
+mod electability;
 mod fault_plan;
 mod faults;
 mod members;

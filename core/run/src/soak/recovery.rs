@@ -2,7 +2,7 @@
 //!
 //! A recording is replayed up to its last action, and up to a few moments in the middle of membership changes. Each time
 //! all faults end, but only a bare majority stays connected, usually without the leader, so that every vote is needed.
-//! If Raft cannot elect any of these nodes (`electable.rs`), the other members return as well.
+//! If Raft cannot elect any of these nodes (`electability.rs`), the other members return as well.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use glassraft_base::etcd_api::{PutRequest, Request};
 use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
 use glassraft_world::{Action, EventId, EventKind, NodeEvent, SystemKind, Workload};
 
-use super::electable::{has_electable_node, is_quorum};
+use super::electability::{has_electable_node, is_quorum};
 use super::repairs::{
     release_messages, repair_clocks, repair_disks, repair_links, repair_options, resume_nodes,
 };

@@ -5,10 +5,10 @@
 //! What nobody has reported is left out. Of any other broken promise, the moments are those that the evidence names.
 //!
 //! - `moment.rs`: the moments, and what happens in them;
-//! - `reported.rs`: what the nodes have reported of a write.
+//! - `entry_reports.rs`: what the nodes have reported of a write.
 
 mod moment;
-mod reported;
+mod entry_reports;
 
 pub use moment::{Client, Heard, Moment, What};
 
@@ -21,7 +21,7 @@ use glassraft_world::{EventId, EventKind, SystemKind};
 
 use super::history::{ClientHistory, ClientOperation, EventTime, OperationOutcome};
 use super::observer::RunObserver;
-use reported::{Candidate, Reported};
+use entry_reports::{Candidate, Reported};
 
 /// The maximum number of moments in an explanation.
 const MAX_MOMENTS: usize = 12;
@@ -116,7 +116,7 @@ impl Explanation {
                 event: id,
                 at: event.at,
             };
-            let what = reported::state(event, promise).unwrap_or(What::Event);
+            let what = entry_reports::state(event, promise).unwrap_or(What::Event);
             Some(Moment { when, what })
         });
         let broke = Moment {

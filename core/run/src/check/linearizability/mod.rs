@@ -44,7 +44,7 @@ mod effect;
 mod keys;
 mod requests;
 mod search;
-mod unanswered;
+mod unanswered_puts;
 mod window;
 
 pub use checker::{Linearizability, LinearizabilityChecker};

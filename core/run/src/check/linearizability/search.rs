@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::effect::{Effect, Open, OpenOperation, Outcome};
 use super::keys::{Content, Contents, KeySpan, Pair};
-use super::unanswered::UnansweredPuts;
+use super::unanswered_puts::UnansweredPuts;
 
 /// The maximum number of effects that are tried to place one operation. If there is no result then, the verdict
 /// is open.

@@ -11,14 +11,14 @@
 //! The clients of a [`glassraft_world::Workload`] generate requests by themselves. Clients outside of the
 //! simulation ([`glassraft_world::Action::External`]) have deadlines too, but repeat nothing.
 
-mod pending;
+mod pending_requests;
 mod requests;
 mod responses;
 mod state;
 mod streams;
 mod workload;
 
-pub(super) use pending::Caller;
+pub(super) use pending_requests::Caller;
 pub(crate) use requests::{
     check_cancel_request, check_request, disconnect_requests, give_up_request, on_request_deadline,
     on_request_retry, start_request,

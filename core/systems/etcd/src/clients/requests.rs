@@ -8,7 +8,7 @@ use glassraft_base::etcd_api::{Error, Request};
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{ActionError, EventKind, ScheduledEvent, World, ensure};
 
-use super::pending::{MAX_REQUESTS, PendingRequest};
+use super::pending_requests::{MAX_REQUESTS, PendingRequest};
 use super::responses::{end_request, fail_request, retry_to_connect};
 use super::state::{ClientMessage, ClientTimer};
 

@@ -9,7 +9,7 @@ use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{Error, Response};
 use glassraft_world::{Environment, EventKind, ScheduledEvent};
 
-use super::pending::RetryDecision;
+use super::pending_requests::RetryDecision;
 use super::state::ClientTimer;
 use super::streams::{on_keepalive_response, on_stream_response};
 

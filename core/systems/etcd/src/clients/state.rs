@@ -5,7 +5,7 @@ use std::rc::Rc;
 use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{Request, StreamRequest};
 
-use super::pending::{Caller, ClientRequests};
+use super::pending_requests::{Caller, ClientRequests};
 use super::streams::ClientStreams;
 
 /// The clients of an etcd cluster.

@@ -34,7 +34,7 @@
 //! last messages leave; here they have been sent by then.)
 
 mod database;
-mod founding;
+mod new_cluster;
 mod identity;
 mod membership;
 mod restore;

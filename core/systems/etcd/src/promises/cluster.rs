@@ -9,8 +9,8 @@ use glassraft_world::promises::{FirstSeen, Promise, Reporter};
 use glassraft_world::raft_log::{Entries, LogEntry};
 use glassraft_world::{EventId, NodeEvent, RestoredState};
 
-use super::applied::AppliedEntries;
-use super::committed::{Commit, CommittedLog};
+use super::applied_entries::AppliedEntries;
+use super::committed_log::{Commit, CommittedLog};
 use super::digest;
 use super::entry::{EntryText, NodeEntry};
 use super::leases::{LeaderClock, LeaseChecker, LeaseLeader};

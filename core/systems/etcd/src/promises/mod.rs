@@ -46,9 +46,9 @@
 //! missed or made up, except by a collision of digests. For logs of that length, the checks of five nodes
 //! take 20 MiB, and those of fifteen 40 MiB.
 
-mod applied;
+mod applied_entries;
 mod cluster;
-mod committed;
+mod committed_log;
 mod digest;
 mod entry;
 mod leases;
@@ -59,7 +59,7 @@ mod votes;
 mod watches;
 mod window;
 
-pub use applied::MAX_KEYS_COMPARED;
+pub use applied_entries::MAX_KEYS_COMPARED;
 pub use cluster::MAX_TERMS;
 pub use window::MAX_REMEMBERED;
 

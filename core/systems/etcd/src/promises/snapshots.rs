@@ -7,7 +7,7 @@ use glassraft_base::NodeId;
 use glassraft_world::EventId;
 use glassraft_world::promises::FirstSeen;
 
-use super::committed::Commit;
+use super::committed_log::Commit;
 use super::log::ObservedLog;
 use super::window::MAX_REMEMBERED;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::clients::pending::{Caller, FIRST_CONNECT_PAUSE_US, next_connect_pause};
+use crate::clients::pending_requests::{Caller, FIRST_CONNECT_PAUSE_US, next_connect_pause};
 use glassraft_base::etcd_api::{Code, Error, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::EventId;

@@ -31,19 +31,19 @@ pub use glassraft_console::{
     words_and_input,
 };
 
-/// The same as [`is_client_line_of`], for a [`SystemId`].
+/// Whether a line starts a client program. This is [`is_client_line_of`] for a [`SystemId`].
 #[must_use]
 pub fn is_client_line(system: SystemId, line: &str) -> bool {
     is_client_line_of(system.into(), line)
 }
 
-/// The same as [`program_name_of`], for a [`SystemId`].
+/// The name of a client program without its folder. This is [`program_name_of`] for a [`SystemId`].
 #[must_use]
 pub fn program_name(system: SystemId, word: &str) -> &str {
     program_name_of(system.into(), word)
 }
 
-/// The same as [`text_commands_of`], for a [`SystemId`].
+/// Splits a text into commands. This is [`text_commands_of`] for a [`SystemId`].
 #[must_use]
 pub fn text_commands(system: SystemId, text: &str) -> Vec<TextCommand> {
     text_commands_of(system.into(), text)

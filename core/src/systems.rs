@@ -20,7 +20,7 @@ pub fn by_name(name: &str) -> Option<SystemId> {
     ALL.into_iter().find(|system| system.id() == name)
 }
 
-/// The same as [`info_of`], for a [`SystemId`].
+/// The description of a system. This is [`info_of`] for a [`SystemId`].
 #[must_use]
 pub fn info(system: SystemId) -> &'static SystemInfo {
     info_of(system.into())

@@ -14,7 +14,7 @@ pub trait NodeContents: Any + fmt::Debug {
     /// A line for the trace.
     fn summary(&self) -> String;
 
-    /// Everything that it holds, for tables with a column for each node. At most `max` of each group.
+    /// Everything that the node holds, for tables with a column for each node. There are at most `max` facts of each group.
     fn facts(&self, max: usize) -> Vec<Fact>;
 
     /// The value of a key; `None` if the node does not have it.
@@ -23,7 +23,7 @@ pub trait NodeContents: Any + fmt::Debug {
     /// Whether the node is part of a cluster that serves its clients.
     fn is_ready(&self) -> bool;
 
-    /// Whether both are of the same type and equal.
+    /// Whether two nodes' contents are of the same type and equal.
     fn equals(&self, other: &dyn NodeContents) -> bool;
 
     /// The contents that these stand for, if they are only built on demand.
@@ -52,11 +52,11 @@ pub trait KeyStore: Any {
 /// Something that a node holds, in the words of its system.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fact {
-    /// What it belongs to, such as "Keys". All facts of a group follow each other.
+    /// The group that the fact belongs to, such as "Keys". All facts of a group follow each other.
     pub group: Wording,
-    /// Its name, which is the same on all nodes.
+    /// The name of the fact, which is the same on all nodes.
     pub name: Wording,
-    /// What the node says of it.
+    /// The value that this node has for the fact.
     pub value: Wording,
 }
 
@@ -102,7 +102,7 @@ impl Contents {
         self.0.summary()
     }
 
-    /// Everything that it holds; at most `max` facts of each group.
+    /// Everything that the node holds, with at most `max` facts of each group.
     #[must_use]
     pub fn facts(&self, max: usize) -> Vec<Fact> {
         self.0.facts(max)

@@ -5,19 +5,19 @@ const DAY_S: i64 = 86_400;
 /// The Gregorian calendar repeats itself after 400 years, which have this many days.
 const CYCLE_DAYS: i64 = 146_097;
 
-/// From 1 January 0000 to 1 January 1970.
+/// The number of days from 1 January 0000 to 1 January 1970.
 const DAYS_BEFORE_1970: i64 = 719_528;
 
 /// A moment in the years that have four digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Date {
-    /// From 0 to 9999.
+    /// The year, from 0 to 9999.
     pub year: i64,
-    /// January is 1.
+    /// The month, where January is 1.
     pub month: usize,
     /// The day of the month, from 1.
     pub day: i64,
-    /// Monday is 0.
+    /// The day of the week, where Monday is 0.
     pub weekday: usize,
     /// The seconds since midnight.
     second: i64,
@@ -57,7 +57,7 @@ impl Date {
     }
 }
 
-/// The months other than February have 337 days together.
+/// The number of days in a month. The months other than February have 337 days together.
 fn days_of(month: usize, year: i64) -> i64 {
     match month {
         2 => 28 + i64::from(year % 4 == 0 && (year % 100 != 0 || year % 400 == 0)),

@@ -65,7 +65,7 @@ impl BrokenRule {
 }
 
 impl ObjectWrite {
-    /// What it is for: `update Deployment web`.
+    /// What the write is for: `update Deployment web`.
     #[deprecated(note = "use `verb`, with the kind and name in `head`")]
     #[must_use]
     pub fn purpose(&self) -> String {

@@ -5,7 +5,6 @@
 //! avoids an import of the browser's random numbers into the wasm module. Native builds use the
 //! operating system's entropy; the golden trace proves that the result is the same.
 
-/// Fills the buffer with zeros.
 fn fill_with_zeros(buffer: &mut [u8]) -> Result<(), getrandom::Error> {
     buffer.fill(0);
     Ok(())

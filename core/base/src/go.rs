@@ -5,9 +5,9 @@ use crate::text::parse_decimal;
 /// A flag that a program defines.
 #[derive(Clone, Copy, Debug)]
 pub struct Flag<'a> {
-    /// Without its dashes.
+    /// The name of the flag, without its dashes.
     pub name: &'a str,
-    /// Whether it needs no value.
+    /// Whether the flag needs no value.
     pub is_switch: bool,
 }
 

@@ -28,5 +28,5 @@ pub const REFUSED_WRITE: &str = "refused:";
 /// The first word of the entry with which Consul registers a node or a service.
 pub const REGISTER: &str = "register";
 
-/// What follows the node in that entry if it records the health of a server.
+/// What follows the node in Consul's `register` entry if the entry records the health of a server.
 pub const SERVER_HEALTH: &str = "consul serfHealth=";

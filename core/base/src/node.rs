@@ -8,7 +8,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer};
 /// The maximum number of nodes in a cluster, including those that join later.
 pub const MAX_NODES: u8 = 15;
 
-/// The same for programs of students: the challenges of Maelstrom have so many.
+/// The maximum number of nodes that run students' programs, which is as many as Maelstrom's challenges use.
 pub const MAX_PROGRAM_NODES: u8 = 25;
 
 /// A node, numbered from 1. The raft crate knows it by the same number.
@@ -116,12 +116,12 @@ impl Visitor<'_> for NodeIdVisitor {
 /// Why a node stopped by itself.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum HaltReason {
-    /// It was removed from the cluster; as in etcd, it stops for good.
+    /// The node was removed from the cluster. As in etcd, it stops for good.
     Removed,
-    /// Its disk is full.
+    /// The node's disk is full.
     DiskFull,
-    /// Its leader relies on entries that the node has lost, because its disk lied or was wiped.
-    /// etcd panics ("Was the raft log corrupted, truncated, or lost?").
+    /// The leader relies on entries that the node has lost, because its disk lied or was wiped. etcd panics ("Was the raft log corrupted,
+    /// truncated, or lost?").
     LogLost,
 }
 

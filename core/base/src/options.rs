@@ -10,11 +10,11 @@ use super::rules::{BrokenRule, BrokenRules};
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadMode {
-    /// It confirms its leadership with a majority (thesis §6.4).
+    /// The leader confirms its leadership with a majority (thesis §6.4).
     #[default]
     ReadIndex,
-    /// It answers by itself until CheckQuorum deposes it. Unlike the lease of the thesis (§6.4.1), this one has no
-    /// deadline, so reads can be stale even with exact clocks. Needs `check_quorum`.
+    /// The leader answers by itself until CheckQuorum deposes it. Unlike the lease of the thesis (§6.4.1), this one has no deadline, so
+    /// reads can be stale even with exact clocks. Needs `check_quorum`.
     Lease,
 }
 

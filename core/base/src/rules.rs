@@ -127,7 +127,7 @@ impl BrokenRules {
         self.0 & OF_PAPER != 0
     }
 
-    /// The same rules, for the paper's Raft or for another system.
+    /// Marks the set as one for the paper's Raft or for another system, and leaves its rules unchanged.
     #[doc(hidden)]
     #[must_use]
     pub fn with_paper(self, is_of_paper: bool) -> Self {

@@ -32,9 +32,9 @@ pub fn wrapped(text: &str, width: usize) -> Vec<String> {
 /// The side of its column at which a cell stands.
 #[derive(Clone, Copy, Debug)]
 pub enum Align {
-    /// As for words.
+    /// Aligned to the left, as suits words.
     Left,
-    /// As for numbers.
+    /// Aligned to the right, as suits numbers.
     Right,
 }
 

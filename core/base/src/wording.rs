@@ -12,11 +12,11 @@ use super::NodeId;
 pub enum Wording {
     /// English with a `{name}` for each argument.
     Template(&'static str, Vec<(&'static str, Wording)>),
-    /// The same in every language: a name, a value or a whole number.
+    /// A text that is the same in every language: a name, a value or a whole number.
     Literal(String),
     /// A number that may have a decimal point, with its unit.
     Amount(String),
-    /// `n1, n2 and n3`.
+    /// A list of nodes, such as `n1, n2 and n3`.
     Nodes(Vec<NodeId>),
 }
 
@@ -50,7 +50,7 @@ impl Wording {
     }
 }
 
-/// In English.
+/// Prints the wording in English.
 impl fmt::Display for Wording {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

@@ -39,7 +39,7 @@ pub fn request_cost_bytes(request: &Request) -> Option<u64> {
     }
 }
 
-/// `costPut`.
+/// What the put of a key and a value counts against the quota (`costPut`).
 fn version_cost(key: &[u8], value: &[u8]) -> u64 {
     VERSION_OVERHEAD_BYTES + key.len() as u64 + value.len() as u64
 }

@@ -56,12 +56,11 @@ pub struct Watcher {
 /// How far a watcher has followed the store.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum WatcherState {
-    /// It has seen all changes.
+    /// The watcher has seen all changes.
     Synced,
-    /// It has to catch up.
+    /// The watcher has to catch up with the store.
     Unsynced,
-    /// Its next revision is compacted. The identifier stays in use until the client cancels the
-    /// watcher.
+    /// The watcher's next revision is compacted. Its identifier stays in use until the client cancels it.
     Canceled,
 }
 
@@ -139,7 +138,7 @@ impl Catalog {
 /// The watchers of one client's stream.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct WatchStream {
-    /// Ascending by identifier, without duplicates.
+    /// The watchers, ascending by identifier and without duplicates.
     watchers: Vec<Watcher>,
     next_id: i64,
 }

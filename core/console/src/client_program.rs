@@ -21,7 +21,7 @@ use super::unsimulated_lines;
 #[derive(Debug)]
 struct ClientProgram {
     id: RequestId,
-    /// Whether it is a session, of which only the response to one line is shown.
+    /// Whether the program is a session, of which only the response to one line is shown.
     is_session: bool,
     /// What the session printed before the line.
     earlier: Vec<Rc<Output>>,
@@ -29,7 +29,7 @@ struct ClientProgram {
     typed: Vec<Option<String>>,
     /// What the program shows while it waits for a line.
     prompt: Option<Rc<str>>,
-    /// Whether its input has ended. A run records this as an interruption, but it is no failure.
+    /// Whether the program's input has ended. A run records this as an interruption, but it is not a failure.
     has_read_all: bool,
 }
 

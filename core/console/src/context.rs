@@ -37,9 +37,9 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) run: &'a mut Run,
     /// The node whose prompt the command was typed at.
     pub(crate) node: NodeId,
-    /// Whether it runs in the container of that node.
+    /// Whether the command runs in the container of its node.
     pub(crate) is_in_container: bool,
-    /// Whether a filter or a substitution reads its output.
+    /// Whether a filter or a substitution reads the command's output.
     pub(crate) is_piped: bool,
     pub(crate) requests: &'a mut Vec<Request>,
     /// Whether the user has chosen `node`. If not, it is merely the first one that runs.
@@ -57,7 +57,6 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) files: &'a mut Files,
     /// The client program that takes lines without a known command, by node.
     pub(crate) sessions: &'a mut BTreeMap<NodeId, RequestId>,
-    /// The variables of the shell.
     pub(crate) variables: &'a mut Variables,
     /// The number of commands such as `etcdctl lock` inside which this one runs.
     pub(crate) depth: u32,
@@ -73,7 +72,7 @@ impl CommandContext<'_> {
             .unwrap_or(self.node)
     }
 
-    /// The same context with another here-document.
+    /// A copy of this context with another here-document.
     pub(crate) fn with_input<'b>(&'b mut self, input: Option<&'b str>) -> CommandContext<'b> {
         CommandContext {
             run: self.run,
@@ -175,7 +174,7 @@ pub(crate) trait Process: fmt::Debug {
         self.child().is_some_and(Process::reads_input)
     }
 
-    /// What the command shows while it waits for such a line.
+    /// The prompt that the command shows while it waits for a line of standard input.
     fn prompt(&self) -> &str {
         self.child().map_or("", Process::prompt)
     }

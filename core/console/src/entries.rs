@@ -28,7 +28,7 @@ pub struct OutputLimits {
 }
 
 impl OutputLimits {
-    /// Enough for a program that reads the output.
+    /// Limits that are high enough for a program that reads the output.
     pub const PROGRAM: Self = Self {
         max_lines: 1_000_000,
         max_chars: MAX_LINE_BYTES,
@@ -36,7 +36,7 @@ impl OutputLimits {
 }
 
 impl Default for OutputLimits {
-    /// Enough for a user to read.
+    /// Limits that are high enough for a user who reads the output.
     fn default() -> Self {
         Self {
             max_lines: 1_000,
@@ -122,10 +122,9 @@ impl ConsoleEntry {
     }
 }
 
-/// The entries of a console.
 #[derive(Debug, Default)]
 pub(crate) struct Entries {
-    /// Ascending by [`ConsoleEntry::id`].
+    /// The entries, in ascending order of [`ConsoleEntry::id`].
     entries: VecDeque<Rc<ConsoleEntry>>,
     /// The entries with a failure that no `||` has handled.
     failed: BTreeSet<EntryId>,

@@ -4,7 +4,7 @@ use crate::saved_state::VotePlace;
 use crate::trace::{Event, Reply, Request, Test, What};
 
 impl Request {
-    /// Its arguments, under the paper's names.
+    /// The arguments of the request, under the paper's names.
     #[must_use]
     pub fn arguments(&self) -> String {
         let mut parts: Vec<String> = self

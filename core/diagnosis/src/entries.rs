@@ -13,7 +13,7 @@ pub type Term = i64;
 /// A position in a log, where the first entry has index 1.
 pub type Index = i64;
 
-/// Equal commands have the same number.
+/// The number of a command. Equal commands have the same number.
 pub(crate) type CommandId = u32;
 
 /// The command of a dummy entry, and usually that of a no-op entry.
@@ -69,7 +69,7 @@ pub(crate) struct Entries {
 }
 
 impl Entries {
-    /// Returns `false` if an earlier request has described the entry differently.
+    /// Records what a request says about an entry. Returns `false` if an earlier request has described it differently.
     pub(crate) fn add(&mut self, id: EntryId, stated: Known, line: u32) -> bool {
         let begins_term = |known: Known| known.before.is_some_and(|term| term != id.term);
         let lowest = self.at(line).lowest(id.term);

@@ -4,17 +4,17 @@ use crate::entries::{Index, Term};
 use crate::judge::{Judge, Node};
 use crate::trace::{Event, Test, What};
 
-/// Of a longer log, only the end is shown.
+/// The maximum number of entries that are shown. Of a longer log, only the end is shown.
 const MAX_SHOWN_ENTRIES: Index = 10_000;
 
 /// The role in which a node has last acted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Role {
-    /// It has not stood in its term, or has followed a leader since.
+    /// The node has not stood for election in its term, or has followed a leader since.
     Follower,
-    /// It has asked for votes in its term.
+    /// The node has asked for votes in its term.
     Candidate,
-    /// It has sent requests as the leader of its term.
+    /// The node has sent requests as the leader of its term.
     Leader,
 }
 
@@ -24,19 +24,19 @@ pub struct NodeState {
     pub is_down: bool,
     pub role: Role,
     pub term: Option<Term>,
-    /// The node for which it has voted in its term; `None` if it has not, or the trace does not say.
+    /// The candidate for which the node has voted in its term; `None` if it has not, or the trace does not say.
     pub vote: Option<usize>,
     /// Whether a save reveals the vote. Only then does `None` mean that the node has not voted.
     pub is_vote_saved: bool,
-    /// The last index that its snapshot covers; 0 if it has none, or the trace does not say.
+    /// The last index that the node's snapshot covers; 0 if it has none, or the trace does not say.
     pub snapshot_index: Index,
     /// The index of the first element of `log`. Earlier entries are in a snapshot, or too many to show.
     pub first_index: Index,
-    /// The terms of its entries, where they are known.
+    /// The terms of the node's entries, where they are known.
     pub log: Vec<Option<Term>>,
     /// Whether the log is that of a save. Otherwise it is what messages prove, and more entries may follow.
     pub is_log_saved: bool,
-    /// The last index that it has applied since it started.
+    /// The last index that the node has applied since it started.
     pub applied: Option<Index>,
 }
 

@@ -75,7 +75,7 @@ pub enum Sign {
 }
 
 impl Sign {
-    /// Its name in JSON, which never changes.
+    /// The name of the sign in JSON, which never changes.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -25,7 +25,7 @@ pub enum Rule {
     ConsistencyCheck,
     /// The third rule of AppendEntries, broken by deleting too little.
     DeleteConflicts,
-    /// The same rule, broken by deleting too much.
+    /// The third rule of AppendEntries, broken by deleting too much.
     DeleteOnlyConflicts,
     /// The fourth rule of AppendEntries.
     AppendNewEntries,
@@ -42,19 +42,19 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// Its name in JSON, which never changes.
+    /// The name of the rule in JSON, which never changes.
     #[must_use]
     pub fn name(self) -> &'static str {
         self.facts().0
     }
 
-    /// Where the paper states it.
+    /// Where the paper states the rule.
     #[must_use]
     pub fn source(self) -> &'static str {
         self.facts().1
     }
 
-    /// What it demands, in one sentence.
+    /// What the rule demands, in one sentence.
     #[must_use]
     pub fn demand(self) -> &'static str {
         self.facts().2

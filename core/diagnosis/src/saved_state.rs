@@ -2,13 +2,13 @@
 
 use crate::entries::{CommandId, EntryId, Index, Term};
 
-/// Equal items have the same number.
+/// The number of an item. Equal items have the same number.
 pub(crate) type ItemId = u32;
 
 /// How many of an item's numbers may be its index.
 pub(crate) const MAX_ITEM_NUMBERS: usize = 3;
 
-/// Saved values that are not numbers get one from here on, because it matters whether they change.
+/// The first of the numbers that stand for saved values of other types, since it matters whether such values change.
 pub(crate) const OTHER_VALUES: i64 = 1 << 60;
 
 /// An element of a list, which is an entry if it has a term.
@@ -16,7 +16,7 @@ pub(crate) const OTHER_VALUES: i64 = 1 << 60;
 pub(crate) struct Item {
     pub(crate) term: Option<Term>,
     pub(crate) command: CommandId,
-    /// Its other numbers, in the order of its fields.
+    /// The item's other numbers, in the order of its fields.
     pub(crate) numbers: [Option<i32>; MAX_ITEM_NUMBERS],
 }
 
@@ -140,12 +140,12 @@ impl SavedLog {
         self.item(index, items)?.term
     }
 
-    /// Whether it has the entry, or a snapshot that may contain it.
+    /// Whether the log has the entry, or a snapshot that may contain it.
     pub(crate) fn may_hold(&self, id: EntryId, items: &[Item]) -> bool {
         id.index <= self.covered || self.term_at(id.index, items) == Some(id.term)
     }
 
-    /// Its last entry, unless it has none beyond its snapshot.
+    /// The last entry of the log, unless it has none beyond its snapshot.
     pub(crate) fn last(&self, items: &[Item]) -> Option<EntryId> {
         let index = self.last_index();
         let term = self.term_at(index, items).filter(|_| self.is_known)?;

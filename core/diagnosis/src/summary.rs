@@ -18,7 +18,7 @@ pub struct Summary<'a> {
 pub struct Mistake<'a> {
     /// The finding in the first of the tests.
     pub example: Finding<'a>,
-    /// The tests that have it, in the summary's order.
+    /// The tests that have this mistake, in the summary's order.
     pub tests: Vec<usize>,
 }
 

@@ -18,14 +18,14 @@ pub struct Trace {
 #[derive(Debug, Default)]
 pub struct Test {
     pub name: Option<String>,
-    /// The line of its `begin`, counted from 1.
+    /// The line of the test's `begin`, counted from 1.
     pub line: u32,
     pub nodes: usize,
     /// The version of the format. From 2 on, every test that finishes has an end, and snapshots are recorded.
     pub version: u64,
-    /// `None` if the test was cut off, or its harness does not record that.
+    /// The tester's verdict; `None` if the test was cut off, or its harness does not record that.
     pub end: Option<End>,
-    /// Whether the user says that it failed, which counts only if the trace cannot say.
+    /// Whether the user says that the test failed, which counts only if the trace cannot say.
     pub is_said_to_have_failed: bool,
     pub events: Vec<Event>,
     pub calls: Vec<Call>,
@@ -49,11 +49,11 @@ pub struct End {
 /// How a lab differs from Figure 2 without being wrong.
 #[derive(Debug, Default)]
 pub(crate) struct Habits {
-    /// The term of its first election.
+    /// The term of the lab's first election.
     pub(crate) first_term: Term,
-    /// The lastLogIndex with which it describes an empty log.
+    /// The lastLogIndex with which the lab describes an empty log.
     pub(crate) empty_log_index: Index,
-    /// The index that its requests seem to give the first entry, unless that is 1.
+    /// The index that the lab's requests seem to give the first entry, unless that is 1.
     pub(crate) odd_first_index: Option<Index>,
     /// Whether a request has entries whose terms could not be read.
     pub(crate) has_unreadable_entries: bool,
@@ -64,7 +64,7 @@ pub(crate) struct Habits {
     pub(crate) unclear_votes: Option<String>,
     /// The RPCs that are not in the paper.
     pub(crate) other_rpcs: BTreeSet<String>,
-    /// The fields of Figure 2 that it does not have.
+    /// The fields of Figure 2 that the lab does not have.
     pub(crate) missing_fields: Vec<&'static str>,
 }
 
@@ -85,29 +85,29 @@ pub enum What {
     Start,
     /// The node crashes.
     Crash,
-    /// It sends a request.
+    /// The node sends a request.
     Send { call: usize },
     /// A handler begins.
     Receive { call: Option<usize> },
-    /// The handler ends.
+    /// A handler ends.
     Reply { call: Option<usize>, reply: Reply },
     /// The caller gets the reply, or gives up.
     Return {
         call: Option<usize>,
         has_reply: bool,
     },
-    /// It hands a command to the state machine. [`Test::command`] gives its text.
+    /// The node hands a command to the state machine. [`Test::command`] gives its text.
     Apply { index: Index, command: CommandId },
-    /// It hands a snapshot that ends at this index to the state machine.
+    /// The node hands a snapshot that ends at this index to the state machine.
     Snapshot { index: Index },
-    /// It saves its persistent state, for the given time in this test, counted from 0.
+    /// The node saves its persistent state. `number` counts the saves of this test from 0.
     Save { number: usize },
 }
 
 /// One RPC.
 #[derive(Clone, Debug)]
 pub struct Call {
-    /// The line of its `send`.
+    /// The line of the call's `send`.
     pub line: u32,
     pub from: usize,
     pub to: usize,
@@ -124,7 +124,7 @@ pub(crate) enum Oddity {
     Contradicts(EntryId),
     /// So many entries follow a negative prevLogIndex, in a log that begins at 1.
     BeforeLog { previous: Index, count: Index },
-    /// It carries a snapshot or entries in a field that the paper's RPC does not have.
+    /// The request carries a snapshot or entries in a field that the paper's RPC does not have.
     CarriesMore,
 }
 
@@ -147,7 +147,7 @@ pub enum Request {
     Append {
         term: Term,
         previous: Option<EntryId>,
-        /// The last of its entries, or `previous` if it has none.
+        /// The last of the request's entries, or `previous` if it has none.
         last: Option<EntryId>,
         leader_commit: Option<Index>,
     },
@@ -209,7 +209,7 @@ impl Test {
             .map_or("?", String::as_str)
     }
 
-    /// The number of its last line.
+    /// The number of the test's last line.
     #[must_use]
     pub fn last_line(&self) -> u32 {
         self.events.last().map_or(self.line, |event| event.line)

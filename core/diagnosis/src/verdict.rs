@@ -69,7 +69,8 @@ impl Verdict {
         all.iter().find(explains).or(all.first()).copied()
     }
 
-    /// Many departures are harmless, so what has stopped the test comes before them, unless they may have caused it.
+    /// Whether an observation is listed before the departures. Many of them are harmless, so what has stopped the test comes first, unless
+    /// they may have caused it.
     fn comes_first(&self, sign: &Observation) -> bool {
         let damages_log = |of: &Departure| {
             of.line < sign.line
@@ -103,13 +104,13 @@ impl Verdict {
 /// How a test ended.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Outcome {
-    /// The tester or the user says that it failed.
+    /// The tester or the user says that the test failed.
     Failed,
-    /// It has no end, because it hung, panicked or was interrupted.
+    /// The test has no end, because it hung, panicked or was interrupted.
     Unfinished,
-    /// The tester says that it passed.
+    /// The tester says that the test passed.
     Passed,
-    /// The trace has version 1, which does not say.
+    /// The trace has version 1, which does not say how a test ended.
     #[default]
     Unknown,
 }
@@ -138,7 +139,7 @@ pub enum Finding<'a> {
 pub struct Topic(&'static str, Option<&'static str>);
 
 impl<'a> Finding<'a> {
-    /// Its line in the trace.
+    /// The line of the finding in the trace.
     #[must_use]
     pub fn line(self) -> u32 {
         match self {
@@ -148,7 +149,7 @@ impl<'a> Finding<'a> {
         }
     }
 
-    /// Its evidence.
+    /// The evidence for the finding.
     #[must_use]
     pub fn text(self) -> &'a str {
         match self {
@@ -158,7 +159,7 @@ impl<'a> Finding<'a> {
         }
     }
 
-    /// Its rule, its property, or its kind with the usual causes.
+    /// The finding's rule, its property, or its kind with the usual causes.
     #[must_use]
     pub fn topic(self) -> Topic {
         match self {
@@ -209,7 +210,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// Its name in the paper.
+    /// The name of the property in the paper.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {

@@ -2,7 +2,7 @@
 
 use percent_encoding::percent_decode_str;
 
-/// Begins a table of logs.
+/// The beginning of the parameter that holds a table of logs.
 pub(super) const LOGS: &str = "logs=";
 
 /// How often a link can have been encoded: by a platform, and again by a mail filter.

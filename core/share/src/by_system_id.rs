@@ -49,7 +49,7 @@ impl Start {
         }
     }
 
-    /// The same as [`RunStart::of`], but `None` for the paper's Raft.
+    /// The start of a recording as [`RunStart::of`] finds it, but `None` for the paper's Raft.
     #[must_use]
     pub fn of(recording: &Recording) -> Option<Self> {
         RunStart::of(recording).and_then(Self::of_run_start)

@@ -37,7 +37,7 @@ pub const MAX_WAIT_US: Micros = 86_400_000_000;
 /// The maximum size of all keys, values and snapshots together: 16 MiB.
 pub const MAX_PAYLOAD_BYTES: usize = 16 * 1024 * 1024;
 
-/// The same for a run log: 256 MiB.
+/// The maximum size of all keys, values and snapshots in a run log: 256 MiB.
 const MAX_RUN_LOG_PAYLOAD_BYTES: usize = 256 * 1024 * 1024;
 
 /// The maximum number of groups in all partitions together.
@@ -76,7 +76,7 @@ pub enum LimitError {
     Setup(SetupError),
     /// There are more actions than [`MAX_ACTIONS`].
     Actions {
-        /// Their number.
+        /// The number of actions in the recording.
         found: u64,
     },
     /// An action has an invalid value.

@@ -50,7 +50,7 @@ pub const MAX_INFLATED_BYTES: usize = 1024 * 1024;
 /// The version of the format.
 const FORMAT: &str = "1";
 
-/// The name of the parameter.
+/// The name of the parameter that holds the run.
 const NAME: &str = "run";
 
 /// The name for a run whose nodes break rules, so that a link to it says so.
@@ -59,13 +59,13 @@ const MODIFIED_NAME: &str = "modified-raft";
 /// The name of the shown moment, which follows it: the number of its events, a dot, and its time in µs.
 const MOMENT: &str = "&at=";
 
-/// Begins the language in which the page opens.
+/// The beginning of the parameter for the language in which the page opens.
 const LANGUAGE: &str = "lang=";
 
-/// Begins the view in which the run is drawn.
+/// The beginning of the parameter for the view in which the run is drawn.
 const PICTURE: &str = "picture=";
 
-/// Begins the node whose knowledge is shown.
+/// The beginning of the parameter for the node whose knowledge is shown.
 const SEEN_BY: &str = "seen-by=";
 
 /// The CRC-32 of Ethernet and gzip.
@@ -76,7 +76,7 @@ const CHECKSUM: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 pub enum LinkError {
     /// The link is longer than [`MAX_CHARS`].
     TooLong {
-        /// Its length.
+        /// The length of the link in characters.
         chars: usize,
     },
     /// The short link is invalid.
@@ -88,7 +88,7 @@ pub enum LinkError {
     },
     /// An invalid character.
     Character {
-        /// Its index after `run=1.`.
+        /// The index of the character after `run=1.`.
         place: usize,
     },
     /// The checksum is wrong, or the link is cut off.
@@ -208,7 +208,7 @@ pub fn witness_of(address: &str) -> Option<NodeId> {
         .find_map(|it| NodeId::parse(it.strip_prefix(SEEN_BY)?))
 }
 
-/// Adds such a node to a fragment without one.
+/// Adds the node whose knowledge is shown to a fragment that names none.
 #[doc(hidden)]
 #[must_use]
 pub fn with_witness(fragment: &str, node: NodeId) -> String {
@@ -288,7 +288,7 @@ pub fn decode(fragment: &str, default: Start) -> Result<Recording, LinkError> {
     decode_with(fragment, default.into())
 }
 
-/// The same as [`decode`], with defaults that can name any system.
+/// Reads a link as [`decode`] does, with defaults that can name any system.
 ///
 /// # Errors
 /// The link is invalid.
@@ -311,7 +311,7 @@ pub fn decode_with(fragment: &str, default: RunStart) -> Result<Recording, LinkE
     Ok(wire::read(&unpack(run)?)?)
 }
 
-/// A [`LinkError`] has no room for the reason, which [`TableStart`] gives.
+/// The recording of a link with a table of logs. A [`LinkError`] has no room for the reason of a failure, which [`TableStart`] gives.
 fn table_recording(start: Option<TableStart>) -> Result<Recording, LinkError> {
     let unreadable = DecodeError::Unreadable {
         part: "table of logs, or a parameter beside it,",

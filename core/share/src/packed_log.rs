@@ -13,7 +13,7 @@ use super::scenario::{Scenario, write_with_actions};
 /// How many bytes of lines are compressed at once, which takes a millisecond or two.
 const BLOCK_BYTES: usize = 64 * 1024;
 
-/// Fast, and nearly as good as the best: most of what is left are the values of keys.
+/// The compression level. It is fast and nearly as good as the best, because most of what remains are the values of keys.
 const LEVEL: u8 = 3;
 
 const VALID: &str = "the log has valid lines";
@@ -21,7 +21,7 @@ const VALID: &str = "the log has valid lines";
 /// Lines that were compressed together.
 #[derive(Clone, Debug)]
 struct Block {
-    /// The offset after its last line.
+    /// The offset after the block's last line.
     end: u64,
     deflated: Arc<[u8]>,
 }
@@ -29,7 +29,7 @@ struct Block {
 /// A [run log](super::run_log) in memory. Only the newest lines are there as text.
 #[derive(Clone, Debug, Default)]
 pub struct PackedLog {
-    /// Oldest first.
+    /// The compressed blocks, oldest first.
     blocks: Vec<Block>,
     /// The lines after the last block.
     newest: String,

@@ -205,7 +205,7 @@ struct BranchFile {
     parent: Option<u32>,
     departure: [u64; 3],
     head: [u64; 3],
-    /// The active branch has none: its actions are in the session's scenario.
+    /// The branch's actions. The active branch has none here, because they are in the session's scenario.
     #[serde(default)]
     scenario: Option<Object<ScenarioFile>>,
 }

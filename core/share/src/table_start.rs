@@ -71,7 +71,7 @@ impl TableStart {
         }
     }
 
-    /// The same start with other settings.
+    /// A copy of this start with other settings.
     #[must_use]
     pub fn with_settings(self, settings: Settings) -> Self {
         Self { settings, ..self }

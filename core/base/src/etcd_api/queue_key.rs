@@ -21,7 +21,7 @@ pub struct QueueKey {
     key: Bytes,
     lease: i64,
     value: Bytes,
-    /// 0 until the key is created.
+    /// The revision at which the key was created; 0 until then.
     create_revision: i64,
 }
 

@@ -27,7 +27,7 @@ pub(super) enum FieldType {
     String,
     Bytes,
     Enum(&'static EnumSchema),
-    /// A function, because messages may contain themselves.
+    /// A nested message. Its schema comes from a function, because messages may contain themselves.
     Message(fn() -> &'static MessageSchema),
 }
 
@@ -54,7 +54,7 @@ pub(super) const fn field(number: u16, name: &'static str, kind: FieldType) -> F
     }
 }
 
-/// The same for a field with a message.
+/// A field that holds a nested message, in a message that is described by hand.
 pub(super) const fn message(
     number: u16,
     name: &'static str,

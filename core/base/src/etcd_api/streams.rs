@@ -15,18 +15,18 @@ pub const ALL_WATCHERS: i64 = -1;
 /// A client's message on a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StreamRequest {
-    /// On a watch stream.
+    /// A request on a watch stream.
     Watch(WatchRequest),
-    /// On a keep-alive stream. The client repeats it (`client/v3/lease.go`).
+    /// A request on a keep-alive stream. The client repeats it (`client/v3/lease.go`).
     LeaseKeepAlive(LeaseKeepAliveRequest),
 }
 
 /// A member's message on a stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StreamResponse {
-    /// On a watch stream.
+    /// A response on a watch stream.
     Watch(WatchResponse),
-    /// On a keep-alive stream.
+    /// A response on a keep-alive stream.
     LeaseKeepAlive(LeaseKeepAliveResponse),
 }
 

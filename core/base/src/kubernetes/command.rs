@@ -1,4 +1,4 @@
-//! What was typed.
+//! Infers the `kubectl` command that has written an object.
 
 use serde_json::Value;
 
@@ -30,7 +30,7 @@ pub fn command(value: &[u8], previous: Option<&[u8]>) -> Option<String> {
     })
 }
 
-/// What kubectl prints when such a command has succeeded: `scaled`. `None` for a command that is not known.
+/// What kubectl prints when a command has succeeded, such as `scaled`; `None` for an unknown command.
 #[must_use]
 pub fn printed(command: &str) -> Option<&'static str> {
     Some(match command.split(' ').nth(1)? {

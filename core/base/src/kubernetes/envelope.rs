@@ -1,4 +1,4 @@
-//! The two formats of a value.
+//! The two formats in which Kubernetes stores an object: protobuf and JSON.
 
 use super::wire::{Raw, field};
 
@@ -25,7 +25,7 @@ pub(super) enum Stored<'a> {
 }
 
 impl<'a> Stored<'a> {
-    /// `None` if the value is no object of Kubernetes.
+    /// Recognises the format of a value; `None` if it is not an object of Kubernetes.
     pub(super) fn read(value: &'a [u8]) -> Option<Self> {
         let Some(envelope) = value.strip_prefix(MAGIC) else {
             // Kubernetes writes the type first.

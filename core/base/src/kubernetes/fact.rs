@@ -1,4 +1,4 @@
-//! The one fact that people ask about.
+//! The one fact about an object that people ask for, such as the replicas of a deployment.
 
 use serde_json::Value;
 
@@ -10,7 +10,7 @@ use super::json::object;
 /// The longest value of a ConfigMap that is shown whole.
 const MAX_CHARS: usize = 40;
 
-/// `5 replicas` for a deployment. `None` for kinds without such a fact.
+/// The main fact about an object, such as `5 replicas` for a deployment; `None` for kinds without one.
 #[must_use]
 pub fn fact(value: &[u8]) -> Option<Wording> {
     let object = object(value)?;

@@ -16,22 +16,22 @@ const MANAGER: u32 = 1;
 /// What names an object.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Head {
-    /// `Deployment`.
+    /// The kind of the object, such as `Deployment`.
     pub kind: String,
-    /// Empty for an object of the whole cluster.
+    /// The namespace; empty for an object of the whole cluster.
     pub namespace: String,
     pub name: String,
     pub writer: Writer,
-    /// Whether it belongs to another object, as a pod belongs to a deployment.
+    /// Whether the object belongs to another one, as a pod belongs to a deployment.
     pub is_owned: bool,
 }
 
 /// For whom an object was written.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Writer {
-    /// Kubernetes has written it for itself.
+    /// Kubernetes has written the object for itself.
     Kubernetes,
-    /// A user has written it, or it belongs to such an object.
+    /// A user has written the object, or the one that it belongs to.
     User,
 }
 

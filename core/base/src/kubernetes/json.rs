@@ -10,7 +10,7 @@ use super::envelope::Stored;
 use super::schema::{self, Field};
 use super::wire::{Raw, field, fields};
 
-/// No object of Kubernetes nests its types deeper than this.
+/// The maximum depth of nested types, which no object of Kubernetes exceeds.
 const MAX_DEPTH: usize = 40;
 
 /// All fields of an object, under the names that `kubectl get -o json` prints. `None` if the value is no object of

@@ -2,7 +2,7 @@
 
 use super::head::{Head, Writer};
 
-/// All objects are below it, unless kube-apiserver was started with another `--etcd-prefix`.
+/// The prefix of all objects' keys, unless kube-apiserver was started with another `--etcd-prefix`.
 const PREFIX: &[u8] = b"/registry/";
 
 /// The key through which several kube-apiservers agree on the next compaction (kubernetes/apiserver,

@@ -10,7 +10,7 @@ const TABLE: &str = include_str!("fields.txt");
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Field {
     pub(super) number: u32,
-    /// Its name in JSON. `.` if the fields of its message stand beside the others.
+    /// The field's name in JSON, or `.` if the fields of its message stand beside the others.
     pub(super) name: &'static str,
     /// The type, with `[]` before it for a list, `{}` for a map, and `?` if JSON leaves out the zero value.
     pub(super) shape: &'static str,

@@ -17,7 +17,7 @@ pub struct ObjectWrite {
     pub value: Bytes,
     /// What names the object.
     pub head: Head,
-    /// The revision at which it was read; 0 if it must not exist yet.
+    /// The revision at which the object was read; 0 if it must not exist yet.
     pub revision: i64,
 }
 
@@ -50,7 +50,7 @@ pub fn deleted_key(txn: &TxnRequest) -> Option<&Bytes> {
 }
 
 impl ObjectWrite {
-    /// What it does to the object: `create`, `renew` or `update`.
+    /// What the write does to the object: `create`, `renew` or `update`.
     #[must_use]
     pub fn verb(&self) -> &'static str {
         match (self.revision, &*self.head.kind) {
@@ -61,7 +61,7 @@ impl ObjectWrite {
         }
     }
 
-    /// Reads a transaction. `None` if it is another one.
+    /// Recognises the write of an object in a transaction; `None` for any other transaction.
     #[must_use]
     pub fn of(txn: &TxnRequest) -> Option<Self> {
         let [compare] = &txn.compare[..] else {

@@ -1,6 +1,6 @@
 //! The command or option that was probably meant.
 
-/// Longer words are no typing errors of a name.
+/// The longest word that may be a mistyped name.
 const MAX_LEN: usize = 32;
 
 /// The name that differs from a word by at most two letters, and by less than half of them.

@@ -131,7 +131,7 @@ impl Access<'_> {
         self.read(&range.key, &range.range_end)
     }
 
-    /// Attaching a key to a lease needs write permission for all keys of the lease.
+    /// Checks a put. Attaching a key to a lease needs write permission for all keys of the lease.
     fn put(&self, put: &PutRequest) -> Result<(), Error> {
         self.write(&put.key, b"")?;
         self.lease(put.lease)?;
@@ -198,7 +198,7 @@ impl Access<'_> {
         self.keys(key, range_end, PermissionType::Write)
     }
 
-    /// `isOpPermitted`.
+    /// Checks a permission for a range of keys (`isOpPermitted`).
     fn keys(&self, key: &[u8], range_end: &[u8], kind: PermissionType) -> Result<(), Error> {
         if self.user.revision == 0 {
             return Err(Error::UserEmpty);
@@ -217,7 +217,7 @@ impl Access<'_> {
         }
     }
 
-    /// `requireAuthInfo`.
+    /// Checks that the request has a user (`requireAuthInfo`).
     fn any_user(&self) -> Result<(), Error> {
         if self.user.username.is_empty() {
             Err(Error::UserEmpty)
@@ -226,7 +226,7 @@ impl Access<'_> {
         }
     }
 
-    /// `IsAdminPermitted`.
+    /// Checks that the user is an administrator (`IsAdminPermitted`).
     fn admin(&self) -> Result<(), Error> {
         self.any_user()?;
         let user = self.catalog.auth().user(self.user.username);

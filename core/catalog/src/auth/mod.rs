@@ -31,9 +31,9 @@ pub(crate) const ROOT: &str = "root";
 pub(crate) struct AuthStore {
     pub(crate) enabled: bool,
     pub(crate) revision: u64,
-    /// Ascending by name, without duplicates.
+    /// The users, ascending by name and without duplicates.
     pub(crate) users: Vec<User>,
-    /// Ascending by name, without duplicates.
+    /// The roles, ascending by name and without duplicates.
     pub(crate) roles: Vec<Role>,
 }
 
@@ -51,26 +51,24 @@ impl Default for AuthStore {
 /// The auth revision before the first change.
 pub(crate) const FIRST_REVISION: u64 = 1;
 
-/// A user.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub(crate) struct User {
     #[prost(string, tag = "1")]
     pub(crate) name: String,
     #[prost(message, optional, tag = "2")]
     pub(crate) password: Option<Password>,
-    /// Ascending, without duplicates.
+    /// The names of the user's roles, ascending and without duplicates.
     #[prost(string, repeated, tag = "3")]
     pub(crate) roles: Vec<String>,
     #[prost(bool, tag = "4")]
     pub(crate) no_password: bool,
 }
 
-/// A role.
 #[derive(Clone, PartialEq, Eq, prost::Message)]
 pub(crate) struct Role {
     #[prost(string, tag = "1")]
     pub(crate) name: String,
-    /// Ascending by key; permissions of one key are in the order of their grants.
+    /// The role's permissions, ascending by key. Those of one key are in the order of their grants.
     #[prost(message, repeated, tag = "2")]
     pub(crate) permissions: Vec<Permission>,
 }

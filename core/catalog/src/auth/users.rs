@@ -52,7 +52,7 @@ impl AuthStore {
         Ok(())
     }
 
-    /// The role `root` can be granted without existing. Granting a role twice changes nothing.
+    /// Grants a role to a user. The role `root` can be granted without existing, and granting a role twice changes nothing.
     pub(crate) fn grant_role(&mut self, grant: &AuthUserGrantRoleRequest) -> Result<(), Error> {
         let role_exists = grant.role == ROOT || self.role(&grant.role).is_some();
         let user = self.user_mut(&grant.user)?;

@@ -11,11 +11,11 @@ use super::layout::{
     checksum,
 };
 
-/// The size of a page is a multiple of this, so the rest of a file is its hash.
+/// The size of a disk sector. The size of a page is a multiple of it, so any remainder of a file is its hash.
 const SECTOR_BYTES: usize = 512;
 const HASH_BYTES: usize = 32;
 
-/// The sizes that the pages of computers have. A damaged first page does not tell it.
+/// The page sizes to try, because a damaged first page does not tell its size.
 const PAGE_SIZES: [usize; 7] = [
     1 << 10,
     1 << 11,
@@ -26,7 +26,7 @@ const PAGE_SIZES: [usize; 7] = [
     1 << 16,
 ];
 
-/// So many bytes at the start of a file contain both meta pages, whatever their size.
+/// How many bytes at the start of a file contain both meta pages, whatever their size.
 pub const START_BYTES: usize = 2 << 16;
 
 /// The pages that belong to no bucket: both meta pages, and the list of free pages.
@@ -35,9 +35,9 @@ const FIXED_PAGES: usize = 3;
 /// Why a file cannot be read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileError {
-    /// It has no valid meta page.
+    /// The file has no valid meta page.
     NoDatabase,
-    /// It is shorter than its meta page says.
+    /// The file is shorter than its meta page says.
     CutOff,
     /// The page with this number is invalid.
     Page(usize),
@@ -174,20 +174,20 @@ impl Database {
         Ok(database)
     }
 
-    /// Whether it ends with a SHA-256 of other bytes. A program that opens a snapshot as a database changes it.
+    /// Whether the file ends with a SHA-256 that does not match it. A program that opens a snapshot as a database changes it.
     #[must_use]
     pub fn is_changed(&self) -> bool {
         let (pages, hash) = self.file.split_at(self.file.len() - HASH_BYTES);
         self.has_hash() && Sha256::digest(pages)[..] != *hash
     }
 
-    /// Whether etcd finds a hash at its end (`etcdutl/snapshot/v3_snapshot.go`, `hasChecksum`).
+    /// Whether etcd finds a hash at the end of the file (`etcdutl/snapshot/v3_snapshot.go`, `hasChecksum`).
     #[must_use]
     pub fn has_hash(&self) -> bool {
         self.file.len() % SECTOR_BYTES == HASH_BYTES
     }
 
-    /// Whether a big-endian machine wrote it. bbolt reads only files in the byte order of its own machine.
+    /// Whether a big-endian machine wrote the file. bbolt reads only files in the byte order of its own machine.
     #[must_use]
     pub fn is_big_endian(&self) -> bool {
         self.order == Order::Big

@@ -51,7 +51,7 @@ fn size(bytes: usize) -> u32 {
     u32::try_from(bytes).expect("a pair has less than 4 GiB")
 }
 
-/// Returns the number of the page.
+/// Appends a page to the file, and returns its number.
 fn add_page(file: &mut Vec<u8>, kind: u16, elements: usize, content: &[u8]) -> u64 {
     let (id, pages) = (
         file.len() / PAGE_BYTES,

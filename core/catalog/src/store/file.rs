@@ -262,7 +262,7 @@ fn changes(
     Some(kept)
 }
 
-/// A real hash is left out. The simulation cannot use it, and a shared run should not have it.
+/// Converts the record of a user. A real password hash is left out: the simulation cannot use it, and a shared run should not have it.
 fn user(record: UserRecord) -> User {
     let own =
         Some(&record.password[..]).filter(|hash| !hash.is_empty() && !hash.starts_with(BCRYPT));

@@ -46,7 +46,7 @@ impl Catalog {
         self.hash_until(revision, is_kept)
     }
 
-    /// `is_kept` tells for a key whether a compaction of `until` would keep a version of it.
+    /// Hashes the versions up to `until`. `is_kept` tells for a key whether a compaction of `until` would keep a version of it.
     fn hash_until(&self, until: i64, is_kept: impl Fn(&VersionChain) -> bool) -> HashKvResponse {
         let is_visible = |version: &Version| {
             let visible = self.get_at(&version.kv.key, until);

@@ -51,7 +51,7 @@ pub struct Catalog {
     recent: Vector<Arc<Version>>,
     /// The size counted against the quota: all versions kept, and all leases.
     pub(super) cost_bytes: u64,
-    /// Behind one pointer, as it changes seldom and clones must be cheap.
+    /// The leases, alarms, users and roles. They are behind one pointer, because they seldom change and clones must be cheap.
     pub(super) metadata: Arc<Metadata>,
 }
 

@@ -43,13 +43,13 @@ pub(super) struct CatalogSnapshot {
     /// The compacted revision + 1; 0 before the first compaction.
     #[prost(int64, tag = "2")]
     pub(super) after_compacted: i64,
-    /// By ascending revision.
+    /// The versions, by ascending revision.
     #[prost(message, repeated, tag = "3")]
     pub(super) changes: Vec<VersionRecord>,
-    /// By ascending identifier.
+    /// The leases, by ascending identifier.
     #[prost(message, repeated, tag = "4")]
     pub(super) leases: Vec<LeaseRecord>,
-    /// By type and member.
+    /// The alarms, by type and member.
     #[prost(message, repeated, tag = "5")]
     pub(super) alarms: Vec<AlarmMember>,
     #[prost(bool, tag = "6")]

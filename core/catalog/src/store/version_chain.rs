@@ -11,7 +11,7 @@ use glassraft_base::etcd_api::Version;
 /// (`mvcc/key_index.go`); here the tombstones alone separate them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct VersionChain {
-    /// Kept apart because nearly every read is of this version.
+    /// The newest version, which is kept apart because nearly every read asks for it.
     newest: Arc<Version>,
     /// The other versions, oldest first.
     older: Vector<Arc<Version>>,

@@ -42,7 +42,7 @@ const IGNORED: &str = "auto-compaction-retention auto-compaction-mode wal-dir in
 const REFUSED: &str =
     "config-file discovery discovery-srv discovery-token discovery-endpoints proxy";
 
-/// Those of all these flags that need no value.
+/// The flags from all of the lists above that take no value.
 const SWITCHES: &str = "force-new-cluster pre-vote strict-reconfig-check client-cert-auth auto-tls peer-client-cert-auth \
     peer-auto-tls peer-skip-client-san-verification debug enable-log-rotation enable-pprof \
     enable-grpc-gateway memory-mlock socket-reuse-port socket-reuse-address enable-distributed-tracing \
@@ -54,7 +54,7 @@ pub(super) const MAX_QUOTA_BYTES: u64 = 1 << 30;
 /// The longest election timeout that etcd accepts, in ms.
 const MAX_ELECTION_MS: u32 = 50_000;
 
-/// The shell leaves an unset variable as it is, and paths understand two of them.
+/// Whether a value still contains a variable. The shell leaves an unset variable as it is, and paths understand two of them.
 fn has_unset_variable(value: &str) -> bool {
     let mut names = value
         .split('$')
@@ -87,7 +87,7 @@ pub(super) fn help() -> String {
     )
 }
 
-/// The flags of one start. A service has none, and starts as it did before.
+/// The flags of one start of `etcd`. A service has none, and starts as it did before.
 #[derive(Debug, Default)]
 pub(super) struct Flags {
     values: BTreeMap<&'static str, String>,
@@ -181,7 +181,7 @@ impl Flags {
             .transpose()
     }
 
-    /// A negative number disables the quota.
+    /// The storage quota that the flags set. A negative number disables the quota.
     pub(super) fn quota_bytes(&self) -> Result<Option<u64>, String> {
         let given = self.number::<i64>("quota-backend-bytes")?;
         Ok(given.map(|bytes| u64::try_from(bytes).unwrap_or(u64::MAX)))

@@ -38,7 +38,7 @@ pub(crate) fn is_command(name: &str, argument: Option<&str>) -> bool {
         && argument.is_some_and(|word| name != "etcd" || word.starts_with(['-', '\\']))
 }
 
-/// Starts a command; `None` if it is not one of these.
+/// Starts an administrator's command; `None` if the words name no such command.
 pub(crate) fn start(
     context: &mut CommandContext<'_>,
     name: &str,

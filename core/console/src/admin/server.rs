@@ -84,7 +84,7 @@ pub(super) struct Server {
     options: NodeOptions,
     /// Which of the node's starts this is; `None` until the peer that it asks has applied its addition.
     start: Option<u16>,
-    /// `None` once the outcome was reported.
+    /// When the command stops waiting for its member; `None` once the outcome has been reported.
     deadline: Option<Micros>,
     is_job: bool,
     pub(super) printed: Vec<OutputLine>,
@@ -203,7 +203,7 @@ impl Server {
     }
 }
 
-/// Clients of the nodes that a new cluster has left behind still see the old data.
+/// Warns that clients of the nodes that a new cluster has left behind still see the old data.
 fn warn_of_other_cluster(machines: &mut Machines<'_>, node: NodeId) {
     let own = machines.run.member(node).map(Member::initial_cluster);
     let others = machines

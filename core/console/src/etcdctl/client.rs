@@ -42,7 +42,7 @@ impl Endpoint {
 /// The global flags of a line.
 #[derive(Debug)]
 pub(crate) struct ClientOptions {
-    /// At least one.
+    /// The endpoints that the client may connect to. There is at least one.
     pub(crate) endpoints: Vec<Endpoint>,
     /// The timeout of each request.
     pub(crate) timeout_us: Micros,
@@ -50,7 +50,7 @@ pub(crate) struct ClientOptions {
 }
 
 impl ClientOptions {
-    /// For a program that sends no requests.
+    /// The options for a program that sends no requests.
     pub(crate) fn local(node: NodeId) -> Self {
         Self {
             endpoints: vec![Endpoint::of_node(node)],
@@ -101,7 +101,7 @@ struct OpenRequest {
 /// The user who has logged in.
 #[derive(Debug)]
 struct Account {
-    /// `None` while authentication is disabled.
+    /// The user's token; `None` while authentication is disabled.
     token: Option<String>,
     login: AuthenticateRequest,
 }
@@ -482,7 +482,7 @@ impl Client<'_> {
         Continue(self.state.streams.len() - 1)
     }
 
-    /// The same for a stream that ends if its member has no leader (`WithRequireLeader`).
+    /// Opens a stream that ends if its member has no leader (`WithRequireLeader`).
     pub(crate) fn open_stream_with_leader(
         &mut self,
         request: StreamRequest,

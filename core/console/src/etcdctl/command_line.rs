@@ -58,7 +58,7 @@ pub(crate) struct ParsedCommand<'a> {
 #[derive(Clone, Debug)]
 pub(crate) struct Credentials {
     pub(crate) user: String,
-    /// `None` to read it from standard input.
+    /// The password; `None` if it is to be read from standard input.
     pub(crate) password: Option<String>,
 }
 
@@ -239,7 +239,7 @@ pub(crate) fn usage_error(command: &CommandSpec, error: impl Display) -> Command
     CommandOutput::failure(text, ERROR)
 }
 
-/// The arguments are invalid.
+/// The output of a command whose arguments are invalid.
 pub(crate) fn bad_args(text: impl Display) -> CommandOutput {
     CommandOutput::failure(format!("Error: {text}"), BAD_ARGS)
 }

@@ -6,9 +6,9 @@ use super::flags::{ETCDCTL_FLAGS, ETCDUTL_FLAGS, Flag, HELP, Kind};
 /// A command-line tool of etcd.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Tool {
-    /// The client.
+    /// `etcdctl`, the client of a cluster.
     Etcdctl,
-    /// Works on files, without a server.
+    /// `etcdutl`, which works on files without a server.
     Etcdutl,
 }
 
@@ -90,7 +90,7 @@ impl CommandSpec {
         found.or_else(|| self.moved_child(word))
     }
 
-    /// `etcdctl snapshot status` and `restore` are commands of etcdutl since etcd 3.6. Lines from before work on.
+    /// Finds a command that has moved: `snapshot status` and `restore` belong to etcdutl since etcd 3.6, but older lines still work.
     fn moved_child(&self, word: &str) -> Option<&'static Self> {
         if (self.tool, self.path) != (Tool::Etcdctl, "snapshot") {
             return None;

@@ -11,7 +11,6 @@ use super::exit::ERROR;
 use super::go::strconv::{parse_bool, parse_int, quote};
 use super::go::time::parse_duration_us;
 
-/// The type of a flag.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Kind {
     Bool,
@@ -164,7 +163,7 @@ impl fmt::Display for FlagError {
 /// The flags and arguments of a line.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct FlagSet {
-    /// Each value has passed `Flag::check`.
+    /// The values of the given flags by name. Each has passed `Flag::check`.
     values: BTreeMap<&'static str, String>,
     pub(crate) arguments: Vec<String>,
 }
@@ -317,7 +316,6 @@ impl FlagSet {
         value.unwrap_or(default)
     }
 
-    /// The value of `--command-timeout`.
     pub(crate) fn command_timeout_us(&self) -> Micros {
         let value = self.get("command-timeout").unwrap_or("5s");
         parse_duration_us(value).unwrap_or_default()

@@ -12,9 +12,9 @@ pub(crate) const PROMPT: &str = "Password: ";
 
 #[derive(Debug)]
 pub(crate) struct Login {
-    /// `None` once logged in.
+    /// The user's credentials; `None` once the user has logged in.
     credentials: Option<Credentials>,
-    /// What has been sent.
+    /// The login request, once it has been sent.
     request: Option<AuthenticateRequest>,
     program: Box<dyn Program>,
 }

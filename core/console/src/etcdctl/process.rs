@@ -47,7 +47,7 @@ impl Process for ToolProcess {
             .min()
     }
 
-    /// A stream may never receive a response.
+    /// An open stream may never receive a response, so it does not make the command end.
     fn ends_without_input(&self) -> bool {
         let nested = self.client.nested.as_ref();
         !self.client.reads_line

@@ -17,7 +17,7 @@ pub(crate) struct LabError {
 }
 
 impl LabError {
-    /// The arguments are invalid.
+    /// The error for invalid arguments.
     pub(crate) fn usage(message: impl Into<String>) -> Self {
         Self {
             message: message.into(),
@@ -25,12 +25,12 @@ impl LabError {
         }
     }
 
-    /// An argument is invalid. `expected` describes valid ones.
+    /// The error for one invalid argument. `expected` describes valid ones.
     pub(crate) fn invalid(word: &str, expected: &str) -> Self {
         Self::usage(format!("`{word}' is not {expected}"))
     }
 
-    /// The arguments are valid, but the command is impossible now.
+    /// The error for a command whose arguments are valid, but which is impossible now.
     pub(crate) fn failed(message: impl Into<String>) -> Self {
         Self {
             message: message.into(),

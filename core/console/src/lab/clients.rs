@@ -32,7 +32,7 @@ pub(crate) fn clients(run: &Run, args: &mut Arguments<'_>) -> LabResult {
     Ok(LabCommand::act([Action::Workload { workload }]))
 }
 
-/// The clients that end the last test. They first give the programs the time to tell each other all.
+/// The clients that end the last test. They first give the programs time to tell each other everything.
 fn finishing(run: &Run) -> Result<Workload, LabError> {
     let last = run.frame().last_test.as_deref().cloned();
     let mut workload = last.ok_or_else(|| {

@@ -14,7 +14,7 @@ use crate::shell::grammar::Line;
 pub(crate) struct Topic {
     pub(crate) command: CommandName,
     pub(crate) name: &'static str,
-    /// Commands of one group are listed together.
+    /// The heading under which `help` lists the command.
     group: &'static str,
     usage: &'static [&'static str],
     summary: &'static str,
@@ -319,7 +319,7 @@ topics! {
 }
 
 impl CommandName {
-    /// Whether it takes `|`, `>` and `<` as arguments.
+    /// Whether the command takes `|`, `>` and `<` as arguments.
     pub(crate) fn takes_symbols(self) -> bool {
         matches!(
             self,
@@ -334,7 +334,7 @@ impl CommandName {
         )
     }
 
-    /// Whether only the paper's Raft can run it, although no other system has a use for its name.
+    /// Whether only the paper's Raft can run the command, although no other system has a use for its name.
     pub(crate) fn is_only_for_raft(self) -> bool {
         matches!(
             self,

@@ -118,7 +118,7 @@ pub fn parse_settings(text: &str, options: &mut NodeOptions) -> Result<(), Strin
     parsed.map_err(|error| error.message)
 }
 
-/// Does the same for a cluster of one of these systems, whose settings may include those of the paper's Raft.
+/// Changes options by the settings of `set`, for a cluster of one of `systems`. The settings may include those of the paper's Raft.
 pub fn parse_settings_of(
     systems: &[SystemKind],
     text: &str,

@@ -49,7 +49,7 @@ pub(crate) fn pause_clients(args: &mut Arguments<'_>, pause: bool) -> LabResult 
     })))
 }
 
-/// Running, maybe paused.
+/// Whether a node is running, even if it is paused.
 pub(crate) fn is_up(node: &NodeFrame) -> bool {
     node.role().is_some()
 }

@@ -32,7 +32,7 @@ impl Port {
         matches!(self, Self::Peer(_))
     }
 
-    /// The digits before and after 2379, if its number has that in it.
+    /// The digits before and after 2379, if the port's number contains it.
     fn around_default(self) -> Option<(String, String)> {
         let (Self::Client(number) | Self::Peer(number)) = self;
         let digits = number.to_string();
@@ -159,7 +159,7 @@ impl Address {
             .unwrap_or(name)
     }
 
-    /// Whether both name one member, like `oak`, `oak.example` and its pod `etcd-oak`.
+    /// Whether two addresses name one member, like `oak`, `oak.example` and its pod `etcd-oak`.
     pub(super) fn is_alias(&self, other: &Self) -> bool {
         self.port == other.port && differ_only_in_domain(self.machine(), other.machine())
     }
@@ -173,7 +173,7 @@ impl Address {
         self.host.contains(':') || parse_ipv4(&self.host).is_some()
     }
 
-    /// Whether both are local, IP addresses or host names. A machine often has one of each.
+    /// Whether two addresses are both local, both IP addresses or both host names. A machine often has one of each.
     pub(super) fn is_same_kind(&self, other: &Self) -> bool {
         let kind = |it: &Self| (it.host == LOCAL, it.is_ip(), it.port.is_peer());
         kind(self) == kind(other)
@@ -227,13 +227,13 @@ fn normal_host(typed: &str) -> Option<String> {
     (is_name || parse_ipv4(host).is_some()).then(|| host.trim_end_matches('.').to_owned())
 }
 
-/// Unlike the standard library, this accepts leading zeros, which released links may contain.
+/// Parses an IPv4 address. Unlike the standard library, this accepts leading zeros, which released links may contain.
 fn parse_ipv4(host: &str) -> Option<[u8; 4]> {
     let parts: Option<Vec<u8>> = host.split('.').map(|part| part.parse().ok()).collect();
     parts?.try_into().ok()
 }
 
-/// Ignores a zone, as in `fe80::1%eth0`.
+/// Parses an IPv6 address, and ignores a zone as in `fe80::1%eth0`.
 fn parse_ipv6(host: &str) -> Option<[u16; 8]> {
     Some(host.split('%').next()?.parse::<Ipv6Addr>().ok()?.segments())
 }

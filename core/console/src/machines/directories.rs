@@ -25,14 +25,14 @@ const MAX_RECORDED_BYTES: usize = 64 * 1024;
 /// A data directory that is not the disk of its node. Links contain it as JSON.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Directory {
-    /// The member that it is for.
+    /// The name of the member that the directory is for.
     pub(crate) name: String,
     /// The nodes of its cluster, sorted, each with its peer URLs.
     pub(crate) members: Vec<(NodeId, String)>,
     pub(crate) token: String,
     /// The name under which [`Machines::keep_data`] has kept its catalog.
     pub(crate) data: String,
-    /// Whether it comes from a snapshot, and etcd has not run on it yet.
+    /// Whether the directory comes from a snapshot, and etcd has not run on it yet.
     pub(crate) is_restored: bool,
     /// Whether it was the disk of one of several members. It cannot return to their cluster, because its log is not kept.
     pub(crate) lacks_log: bool,
@@ -53,7 +53,7 @@ impl Machines<'_> {
         }
     }
 
-    /// The folder `member` in each of these paths.
+    /// The folder `member` in each path of the service's data directory.
     pub(super) fn service_paths(&self, node: NodeId) -> Vec<String> {
         self.data_dirs(node)
             .iter()
@@ -190,7 +190,7 @@ impl Machines<'_> {
             .try_for_each(|node| self.create(node))
     }
 
-    /// Only a start can bring a machine into the world.
+    /// Creates a node by starting it, because only a start can bring a machine into the world.
     fn create(&mut self, node: NodeId) -> Result<(), String> {
         self.act(Action::Join { node })?;
         self.act(Action::Crash { node })?;
@@ -228,7 +228,7 @@ impl Machines<'_> {
         self.restore(node, member, directory, snapshot)
     }
 
-    /// The same with data that need not have been kept.
+    /// Makes a directory the disk of its node, with a snapshot that need not have been kept by [`Self::keep_data`].
     pub(crate) fn restore(
         &mut self,
         node: NodeId,

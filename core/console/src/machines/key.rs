@@ -39,14 +39,14 @@ pub(super) enum Key<'a> {
     Directory(NodeId, &'a str),
     /// A folder that exists even while it is empty.
     Folder(NodeId, &'a str),
-    /// The memo has the node that this address stands for.
+    /// An address. The memo has the node that it stands for.
     Address(Address),
-    /// The same for the name of a member or a container.
+    /// The name of a member or a container. The memo has the node that it stands for.
     Name(&'a str),
 }
 
 impl<'a> Key<'a> {
-    /// `None` for the memos that hold the data of directories, which have names of their own.
+    /// Parses the key of a memo; `None` for the memos that hold the data of directories, which have names of their own.
     pub(super) fn parse(text: &'a str) -> Option<Self> {
         let (first, rest) = text.split_once(' ')?;
         Some(match (first, rest.split_once(' ')) {

@@ -12,7 +12,7 @@ use super::state::Machines;
 #[derive(Clone, Debug)]
 pub(crate) struct NamedMember {
     pub(crate) name: String,
-    /// Its peer URLs, with commas between them.
+    /// The member's peer URLs, with commas between them.
     pub(crate) urls: String,
 }
 
@@ -47,7 +47,7 @@ impl Machines<'_> {
         })
     }
 
-    /// The same for addresses.
+    /// The known addresses, each with its node.
     fn addresses(&self) -> impl Iterator<Item = (Address, Option<NodeId>)> {
         self.all_memos().filter_map(|(key, node)| match key {
             Key::Address(address) => Some((address, NodeId::parse(node))),
@@ -162,7 +162,7 @@ impl Machines<'_> {
         Ok(())
     }
 
-    /// Unlike an address, a name can pass to the member that replaces its holder.
+    /// Gives a name to a node. Unlike an address, a name can pass to the member that replaces its holder.
     pub(crate) fn give_name(&mut self, name: &str, node: NodeId) {
         if NodeId::parse(name).is_none() && name != "default" {
             self.set_memo(&Key::Name(name), Some(&node.to_string()));

@@ -76,7 +76,7 @@ impl<'a> Machines<'a> {
         self.memos.get(&key.to_string()).map(|value| &**value)
     }
 
-    /// `None` deletes the memo.
+    /// Sets a memo, or deletes it if the value is `None`.
     pub(super) fn set_memo(&mut self, key: &Key<'_>, value: Option<&str>) {
         match value {
             Some(text) => self.memos.insert(key.to_string(), text.into()),
@@ -118,7 +118,7 @@ impl<'a> Machines<'a> {
         Ok(())
     }
 
-    /// The memos come first, because a branch that begins at an event has no later action.
+    /// Applies an action. The memos are saved first, because a branch that begins at an event has no later action.
     pub(crate) fn act(&mut self, action: Action) -> Result<(), String> {
         self.run.check(&action).map_err(|error| error.to_string())?;
         self.save()?;

@@ -15,7 +15,7 @@ use super::key::{Fact, Key};
 use super::path::{self, below};
 use super::state::Machines;
 
-/// The kubelet runs etcd for as long as this file exists.
+/// The manifest of etcd's static pod. The kubelet runs etcd for as long as this file exists.
 pub(crate) const MANIFEST: &str = "/etc/kubernetes/manifests/etcd.yaml";
 
 /// The folders that every machine has.
@@ -119,7 +119,7 @@ impl Machines<'_> {
             .collect()
     }
 
-    /// The same, with what can be reached of other machines.
+    /// The items at a path or below it, including the data directories of other machines that the path can reach.
     pub(crate) fn items(&self, folder: &str) -> Vec<Item> {
         let others = NodeId::first(MAX_NODES).filter(|node| *node != self.here);
         let reached = others

@@ -6,19 +6,19 @@
 /// The open blocks of a command.
 #[derive(Debug, Default)]
 pub(super) struct Blocks {
-    /// What each of them awaits, the innermost last: a token, [`PATTERN`] or [`ELEMENT`].
+    /// What each open block awaits, the innermost last: a token, [`PATTERN`] or [`ELEMENT`].
     pub(super) awaited: Vec<&'static str>,
     /// Whether the next word is an argument, and so cannot be a keyword.
     pub(super) is_in_command: bool,
     /// Whether the outermost block reads as code, unlike the sentence "do not stop it".
     pub(super) is_code: bool,
-    /// Whether its body begins with a known command or a line break.
+    /// Whether the body of the outermost block begins with a known command or a line break.
     pub(super) has_plain_body: bool,
     /// Whether a real shell might end the script in this command.
     pub(super) may_exit: bool,
 }
 
-/// The patterns of a `case` and the elements of an array or a calculation are no keywords.
+/// Placeholders for the patterns of a `case` and the elements of an array or a calculation, which are not keywords.
 const PATTERN: &str = "a pattern";
 const ELEMENT: &str = "an element";
 

@@ -11,7 +11,7 @@ use super::variables::Variables;
 
 /// Why a command cannot start yet.
 pub(super) enum Unexpanded {
-    /// It needs the output of these commands, which see these variables.
+    /// The command needs the output of these commands, which see these variables.
     Needs(Vec<Lexeme>, Variables),
     Failed(CommandOutput),
 }
@@ -121,7 +121,7 @@ impl Values<'_> {
         Ok(words)
     }
 
-    /// `None` if the expansion stays as it is written.
+    /// The value of an expansion; `None` if it stays as it is written.
     fn value(
         &mut self,
         source: &Source,

@@ -147,7 +147,7 @@ fn count_one(count: &mut usize) -> Result<(), ShellError> {
     Ok(())
 }
 
-/// A job has a line of its own in the console, which shows its output.
+/// The refusal of a job inside a line. A job needs a line of its own in the console, which shows its output.
 fn inner_job() -> ShellError {
     let instead = "give the job a line of its own, or quote the `&' if it belongs to an argument";
     ShellError::NotSimulated("a background job within a line".to_owned(), instead)

@@ -32,7 +32,7 @@ impl Process for WaitForJobs {
         Some(CommandOutput::silent(status.unwrap_or(0)))
     }
 
-    /// The jobs themselves count.
+    /// Always false, because the awaited jobs answer this question themselves.
     fn ends_without_input(&self) -> bool {
         false
     }

@@ -22,13 +22,13 @@ const BACKQUOTES_NOTE: &str =
 pub(crate) struct Token {
     /// The text without quotes.
     pub(crate) text: String,
-    /// `None` for a word.
+    /// The character of an operator; `None` for a word.
     pub(super) operator: Option<char>,
     /// The place in the line, in characters from 1.
     pub(super) place: usize,
     /// Whether the token directly follows the one before, without a blank.
     pub(super) adjacent: bool,
-    /// Whether it is `NAME=VALUE`, with a name outside of quotes.
+    /// Whether the token is `NAME=VALUE`, with a name outside of quotes.
     pub(crate) is_assignment: bool,
 }
 
@@ -49,11 +49,11 @@ impl Token {
 #[derive(Clone, Debug)]
 pub(super) struct Lexeme {
     pub(super) token: Token,
-    /// In the order of their places in the token's text.
+    /// The expansions, in the order of their places in the token's text.
     pub(super) expansions: Vec<Expansion>,
     /// The places in the text where quotes or escapes begin. They make a word even if they are empty.
     pub(super) quotes: Vec<usize>,
-    /// Whether it is the text of a here-document.
+    /// Whether the token is the text of a here-document.
     pub(super) is_document: bool,
 }
 
@@ -283,7 +283,7 @@ struct Lexer<'a> {
     nesting: usize,
     /// The here-documents that follow the line.
     documents: Vec<HereDocument>,
-    /// Whether it reads for [`read_fragment`].
+    /// Whether the lexer reads for [`read_fragment`].
     is_fragment: bool,
 }
 

@@ -48,12 +48,12 @@ pub(super) struct List {
     running: Option<Box<dyn Process>>,
     /// The outputs of the next command's substitutions. If there are any, `running` writes the last one.
     outputs: Vec<String>,
-    /// The exit status of the last of these substitutions.
+    /// The exit status of the last substitution that has run.
     substitution_status: i32,
     /// `$?`.
     status: i32,
     commands_have_run: bool,
-    /// Unlike the script of `sh -c` or a substitution, whose caller sees only its last status.
+    /// Whether the list is a typed line, and not the script of `sh -c` or a substitution, whose caller sees only its last status.
     is_typed_line: bool,
 }
 
@@ -194,7 +194,7 @@ fn unsimulated_note(command: &Command) -> Option<&'static str> {
     })
 }
 
-/// Whether it is `expect output` or `expect exit`, which look at whole lines.
+/// Whether a command is `expect output` or `expect exit`, which look at whole lines.
 fn checks_earlier_line(command: &ParsedLine) -> bool {
     let words: Vec<&str> = command.tokens.iter().take(3).map(|it| &*it.text).collect();
     matches!(words[..], ["expect", "output" | "exit", next] if !next.starts_with('%'))
@@ -244,7 +244,7 @@ impl Process for List {
         self.running.as_mut()
     }
 
-    /// Drops the rest of the line, too.
+    /// Passes a signal to the running command, and drops the rest of the line.
     fn signal(&mut self, context: &mut CommandContext<'_>, signal: Signal) -> bool {
         self.commands.clear();
         self.child_mut()

@@ -11,7 +11,7 @@ use super::error::not_simulated;
 #[derive(Debug)]
 pub(super) struct Usage {
     pub(super) program: &'static str,
-    /// Separated by blanks. Each lists its spellings, and ends with `=` if it takes a value: `-q -n,--lines=`.
+    /// The options, separated by blanks. Each lists its spellings, and ends with `=` if it takes a value: `-q -n,--lines=`.
     pub(super) options: &'static str,
     /// Whether the first operand ends the options, because it begins another command.
     pub(super) ends_at_operand: bool,
@@ -20,7 +20,7 @@ pub(super) struct Usage {
 /// The arguments of a command.
 #[derive(Debug, Default)]
 pub(super) struct Arguments {
-    /// Each in its first spelling, with its value.
+    /// The given options, each in its first spelling and with its value.
     pub(super) options: Vec<(&'static str, String)>,
     pub(super) operands: Vec<String>,
 }

@@ -24,7 +24,7 @@ const FIRST_SENTINEL: u16 = 26379;
 #[derive(Debug, Default)]
 pub(super) struct Prompt {
     pub(super) node: Option<String>,
-    /// Whether it is that of a real terminal, and not of this console.
+    /// Whether the prompt is that of a real terminal, and not of this console.
     pub(super) is_pasted: bool,
 }
 

@@ -31,7 +31,7 @@ pub(super) struct Retry {
     /// The here-document and the variables of the line, for each try.
     input: Option<String>,
     variables: Variables,
-    /// `None` between two tries.
+    /// The command of the present try; `None` between two tries.
     running: Option<Box<dyn Process>>,
     advances_time: bool,
     next_at: Micros,
@@ -133,7 +133,7 @@ impl Process for Retry {
         }
     }
 
-    /// Also between two tries.
+    /// Whether the retried command lets time pass. The answer also holds between two tries.
     fn advances_time(&self) -> bool {
         self.advances_time
     }
@@ -146,7 +146,7 @@ impl Process for Retry {
         self.running.as_mut()
     }
 
-    /// Ends the tries, too.
+    /// Passes a signal to the running command, and prevents further tries.
     fn signal(&mut self, context: &mut CommandContext<'_>, signal: Signal) -> bool {
         self.ends_at = 0;
         let running = self.running.as_mut();

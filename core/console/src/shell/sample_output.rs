@@ -13,21 +13,21 @@ use super::session::is_session_line;
 use super::start::is_command;
 use super::variables::is_assignment;
 
-/// How the note begins.
+/// The beginning of the note that replaces skipped lines.
 pub(crate) const SKIPPED_NOTE: &str = "# Skipped as sample output";
 
 /// What a line without a prompt is.
 pub(super) enum Reading {
     Command,
     Output,
-    /// It is skipped, and this comment takes its place.
+    /// The line is skipped, and this comment takes its place.
     Unclear(String),
 }
 
 /// The lines that were skipped since the last command.
 #[derive(Debug, Default)]
 pub(super) struct SampleOutput {
-    /// What they would leave open if they were code.
+    /// What the skipped lines would leave open if they were code.
     open: Option<Continuation>,
     has_note: bool,
 }

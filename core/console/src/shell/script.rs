@@ -25,7 +25,7 @@ const MAX_MISTAKES: usize = 8;
 /// A command of a text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TextCommand {
-    /// The number of lines before it.
+    /// The number of lines before the command.
     pub offset: usize,
     /// The node whose prompt stood before the command, as in `n2$ etcdctl get /k`. A scene can have a name in braces.
     pub prompt: Option<String>,
@@ -66,9 +66,9 @@ pub(crate) struct CommandReader {
 #[derive(Debug)]
 struct OpenCommand {
     command: TextCommand,
-    /// Whether its lines may begin with `> `, which a shell shows before such lines.
+    /// Whether the command's lines may begin with `> `, which a shell shows before such lines.
     has_prompt: bool,
-    /// Whether a final `|` continues it, unlike a row of a table or an incomplete `partition`.
+    /// Whether a final `|` continues the command, unlike a row of a table or an incomplete `partition`.
     takes_pipes: bool,
     system: SystemKind,
     awaited: Box<Continuation>,

@@ -16,7 +16,7 @@ pub(crate) const TIMEOUT_FAILED: i32 = 125;
 /// The arguments of `timeout` before its command.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct TimeoutOptions {
-    /// `None` for no limit.
+    /// How long the command may run; `None` for no limit.
     pub(crate) after_us: Option<Micros>,
     /// The exit status once the time has run out.
     exit: i32,
@@ -92,7 +92,7 @@ impl TimeoutOptions {
 #[derive(Debug)]
 pub(crate) struct Timeout {
     command: Box<dyn Process>,
-    /// `None` once the signal was sent.
+    /// When to send the signal; `None` once it has been sent.
     expires_at: Option<Micros>,
     exit: i32,
     signal: Signal,

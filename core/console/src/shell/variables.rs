@@ -20,9 +20,9 @@ pub(crate) struct Variables(BTreeMap<String, Variable>);
 
 #[derive(Clone, Debug)]
 struct Variable {
-    /// Shared with the copies that subshells get.
+    /// The value, which is shared with the copies that subshells get.
     value: Rc<str>,
-    /// Whether programs get it.
+    /// Whether programs find the variable in their environment.
     is_exported: bool,
 }
 

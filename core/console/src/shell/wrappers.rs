@@ -175,7 +175,7 @@ fn assign<'a>(scope: &mut Scope, words: &'a [String]) -> Result<&'a [String], Co
     Ok(command)
 }
 
-/// The real programs drop variables silently, so that a request can go to a node that the user did not mean.
+/// Warns of the variables that a wrapper drops. The real programs do so silently, so a request can go to an unintended node.
 fn tell_lost(
     context: &mut CommandContext<'_>,
     scope: &Scope,

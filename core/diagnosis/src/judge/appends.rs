@@ -8,7 +8,7 @@ use crate::trace::{Oddity, Reply, Request};
 use crate::verdict::Property;
 
 impl Judge<'_> {
-    /// A log that the node's own is at least as up-to-date as.
+    /// A lower bound for a node's log: the node's own log is at least as up-to-date as this one.
     pub(super) fn certain_log(&self, node: usize) -> Option<EntryId> {
         let own = &self.nodes[node];
         // A snapshot in a save is as good as its last entry, which is committed.
@@ -42,7 +42,7 @@ impl Judge<'_> {
             || entry.index <= own.snapshot_end() && entry.term >= self.test.habits.first_term
     }
 
-    /// A leader sends a request.
+    /// Checks a request that a leader sends.
     pub(super) fn replicate(&mut self, call: usize) {
         let (of, entries) = (&self.test.calls[call], self.entries());
         if let Some(Oddity::BeforeLog { previous, .. }) = of.oddity {
@@ -103,7 +103,7 @@ impl Judge<'_> {
         self.hold(node, last, term);
     }
 
-    /// The node has this log, unless another leader may have overwritten it.
+    /// Records that the node has this log, unless another leader may have overwritten it.
     fn hold(&mut self, node: usize, log: EntryId, term: Term) {
         if self.is_contested(term) {
             return;
@@ -118,7 +118,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A request has reached a node, which may act on it at any time from now.
+    /// Records that a request has reached a node, which may act on it at any time from now.
     pub(super) fn offer(&mut self, node: usize, call: Option<usize>) {
         let own = &mut self.nodes[node];
         for doubt in &mut own.log_doubts {
@@ -182,7 +182,7 @@ impl Judge<'_> {
         }
     }
 
-    /// The handler may have stored the entries of its request, although no reply says so.
+    /// Stops following a handler, which may have stored the entries of its request although no reply says so.
     pub(super) fn abandon(&mut self, node: usize, handler: &Handler) {
         let request = handler.call.map(|call| &self.test.calls[call].request);
         let (entries, own) = (self.entries(), &mut self.nodes[node]);
@@ -338,7 +338,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A needless rejection only costs time, but without saves it is the one sign of lost entries.
+    /// Checks a rejection. A needless one only costs time, but without saves it is the only sign of lost entries.
     fn check_rejection(&mut self, call: usize, handler: &Handler, previous: EntryId) {
         let of = &self.test.calls[call];
         let own = &self.nodes[of.to];

@@ -105,7 +105,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A lab may keep its no-op entries from the state machine, and leave their indexes out.
+    /// Whether a gap in the applied indexes may be no-op entries, which a lab may keep from its state machine.
     fn skips_no_ops(&mut self, node: usize, first: Index, index: Index) -> bool {
         let mut skipped = self.committed.range(first..index).peekable();
         let is_known = skipped.peek().is_some();

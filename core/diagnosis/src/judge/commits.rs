@@ -12,7 +12,7 @@ use crate::verdict::Property;
 const MAX_VOUCHING_LEADERS: usize = 32;
 
 impl Judge<'_> {
-    /// A reply has reached a leader, which may now be entitled to commit more.
+    /// Counts a reply that has reached a leader, which may now be entitled to commit more.
     pub(super) fn count_acknowledgement(&mut self, call: usize, term: Term) {
         let of = &self.test.calls[call];
         let news = match self.answers.get(&call) {
@@ -121,7 +121,7 @@ impl Judge<'_> {
         }
     }
 
-    /// The leader of a term treats an index as committed.
+    /// Checks an index that the leader of a term treats as committed.
     fn claim_commit(&mut self, node: usize, term: Term, index: Index, did: &str) {
         let is_new = self.claim.is_none_or(|claim| claim.entry.index < index);
         if index <= self.committable && !is_new {

@@ -46,7 +46,7 @@ impl<'a> Compaction<'a> {
 }
 
 impl Judge<'_> {
-    /// Must be called before the save is applied to the node's log.
+    /// Checks what a save removes from the front of a log. Call it before the save is applied to the node's log.
     pub(super) fn check_compaction(&mut self, node: usize, number: usize) {
         let (own, save) = (&self.nodes[node], &self.test.saves[number]);
         let old = &own.log.items;

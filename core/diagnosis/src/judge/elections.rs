@@ -227,7 +227,7 @@ impl Judge<'_> {
         own.map(|(_, voter)| *voter).chain([node]).collect()
     }
 
-    /// A node sends a request as the leader of a term.
+    /// Checks a node that sends a request as the leader of a term.
     pub(super) fn lead(&mut self, node: usize, term: Term) {
         let (line, leader) = (self.line, self.reign(term).leader);
         if self.has_led(node, term) {

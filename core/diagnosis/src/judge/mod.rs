@@ -20,7 +20,7 @@ use node::Handler;
 pub(crate) use node::Node;
 pub(crate) use state::Judge;
 
-/// A node with more unfinished handlers is stuck, and the oldest is no longer followed.
+/// The maximum number of unfinished handlers of a node. A node with more is stuck, and its oldest handler is no longer followed.
 const MAX_OPEN_HANDLERS: usize = 1_000;
 
 impl Test {

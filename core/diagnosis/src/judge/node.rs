@@ -9,10 +9,10 @@ use crate::saved_state::SavedLog;
 /// favourable of the node's states.
 #[derive(Clone, Debug)]
 pub(crate) struct Handler {
-    /// The line of its `recv`.
+    /// The line of the handler's `recv`.
     pub(super) line: u32,
     pub(super) call: Option<usize>,
-    /// The term that the node had certainly reached before.
+    /// The term that the node had certainly reached before the handler began.
     pub(super) term_before: Option<Stated>,
     /// The least up-to-date log that the node may have had; `None` if it may have been empty.
     pub(super) least_log: Option<EntryId>,
@@ -34,9 +34,9 @@ pub(crate) struct Stated {
 pub(super) struct Vote {
     pub(super) candidate: usize,
     pub(super) line: u32,
-    /// How often the node had crashed by then.
+    /// How often the node had crashed when it voted.
     pub(super) life: u32,
-    /// Whether it has been found missing from the saves, and no save has had it since.
+    /// Whether the vote has been found missing from the saves, and no save has had it since.
     pub(super) is_unsaved: bool,
 }
 
@@ -48,7 +48,7 @@ pub(super) struct VoteDoubt {
     pub(super) term: Term,
     /// Whether a save has dropped the vote. Otherwise, the vote has not yet been saved.
     pub(super) was_dropped: bool,
-    /// Whether that was the first save after a restart.
+    /// Whether the save in doubt was the first after a restart.
     pub(super) is_first_save: bool,
 }
 
@@ -56,12 +56,12 @@ pub(super) struct VoteDoubt {
 #[derive(Clone, Debug)]
 pub(super) struct LogDoubt {
     pub(super) line: u32,
-    /// The entries that it has removed, and the one before them.
+    /// The entries that the save has removed, and the one before them.
     pub(super) old: BTreeMap<Index, Term>,
     pub(super) first_lost: Option<Index>,
-    /// The first entry that it has put where no leader has it.
+    /// The first entry that the save has put where no leader has it.
     pub(super) misplaced: Option<EntryId>,
-    /// The requests that may justify it.
+    /// The requests that may justify the save.
     pub(super) calls: Vec<Option<usize>>,
     /// Requests that were handled earlier, but whose effect may not have been saved until now.
     pub(super) earlier_calls: BTreeSet<usize>,
@@ -72,7 +72,7 @@ pub(super) struct LogDoubt {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Node {
     pub(crate) is_up: bool,
-    /// How often it has crashed.
+    /// How often the node has crashed.
     pub(super) life: u32,
     pub(super) handlers: Vec<Handler>,
     pub(crate) stated: Option<Stated>,
@@ -80,25 +80,25 @@ pub(crate) struct Node {
     pub(super) durable: Option<Stated>,
     /// The value of `durable` at the last crash.
     pub(super) before_crash: Option<Stated>,
-    /// Its first vote in each term.
+    /// The node's first vote in each term.
     pub(super) votes: BTreeMap<Term, Vote>,
-    /// The term and the candidate of its latest vote, which may be a second one.
+    /// The term and the candidate of the node's latest vote, which may be a second one.
     pub(crate) last_vote: Option<(Term, usize)>,
-    /// The term in which it last stood or led in this life, unless it has since followed another node.
+    /// The term in which the node last stood or led since it started, unless it has since followed another node.
     pub(crate) active_in: Option<Term>,
 
     /// For each term, the highest index with it that the node may have stored.
     pub(super) may_have: BTreeMap<Term, Index>,
     pub(super) stood_in: BTreeSet<Term>,
-    /// A log that it certainly has, with the term of the leader that it came from.
+    /// A log that the node certainly has, with the term of the leader that it came from.
     pub(crate) has: Option<(EntryId, Term)>,
-    /// The highest term of a leader whose request it has received, and the latest sent of these requests.
+    /// The highest term of a leader whose request the node has received, and the latest sent of these requests.
     pub(super) latest_request: Option<(Term, usize)>,
-    /// The end of the latest snapshot that it has received, and that request.
+    /// The end of the latest snapshot that the node has received, and that request.
     pub(super) snapshots: BTreeMap<Index, usize>,
-    /// The highest index that it has been told is committed.
+    /// The highest index that the node has been told is committed.
     pub(super) told_commit: Index,
-    /// Whether a request that was not recorded may have changed its log.
+    /// Whether a request that was not recorded may have changed the node's log.
     pub(super) is_obscure: bool,
 
     pub(crate) saved_term: Option<Term>,
@@ -108,14 +108,14 @@ pub(crate) struct Node {
     pub(crate) log: SavedLog,
     pub(super) vote_doubt: Option<VoteDoubt>,
     pub(super) log_doubts: Vec<LogDoubt>,
-    /// The requests since its last save that do not match the saved log. It may have deleted entries for them.
+    /// The requests since the node's last save that do not match the saved log. It may have deleted entries for them.
     pub(super) mismatches: BTreeSet<usize>,
 
-    /// The last index that it has applied in this life.
+    /// The last index that the node has applied since it started.
     pub(crate) applied: Option<Index>,
     pub(super) applied_command: CommandId,
     pub(super) most_applied: Index,
-    /// The end of the snapshot that it has applied last and the line, until it applies a later command.
+    /// The end and the line of the snapshot that the node has applied last, until it applies a later command.
     pub(super) applied_snapshot: Option<(Index, u32)>,
     /// The highest index that a snapshot from an earlier life can cover.
     pub(super) restorable: Index,

@@ -7,7 +7,7 @@ use crate::saved_state::{Interpretation, VotePlace};
 use crate::verdict::{Departure, Verdict};
 
 impl Judge<'_> {
-    /// `judge_by` judges the same test by another reading.
+    /// Keeps the findings on which all readings agree. `judge_by` judges the test by another reading.
     pub(super) fn keep_agreed(&mut self, judge_by: impl Fn(Interpretation) -> Verdict) {
         let readings = &self.test.layout.readings;
         let key = |of: &Departure| (of.line, of.node, of.rule);

@@ -13,7 +13,7 @@ use crate::saved_state::Item;
 use crate::trace::{Call, Request};
 use crate::verdict::Property;
 
-/// A node with more unsettled doubts is stuck in a handler, and further ones are dropped.
+/// The maximum number of unsettled doubts of a node. A node with more is stuck in a handler, and further doubts are dropped.
 const MAX_DOUBTS: usize = 16;
 
 impl Judge<'_> {

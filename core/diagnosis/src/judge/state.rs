@@ -16,7 +16,7 @@ pub(super) struct Scope {
     pub(super) votes: bool,
     /// Every vote and every entry travels in an RPC that is understood.
     pub(super) majorities: bool,
-    /// In addition, the entries and their indexes are understood.
+    /// The entries and their indexes are understood, as are the RPCs that carry votes and entries.
     pub(super) logs: bool,
     /// The trace says when replies arrive.
     pub(super) returns: bool,
@@ -35,7 +35,7 @@ pub(super) struct Acknowledged {
 /// What has happened in one term.
 #[derive(Debug, Default)]
 pub(crate) struct Reign {
-    /// The first node to act as its leader, and the line.
+    /// The first node to act as the term's leader, and the line.
     pub(crate) leader: Option<(usize, u32)>,
     /// The log with which each candidate stood.
     pub(super) logs: BTreeMap<usize, EntryId>,
@@ -46,11 +46,11 @@ pub(crate) struct Reign {
 /// What one node has done as the leader of a term. A faulty lab can have several in the same term.
 #[derive(Debug, Default)]
 pub(super) struct Leadership {
-    /// The longest log that it has sent.
+    /// The longest log that the leader has sent.
     pub(super) log: Option<EntryId>,
-    /// The last index of its first request.
+    /// The last index of the leader's first request.
     pub(super) opened_with: Option<Index>,
-    /// The highest index that it has been entitled to commit, and the highest that it has called committed.
+    /// The highest index that the leader has been entitled to commit, and the highest that it has called committed.
     pub(super) entitled: Index,
     pub(super) announced: Index,
     /// What each follower has acknowledged, and what of that the leader can know.
@@ -89,7 +89,7 @@ pub(crate) struct Judge<'a> {
     pub(super) committable: Index,
     /// The latest term whose leader has been entitled to commit, and how far.
     pub(super) entitled: (Term, Index),
-    /// The known entries up to there, and the highest index of each command among them.
+    /// The known entries up to the index in `entitled`, and the highest index of each command among them.
     pub(super) committed: BTreeMap<Index, (Term, CommandId)>,
     pub(super) committed_commands: BTreeMap<CommandId, Index>,
     /// The highest index at which any request has carried each command.

@@ -104,7 +104,7 @@ impl Judge<'_> {
         }
     }
 
-    /// A request may be late, but not from before a crash.
+    /// Checks the term of a node after a restart. A request may be late, but not from before a crash.
     pub(super) fn check_term_after_restart(&mut self, node: usize, term: Term) {
         let own = &self.nodes[node];
         let Some(before) = own.before_crash else {

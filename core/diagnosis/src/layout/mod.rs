@@ -12,7 +12,7 @@ mod vote;
 use crate::saved_state::{Givens, Interpretation, Save, Told, VotePlace};
 use crate::trace::Test;
 
-/// Each reading costs a pass through the test. If more fit, the saved term and vote count as not recognised.
+/// The maximum number of readings, since each costs a pass through the test. If more fit, the saved term and vote are not recognised.
 const MAX_READINGS: usize = 12;
 
 pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
@@ -42,7 +42,7 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
     }
 }
 
-/// There is always at least one.
+/// The readings that fit the saves of a trace. There is always at least one.
 fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Interpretation> {
     let (acts, places) = (acts::acts(tests), givens.names.len());
     let terms = match givens.term {

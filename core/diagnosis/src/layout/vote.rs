@@ -26,10 +26,10 @@ struct Column {
 struct Fit {
     place: usize,
     offset: i64,
-    /// How many votes it held when they were announced, and at any time in their terms.
+    /// How many votes the place held when they were announced, and at any time in their terms.
     timely: usize,
     ever: usize,
-    /// Whether it alternates between −1 and nodes, as only the number of a node does.
+    /// Whether the value alternates between −1 and nodes, as only the number of a node does.
     names_nodes: bool,
 }
 

@@ -7,11 +7,11 @@ use super::run::{Nodes, RECENT_US, Run, SECOND, Step, Streak, followed_term};
 use crate::trace::{Call, Event, Reply, Request, Term};
 use crate::verdict::Outcome;
 
-/// Election timeouts stay below the first span, and the tester waits longer than the second for a leader.
+/// An upper bound for election timeouts. The tester waits longer than `STUCK_US` for a leader.
 const QUIET_US: u64 = 3 * SECOND / 2;
 const STUCK_US: u64 = 3 * SECOND;
 
-/// In labs that pass, a node refuses up to four terms in a row.
+/// How many refused terms in a row are suspicious. In labs that pass, a node refuses up to four.
 const MANY_TERMS: usize = 6;
 
 #[derive(Clone, Copy)]
@@ -22,24 +22,24 @@ struct Candidacy {
     answered: Nodes,
     granted: Nodes,
     won: Option<Event>,
-    /// Whether it has heard of a later term, after which votes no longer count.
+    /// Whether the candidate has heard of a later term, after which votes no longer count.
     is_outdated: bool,
 }
 
 #[derive(Clone, Copy, Default)]
 struct Node {
-    /// The last step that gave it a reason not to stand; `None` while it is down.
+    /// The last step that gave the node a reason not to stand; `None` while it is down.
     calmed: Option<Event>,
     is_leader: bool,
-    /// Its election, until it leads, follows or votes for another.
+    /// The node's election, until it leads, follows or votes for another.
     candidacy: Option<Candidacy>,
     stood_in: Option<Term>,
     refused_in: Option<Term>,
-    /// One refusal for each term since it was calmed.
+    /// One refusal for each term since the node last had a reason not to stand.
     refusals: Option<Streak>,
-    /// The majorities that it has not used since it last led, apart from that of its candidacy.
+    /// The majorities that the node has not used since it last led, apart from that of its candidacy.
     unused: Option<Streak>,
-    /// In how many of those elections every node answered.
+    /// In how many of the elections with an unused majority every node answered.
     complete: usize,
 }
 
@@ -209,7 +209,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     }
 }
 
-/// Returns whether there was something to report.
+/// Reports the majorities that a candidate has not used. Returns whether there were any to report.
 fn report_majorities(run: &Run<'_>, mut node: Node, notes: &mut Notes) -> bool {
     let waited_us = node
         .candidacy
@@ -250,7 +250,7 @@ fn report_majorities(run: &Run<'_>, mut node: Node, notes: &mut Notes) -> bool {
     true
 }
 
-/// Returns whether the node should have stood long ago.
+/// Reports a node that should have stood for election long ago. Returns whether it is such a node.
 fn report_silence(run: &Run<'_>, node: &Node, notes: &mut Notes) -> bool {
     let Some(calmed) = node.calmed else {
         return false;

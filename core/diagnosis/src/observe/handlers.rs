@@ -8,14 +8,14 @@ use super::notes::{Notes, counted, duration};
 use super::run::{MILLISECOND, RECENT_US, Run, SECOND, Streak, between};
 use crate::trace::{Event, Index, Request, What};
 
-/// Further unfinished handlers of a node are counted, but not timed.
+/// The maximum number of unfinished handlers of a node that are timed. Further ones are only counted.
 const MAX_OPEN_HANDLERS: usize = 1_000;
 
-/// Handlers take a tenth of a second even on a busy machine.
+/// The time after which a handler counts as slow. Handlers take a tenth of a second even on a busy machine.
 const SLOW_US: u64 = SECOND;
 const STUCK_US: u64 = 3 * SECOND;
 
-/// For this long, other goroutines may finish what they began before the node stopped.
+/// How long other goroutines may take to finish what they began before the node stopped.
 const AFTERMATH_US: u64 = 30 * MILLISECOND;
 
 /// MIT's tester calls Snapshot before every tenth index.
@@ -25,11 +25,11 @@ const SNAPSHOT_INTERVAL: Index = 10;
 #[derive(Clone, Default)]
 struct Life {
     open: BTreeMap<usize, Event>,
-    /// The requests that have arrived since its last reply.
+    /// The requests that have arrived since the node's last reply.
     unanswered: Option<Streak>,
     replied: Option<Event>,
     applied: Option<Event>,
-    /// Its last request or the last reply that it got, before the unanswered requests.
+    /// The node's last request or the last reply that it got, before the unanswered requests.
     called: Option<Event>,
 }
 
@@ -85,7 +85,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     }
 }
 
-/// If all nodes stop at once, nobody is left to send the requests that would show it, and the trace just ends.
+/// Reports that all nodes stop at once. Nobody is then left to send the requests that would show it, so the trace just ends.
 fn report_standstill(lives: &[Life], notes: &mut Notes) {
     let stop = |life: &Life| {
         let event = life.applied?;

@@ -7,11 +7,11 @@ use super::run::{MILLISECOND, Run, Step, Streak, between, span};
 use crate::observation::Sign;
 use crate::trace::{Event, Index, Request, Term, What};
 
-/// MIT's handout allows ten heartbeats a second, and its tester fails an idle leader at about thirty.
+/// Heartbeats at a shorter interval are too frequent. MIT's handout allows ten a second, and its tester fails at about thirty.
 const FREQUENT_US: u64 = 45 * MILLISECOND;
 const TOO_FREQUENT_US: u64 = 30 * MILLISECOND;
 
-/// Several calls of Start can set off a short burst of empty requests.
+/// The length of the short burst of empty requests that several calls of Start can set off.
 const BURST_US: u64 = 50 * MILLISECOND;
 
 pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
@@ -220,7 +220,7 @@ fn traffic(run: &Run<'_>, notes: &mut Notes) {
     }
 }
 
-/// Entries that travel twice cost bytes even if their acknowledgements had not yet arrived.
+/// Reports entries that travel twice, which cost bytes even if their acknowledgements had not yet arrived.
 fn overlaps(run: &Run<'_>, notes: &mut Notes) {
     let (mut sent, mut repeats) = (vec![0; run.test.nodes], None);
     let mut all = 0;

@@ -9,11 +9,11 @@ use crate::trace::Event;
 /// How well a sign tells a failing lab from one that passes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Strength {
-    /// Tests that pass do not show it.
+    /// Tests that pass do not show the sign.
     Strong,
     /// The trace itself suggests that the test did not pass, but this is only a possible reason.
     Moderate,
-    /// It is worth a look only if the test is known to have failed.
+    /// The sign is worth a look only if the test is known to have failed.
     Weak,
 }
 

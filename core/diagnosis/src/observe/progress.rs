@@ -6,7 +6,7 @@ use super::notes::{Notes, duration};
 use super::run::{Nodes, Run, SECOND, Step, Streak, followed_term, span};
 use crate::trace::{Call, EntryId, Event, Index, Reply, Request, Term, What};
 
-/// Each of these steps needs a heartbeat or two, and the tester may give up after 2 s.
+/// The time after which an entry counts as stuck. Each step needs a heartbeat or two, and the tester may give up after 2 s.
 const STUCK_US: u64 = 6 * SECOND / 5;
 
 /// MIT's tester fails a test that takes longer, even if nothing else is wrong.
@@ -18,13 +18,13 @@ const MAX_LINES_AFTER_ABORT: usize = 20;
 #[derive(Clone, Copy, Default)]
 struct Node {
     applied: Index,
-    /// Whether it may have delivered a snapshot that the trace does not record.
+    /// Whether the node may have delivered a snapshot that the trace does not record.
     may_have_snapshot: bool,
     has_started: bool,
-    /// The requests that have told it of a commit since it last applied anything, and the index in the first.
+    /// The requests that have told the node of a commit since it last applied anything, and the index in the first.
     told: Option<Streak>,
     committed: Index,
-    /// The index of an InstallSnapshot after which it has applied nothing.
+    /// The index of an InstallSnapshot after which the node has applied nothing.
     installed: Option<Index>,
 }
 
@@ -43,7 +43,7 @@ impl Node {
 #[derive(Default)]
 struct Reign {
     term: Option<Term>,
-    /// The end of its log, as far as its requests show.
+    /// The end of the leader's log, as far as its requests show.
     last: Index,
     committed: Index,
     /// For each follower, what it has acknowledged, and the heartbeats that it has since accepted while it was behind.

@@ -6,10 +6,10 @@ use super::notes::{Notes, duration};
 use super::run::{RECENT_US, Run, SECOND, Step, Streak, followed_term, span};
 use crate::trace::{Call, Event, Index, Request, Term};
 
-/// Labs that pass repeat a rejected request up to nine times.
+/// How many repetitions of a rejected request are suspicious. Labs that pass repeat one up to nine times.
 const MANY_ROUNDS: usize = 12;
 
-/// Labs that skip whole terms seldom take two single steps in a row.
+/// How many single steps backwards are suspicious. Labs that skip whole terms seldom take two in a row.
 const MANY_STEPS: usize = 10;
 
 /// What one follower has rejected in one term since it last acknowledged something new.
@@ -32,7 +32,7 @@ struct Link {
 
 #[derive(Clone, Copy)]
 struct Descent {
-    /// It counts the steps by which prevLogIndex fell.
+    /// The steps by which prevLogIndex has fallen.
     steps: Streak,
     single_steps: usize,
     from: Index,

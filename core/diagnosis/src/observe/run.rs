@@ -82,7 +82,7 @@ impl<'a> Run<'a> {
         Self { last_led, ..run }
     }
 
-    /// In a trace without returns, each reply arrives at once.
+    /// The steps of the test with their events. In a trace without returns, each reply arrives at once.
     pub(super) fn steps(&self) -> impl Iterator<Item = (Event, Step<'a>)> {
         let calls = &self.test.calls;
         self.events.iter().flat_map(move |&event| {
@@ -138,7 +138,7 @@ impl<'a> Run<'a> {
         call.from * self.test.nodes + call.to
     }
 
-    /// A test's name is all that a trace knows about what the tester demands.
+    /// Whether the test's name mentions a subject. The name is all that a trace knows about what the tester demands.
     pub(super) fn is_about(&self, subject: &str) -> bool {
         self.test
             .name
@@ -189,7 +189,6 @@ pub(super) fn span(call: &Call) -> Option<(Index, Index)> {
     }
 }
 
-/// A set of nodes.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Nodes(u32);
 

@@ -12,7 +12,7 @@ const STUCK_US: u64 = 3 * SECOND;
 #[derive(Clone, Copy, Default)]
 struct Node {
     has_started: bool,
-    /// Its start, until it sends or receives a request.
+    /// The node's start, until it sends or receives a request.
     silent_since: Option<Event>,
     was_called: bool,
 }

@@ -14,13 +14,13 @@ const TIMEOUT_US: u64 = 150 * MILLISECOND;
 
 #[derive(Clone, Copy, Default)]
 struct Node {
-    /// The latest term that it has seen.
+    /// The latest term that the node has seen.
     term: Option<Term>,
     stood_in: Option<Term>,
     led_in: Option<Term>,
-    /// The leader that it last heard from, with its term.
+    /// The leader that the node last heard from, with its term.
     leader: Option<(usize, Term)>,
-    /// That leader's requests since the last pause.
+    /// The requests from the node's leader since the last pause.
     heard: Option<Streak>,
 }
 
@@ -29,7 +29,7 @@ struct Node {
 struct Elections {
     term: Option<Term>,
     count: usize,
-    /// The first, with the deposed leader and the length of its silence.
+    /// The first election, with the deposed leader and the length of its silence.
     first: Option<(Event, usize, u64)>,
 }
 

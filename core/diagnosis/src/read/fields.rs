@@ -128,7 +128,7 @@ pub(super) enum Shape {
 }
 
 impl Shape {
-    /// Its fields, and how many of the first ones the checks need.
+    /// The fields of this kind of object, and how many of the first ones the checks need.
     fn fields(self) -> (&'static [Field], usize) {
         use Field::{
             Command, Entries, EntryTerm, EntryTerms, LastIncludedIndex, LastIncludedTerm,
@@ -176,7 +176,7 @@ pub(super) fn simplified(name: &str) -> String {
 /// The names that a user has given to fields that are not recognised.
 #[derive(Clone, Debug, Default)]
 pub struct FieldNames {
-    /// An empty name says that the lab does not have the field.
+    /// The fields with the names that the user has given them. An empty name says that the lab does not have the field.
     given: Vec<(Field, String)>,
 }
 
@@ -259,7 +259,7 @@ pub(super) struct Vocabulary {
 
 #[derive(Debug, Default)]
 struct Seen {
-    /// The line of the first such object.
+    /// The line of the first object of this kind.
     line: u32,
     names: BTreeMap<String, Option<(Field, u8)>>,
 }

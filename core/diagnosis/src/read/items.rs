@@ -64,7 +64,7 @@ impl Items {
         id
     }
 
-    /// `sent_in` is the line of the request that carries it, where it must be an entry.
+    /// Reads an element of a list. `sent_in` is the line of the request that carries it, in which case it must be an entry.
     pub(super) fn item(
         &mut self,
         value: &RawValue,

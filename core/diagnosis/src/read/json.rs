@@ -7,7 +7,7 @@ use serde::de::{MapAccess, Visitor};
 use serde::{Deserialize, Deserializer};
 use serde_json::value::RawValue;
 
-/// Larger terms and indexes are treated as unknown, so that no sum can overflow.
+/// The largest term or index. Larger ones are treated as unknown, so that no sum can overflow.
 const MAX_NUMBER: u64 = 1 << 53;
 
 /// The name of a field.

@@ -12,7 +12,7 @@ use super::request_entries::{Parts, Sent, is_compact, zip};
 use crate::entries::{CommandId, EntryId, Index, Term};
 use crate::trace::{Oddity, Reply, Request, Test, What};
 
-/// The names of further RPCs, and of further fields of RequestVote, are not kept.
+/// How many names of other RPCs, and of other fields of RequestVote, are kept.
 const MAX_KEPT_NAMES: usize = 8;
 
 /// Endings of names under which a lab may tell a pre-vote from a vote.
@@ -199,7 +199,7 @@ impl Messages {
         Ok((request, carries_more.then_some(Oddity::CarriesMore)))
     }
 
-    /// Returns the entries. Other lists count too, because their objects have numbers in the order of the file.
+    /// Reads the lists of a request, and returns its entries. Other lists count too, because their objects are numbered in file order.
     fn lists(
         &mut self,
         fields: &Fields<'_>,
@@ -315,7 +315,7 @@ impl Messages {
         }
     }
 
-    /// `position` is that of the reply's event.
+    /// Reads the reply to a request. `position` is that of the reply's event.
     pub(super) fn reply(
         &mut self,
         request: &Request,

@@ -87,7 +87,7 @@ struct Line<'a> {
 }
 
 impl Line<'_> {
-    /// A line without a time shares that of the one before it.
+    /// The time of the line. A line without a time shares that of the one before it.
     fn time_in(&self, test: &Test) -> u64 {
         self.t
             .or(test.events.last().map(|last| last.at_us))

@@ -60,7 +60,7 @@ impl Sent {
         Some(items.all[self.items[parts.first()?.start].0 as usize])
     }
 
-    /// `line` is that of the request if the list holds its entries.
+    /// Reads a list that may refer to earlier ones. `line` is that of the request if the list holds its entries.
     pub(super) fn read(
         &mut self,
         value: &RawValue,

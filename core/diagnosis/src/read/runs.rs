@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-/// The recorder begins each line like this. It cannot occur within one, since Go sends only capitalised fields.
+/// How the recorder begins each line. This cannot occur within a line, since Go sends only capitalised fields.
 const LINE_START: &[u8] = br#"{"t":"#;
 
 /// The unfinished tests of all runs but the one that is being read.

@@ -9,10 +9,10 @@ use super::items::Items;
 use super::json::{self, Object};
 use crate::saved_state::{Givens, ListChange, OTHER_VALUES, Save, Told};
 
-/// Further numbers and lists of a save are ignored.
+/// The maximum number of numbers and lists in a save. Further ones are ignored.
 const MAX_PLACES: usize = 16;
 
-/// Values in deeper structs are ignored.
+/// The maximum depth of structs in a save. Deeper values are ignored.
 const MAX_DEPTH: usize = 4;
 
 /// The places of the values that a trace has saved so far, by their paths, such as `2` or `1.VotedFor`.

@@ -11,7 +11,7 @@ use glassraft_catalog::{Catalog, StoredCatalog};
 /// tag and size of its value.
 const RECORD_BYTES: usize = 18;
 
-/// The same for a lease.
+/// The most bytes that the record of a lease needs.
 const LEASE_BYTES: usize = 24;
 
 /// How the cluster differs from the backup.
@@ -19,7 +19,7 @@ const LEASE_BYTES: usize = 24;
 pub struct Fit {
     /// Whether authentication was on, and is off.
     pub lost_passwords: bool,
-    /// Whether it has only the newest version of each key, although the backup has more.
+    /// Whether the cluster has only the newest version of each key, although the backup has more.
     pub lost_history: bool,
     /// How many keys have an empty value in place of their own.
     pub emptied: u64,

@@ -28,7 +28,7 @@ const NODES: u8 = 3;
 /// What is kept of a backup. `glassraft open` sends it to the page as JSON, which is no format for saving.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Backup {
-    /// The name of its file.
+    /// The name of the backup's file.
     pub name: String,
     pub outline: Outline,
     pub fit: Fit,
@@ -59,7 +59,7 @@ impl Backup {
         })
     }
 
-    /// What fills its file, and whether etcd would restore it.
+    /// What fills the backup's file, and whether etcd would restore it.
     #[must_use]
     pub fn storage(&self) -> Storage {
         self.storage
@@ -77,7 +77,7 @@ impl Backup {
         serde_json::from_str(text).ok()
     }
 
-    /// A run in which all nodes are restored from it, and start. `None` if its text was changed.
+    /// A run in which all nodes are restored from the backup, and start; `None` if its text was changed.
     #[must_use]
     pub fn recording(&self) -> Option<Recording> {
         let config = Box::new(RestoreConfig {

@@ -1,4 +1,4 @@
-//! What takes the room in a backup. It has no values.
+//! Which keys take up the room in a backup. The outline contains none of their values.
 
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
@@ -19,14 +19,14 @@ pub const MAX_ROWS: usize = 50_000;
 /// The longest key or name.
 const MAX_CHARS: usize = 200;
 
-/// What some keys take.
+/// How much room a set of keys takes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Usage {
-    /// Those that exist at the last revision.
+    /// The number of keys that exist at the last revision.
     pub keys: u64,
-    /// All that no compaction has removed, with deletions and with those of deleted keys.
+    /// The number of versions that no compaction has removed, including deletions and the versions of deleted keys.
     pub versions: u64,
-    /// The keys and values of these versions.
+    /// The size of the keys and values of all versions.
     pub bytes: u64,
 }
 
@@ -40,7 +40,7 @@ impl Usage {
 /// The keys with one beginning: `/registry/pods/`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Group {
-    /// Empty for keys that have no folder.
+    /// The common prefix; empty for keys that have no folder.
     pub prefix: String,
     pub usage: Usage,
 }
@@ -49,17 +49,17 @@ pub struct Group {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct KeyRow {
     pub key: String,
-    /// The length of the prefix of its group.
+    /// The length of the prefix of the key's group.
     prefix_bytes: usize,
     /// `Deployment default/web`, if its value is an object of Kubernetes that is not encrypted.
     pub object: Option<String>,
-    /// That of its last change.
+    /// The revision of the key's last change.
     pub revision: i64,
     pub usage: Usage,
 }
 
 impl KeyRow {
-    /// The prefix of its group.
+    /// The prefix of the key's group.
     #[must_use]
     pub fn prefix(&self) -> &str {
         self.key.get(..self.prefix_bytes).unwrap_or_default()
@@ -76,7 +76,7 @@ pub struct Outline {
     /// The revision of the last compaction.
     pub compacted: Option<i64>,
     pub leases: u64,
-    /// `NOSPACE`, `CORRUPT`.
+    /// The names of the active alarms, such as `NOSPACE` and `CORRUPT`.
     pub alarms: Vec<String>,
     pub usage: Usage,
     pub groups: Vec<Group>,
@@ -170,7 +170,7 @@ fn object(head: &Head) -> String {
     text(format!("{} {}{slash}{}", head.kind, head.namespace, head.name).as_bytes())
 }
 
-/// It is printed to terminals, too.
+/// Bytes as a short text. Control characters are replaced, because the text is also printed to terminals.
 fn text(bytes: &[u8]) -> String {
     let lossy = String::from_utf8_lossy(bytes);
     shorten(&lossy.replace(char::is_control, "\u{fffd}"), MAX_CHARS)

@@ -23,7 +23,7 @@ pub struct Storage {
     pub lacks_hash: bool,
     /// Whether a page is damaged, although the keys can be read.
     pub is_damaged: bool,
-    /// Whether only a big-endian machine can restore it.
+    /// Whether only a big-endian machine can restore the file.
     pub is_big_endian: bool,
 }
 

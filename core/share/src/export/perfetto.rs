@@ -18,10 +18,9 @@ use glassraft_world::{
 
 use super::text::description;
 
-/// The track of clients.
 const CLIENTS_TRACK: u8 = MAX_NODES + 1;
 
-/// A cluster of programs can have more nodes. Their tracks follow that of the clients.
+/// The track of a node. A cluster of programs can have more nodes than others, whose tracks follow that of the clients.
 fn track_of(node: NodeId) -> u8 {
     node.number() + u8::from(node.number() >= CLIENTS_TRACK)
 }

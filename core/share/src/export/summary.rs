@@ -60,19 +60,19 @@ pub struct Summary {
     pub until: Micros,
     /// The last thousand leaders, oldest first.
     pub leaders: Vec<Led>,
-    /// The number of leaders before them.
+    /// The number of earlier leaders that the list leaves out.
     pub leaders_before: u64,
     /// The highest term.
     pub term: u64,
     /// The highest commit index.
     pub commit: u64,
-    /// Crashes of nodes.
+    /// The number of crashes of nodes.
     pub crashes: u64,
     /// Actions of the user, except for requests.
     pub actions: u64,
-    /// Requests.
+    /// The number of requests, by their result.
     pub requests: Requests,
-    /// Messages.
+    /// The number of messages that were sent, delivered and lost.
     pub messages: Messages,
     /// The results of the checkers. [`Summary::of`] leaves them empty for the caller.
     pub verdicts: Vec<Verdict>,
@@ -115,7 +115,7 @@ impl Summary {
         }
     }
 
-    /// A command that is typed at a client program counts as a request.
+    /// Counts an event of a client program. A command that is typed at such a program counts as a request.
     fn add_program_event(&mut self, event: &ProgramEvent) {
         let outcome = match event {
             ProgramEvent::Typed(_) => {

@@ -35,7 +35,7 @@ pub struct Scenario {
 pub enum ScenarioError {
     /// The text is longer than [`MAX_FILE_BYTES`].
     TooLong {
-        /// Its length.
+        /// The length of the text in bytes.
         bytes: usize,
     },
     /// The text is not JSON, or has an invalid value.
@@ -206,7 +206,7 @@ fn read_json<'a, T>(
 
 /// An error with its path. An error that starts with `.` or `[` continues the path itself.
 fn error_at(path: &str, error: &serde_json::Error) -> ScenarioError {
-    /// Names and values in the file can be as long as the file.
+    /// The longest path or message in an error, because names and values in the file can be as long as the file.
     const MAX_CHARS: usize = 600;
     // A question mark stands for a name that is not valid JSON.
     let mut path = path.trim_end_matches(['.', '?']).to_owned();
@@ -287,7 +287,6 @@ pub(crate) fn write_with_actions(
     writeln!(out, "{end}]\n}}")
 }
 
-/// A value as JSON.
 pub(crate) fn to_json(value: &(impl Serialize + ?Sized)) -> String {
     serde_json::to_string(value).expect("all keys are strings")
 }

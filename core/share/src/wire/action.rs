@@ -13,7 +13,6 @@ use super::predictor::Predictor;
 use super::texts::{TextReader, TextRef, TextWriter};
 use super::{request, settings};
 
-/// Writes actions.
 #[derive(Debug, Default)]
 pub(super) struct ActionWriter {
     pub(super) bytes: Vec<u8>,
@@ -134,7 +133,6 @@ impl ActionWriter {
     }
 }
 
-/// Reads actions.
 #[derive(Debug)]
 pub(super) struct ActionReader<'a> {
     /// The bytes after the last action.

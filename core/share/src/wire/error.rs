@@ -27,7 +27,7 @@ pub enum DecodeError {
     },
     /// Bytes follow the last action.
     Trailing {
-        /// Their number.
+        /// The number of bytes after the last action.
         bytes: usize,
     },
     /// The recording is beyond the limits.

@@ -13,14 +13,14 @@ use super::predictor::Predictor;
 use super::settings::{self, Setting};
 use super::texts::TextReader;
 
-/// The low bytes of times have a column of their own.
+/// How many low bytes of each time go into a column of their own.
 const LOW_BYTES: usize = 2;
 const LOW_BITS: u32 = 16;
 
 /// The part before the columns.
 #[derive(Debug, Serialize, Deserialize)]
 struct Head<'a> {
-    /// The number of its [`Behaviour`].
+    /// The number of the recording's [`Behaviour`].
     behaviour: u32,
     seed: u64,
     settings: Vec<Setting>,

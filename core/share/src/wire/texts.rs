@@ -9,7 +9,6 @@ use bytes::Bytes;
 
 use super::bytes::{put, take};
 
-/// A reference to a text.
 pub(super) type TextRef = u32;
 
 /// Writes the list of texts.

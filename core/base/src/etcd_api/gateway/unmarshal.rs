@@ -38,7 +38,7 @@ impl UnmarshalError {
         }
     }
 
-    /// The same error, inside the field with this name.
+    /// Adds the name of the enclosing field to the path of the error.
     #[doc(hidden)]
     pub fn inside(mut self, name: &str) -> Self {
         if !self.path.is_empty() && !self.path.starts_with('[') {
@@ -65,9 +65,9 @@ impl std::error::Error for UnmarshalError {}
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
 pub enum UnknownFields {
-    /// As in the gateway.
+    /// Unknown fields are ignored, as in etcd's gateway.
     Ignore,
-    /// As in scenario files.
+    /// Unknown fields are an error, as in scenario files.
     Reject,
 }
 

@@ -66,10 +66,10 @@ messages! {
     AuthUserAddRequest {
         /// The user.
         name: string = 1,
-        /// Empty in the log, where the hash is.
+        /// The password; empty in the log, which has only the hash.
         password: string = 2,
         options: optional UserAddOptions = 3,
-        /// Set by the member that proposes the request.
+        /// The hash of the password, set by the member that proposes the request.
         hashed_password("hashedPassword"): string = 4,
     }
 
@@ -97,7 +97,7 @@ messages! {
         name: string = 1,
         /// The new password; empty in the log, where the hash is.
         password: string = 2,
-        /// Set by the member that proposes the request.
+        /// The hash of the new password, set by the member that proposes the request.
         hashed_password("hashedPassword"): string = 3,
     }
 
@@ -168,7 +168,7 @@ messages! {
         role: string = 1,
         /// The first key of the permission.
         key: bytes = 2,
-        /// The end of its range.
+        /// The end of the permission's range.
         range_end: bytes = 3,
     }
 }

@@ -73,7 +73,7 @@ messages! {
     /// The attributes that a member publishes when it has started (`membershippb.Attributes`).
     Attributes {
         name: string = 1,
-        /// Its addresses for clients.
+        /// The member's addresses for clients.
         client_urls("clientURLs"): repeated string = 2,
     }
 

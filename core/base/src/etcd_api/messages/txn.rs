@@ -134,16 +134,16 @@ impl Described for RequestOp {
 /// The response to one operation of a transaction.
 #[derive(Clone, PartialEq, Eq, prost::Oneof)]
 pub enum ResponseUnion {
-    /// To a read.
+    /// The response to a read.
     #[prost(message, tag = "1")]
     Range(RangeResponse),
-    /// To a put.
+    /// The response to a put.
     #[prost(message, tag = "2")]
     Put(PutResponse),
-    /// To a deletion.
+    /// The response to a deletion.
     #[prost(message, tag = "3")]
     DeleteRange(DeleteRangeResponse),
-    /// To a nested transaction.
+    /// The response to a nested transaction.
     #[prost(message, tag = "4")]
     Txn(TxnResponse),
 }
@@ -173,9 +173,9 @@ messages! {
     TxnRequest {
         /// The conditions. The transaction succeeds if all hold.
         compare: repeated Compare = 1,
-        /// The operations to apply if it succeeds.
+        /// The operations to apply if all conditions hold.
         success: repeated RequestOp = 2,
-        /// The operations to apply if it does not.
+        /// The operations to apply if a condition does not hold.
         failure: repeated RequestOp = 3,
     }
 

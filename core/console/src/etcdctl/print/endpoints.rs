@@ -22,7 +22,7 @@ pub(crate) struct EndpointHealth {
     pub(crate) endpoint: String,
     /// The latency. Empty if no request was sent.
     pub(crate) took: String,
-    /// Empty if the endpoint is healthy.
+    /// Why the endpoint is unhealthy; empty if it is healthy.
     pub(crate) error: String,
 }
 

@@ -42,7 +42,7 @@ fn lease_field(text: &mut String, name: &str, id: i64, hex: bool) {
     }
 }
 
-/// `None` if etcdctl does not support the format for this response.
+/// A response in the format `fields`; `None` if etcdctl does not support the format for this response.
 pub(crate) fn response(response: &Response, hex: bool) -> Option<String> {
     let mut text = String::new();
     match response {

@@ -7,7 +7,7 @@ use serde_json::{Map, Value, json};
 
 use glassraft_base::etcd_api::{Response, go_json};
 
-/// `None` if the response is not about leases.
+/// The JSON object of a response about leases; `None` for any other response.
 pub(crate) fn object(response: &Response) -> Option<Map<String, Value>> {
     let fields = match response {
         Response::LeaseGrant(lease) => {

@@ -17,9 +17,9 @@ type MemberUrl = (String, String);
 pub(crate) struct Bootstrap {
     /// The member whose data directory is created.
     pub(crate) name: String,
-    /// Sorted.
+    /// The members' names with their peer URLs, sorted.
     members: Vec<MemberUrl>,
-    /// The same in the order in which they were typed.
+    /// The members in the order in which they were typed.
     named: Vec<NamedMember>,
     pub(crate) token: String,
 }

@@ -72,7 +72,7 @@ pub(crate) fn hash_kv(command: &ParsedCommand<'_>) -> ProgramResult {
 #[derive(Debug)]
 struct HashKv {
     file: String,
-    /// 0 for the newest.
+    /// The revision up to which versions are hashed; 0 for the newest.
     revision: i64,
     printer: Printer,
 }

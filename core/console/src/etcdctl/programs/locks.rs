@@ -82,7 +82,7 @@ struct Owner {
     is_lock: bool,
     /// The command to run with the lock. Empty for none.
     command: Vec<String>,
-    /// Set once the lease is granted.
+    /// The client's key in the queue, once its lease has been granted.
     key: Option<QueueKey>,
     /// The stream that keeps the lease alive.
     session: Option<usize>,

@@ -43,7 +43,7 @@ impl Past<'_> {
     }
 }
 
-/// Something that has a number.
+/// What a condition can count.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Counted {
     Nodes(Group),
@@ -59,9 +59,9 @@ pub(crate) enum Counted {
 /// The nodes that are in some state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Group {
-    /// Maybe paused.
+    /// The nodes that are running, including paused ones.
     Running,
-    /// Those that take themselves for the leader, and are not paused.
+    /// The nodes that consider themselves the leader and are not paused.
     Leaders,
     Candidates,
     Voters,
@@ -89,7 +89,7 @@ pub(crate) struct AccessFilter {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Fate {
     Ok,
-    /// It has succeeded in the part of the past that counts, even if it began earlier.
+    /// The request has succeeded in the part of the past that counts, even if it began earlier.
     Completed,
     /// The client got an error or no answer. A write may have happened all the same.
     Failed,
@@ -99,7 +99,7 @@ pub(super) enum Fate {
     Old,
 }
 
-/// A condition is printed with the first name of its fate.
+/// The names of the fates. A condition is printed with the first name of its fate.
 const FATES: [(&str, Fate); 6] = [
     ("ok", Fate::Ok),
     ("completed", Fate::Completed),
@@ -201,7 +201,7 @@ impl AccessFilter {
         })
     }
 
-    /// The same, including those that were already pending at the first event that counts.
+    /// The reads or writes that match, including those that were already pending at the first event that counts.
     pub(super) fn overlapping<'a>(&self, past: Past<'a>) -> impl Iterator<Item = &'a Access> {
         past.chronicle.accesses.iter().filter(move |access| {
             access.end.is_none_or(|(end, _)| end >= past.since)
@@ -236,7 +236,7 @@ pub(super) enum Absence {
     MaybeExpired,
 }
 
-/// `None` if the value is unknown or was not acknowledged, or if a node has it or can still get it.
+/// Why no node has the value of a write; `None` if it is unknown or was not acknowledged, or if a node has it or can still get it.
 pub(super) fn absence(
     write: &Access,
     item: &Item,
@@ -269,7 +269,7 @@ pub(super) fn absence(
     }
 }
 
-/// As it is typed.
+/// Prints what is counted as it is typed.
 impl fmt::Display for Counted {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

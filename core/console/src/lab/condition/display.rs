@@ -9,7 +9,7 @@ use glassraft_run::{Frame, NodeFrame};
 
 use super::{Condition, ConditionContext, NodeSelector, STATES, figure};
 
-/// A program of a student can lead without saying so.
+/// The text for a cluster without a known leader. A student's program can lead without saying so.
 const NO_REPORTED_LEADER: &str = r#"no running program has reported being leader with a line such as {"role": "leader", "term": 1} on standard error"#;
 
 impl Condition {

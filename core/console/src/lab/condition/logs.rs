@@ -15,9 +15,9 @@ const LOG: &str = "a log, such as 1124, [9,10,10], - for an empty one, or ? for 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct ExpectedLogs {
     whose: Whose,
-    /// One for each node that is meant; `None` for any log.
+    /// The expected terms for each node that is meant; `None` accepts any log.
     logs: Vec<Option<Vec<u64>>>,
-    /// The index of the first entry of each.
+    /// The index of the first entry of each expected log.
     first_index: u64,
     is_equal: bool,
 }
@@ -71,7 +71,7 @@ impl ExpectedLogs {
         one.map(|node| &**node).into_iter().collect()
     }
 
-    /// With the wrong number of logs, or with compacted entries, neither `=` nor `!=` holds.
+    /// Whether the logs are as expected. With the wrong number of logs, or with compacted entries, neither `=` nor `!=` holds.
     pub(super) fn holds(&self, frame: &Frame) -> bool {
         let nodes = self.nodes(frame);
         let known = nodes

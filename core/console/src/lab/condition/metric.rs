@@ -6,7 +6,6 @@ use glassraft_run::NodeFrame;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum NodeMetric {
     Term,
-    /// The commit index.
     Commit,
     /// The index of the last applied entry.
     Applied,

@@ -50,7 +50,7 @@ pub struct ConditionContext<'a> {
     /// Whether the condition is evaluated once rather than after every event, so that the checks may take their time.
     pub is_final: bool,
     pub past: Past<'a>,
-    /// Those of the present test, if the nodes run programs of students.
+    /// The figures of the present test, if the nodes run students' programs.
     pub figures: Option<&'a Figures>,
 }
 
@@ -89,7 +89,7 @@ impl<'a> ConditionContext<'a> {
         ))
     }
 
-    /// The same moment, with a past that begins at a later event.
+    /// A copy of this context whose past begins at a later event.
     fn since(mut self, event: Option<EventId>) -> Self {
         self.past.since = event.unwrap_or(self.past.since);
         self
@@ -149,7 +149,7 @@ pub(crate) enum Condition {
     PropertyViolated,
     /// The last request of a test of programs has ended.
     Finished,
-    /// A figure of that test is below a limit.
+    /// A figure of a test of programs is below a limit.
     Below(Figure, u64),
     Not(Box<Condition>),
     All(Vec<Condition>),
@@ -170,9 +170,9 @@ pub(crate) enum NodeSelector {
 /// A state of a node, as it is typed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum ExpectedState {
-    /// Running, maybe paused.
+    /// The node is running, although it may be paused.
     Up,
-    /// Crashed, halted or removed.
+    /// The node has crashed, halted or been removed.
     Down,
     Paused,
     Removed,
@@ -276,7 +276,7 @@ impl Condition {
         self.contains(&|one| *one == Self::PropertyViolated)
     }
 
-    /// Whether it depends on a check that has reached no verdict, so that neither it nor its opposite holds.
+    /// Whether the condition depends on a check that has reached no verdict, so that neither it nor its opposite holds.
     fn is_undecided(&self, context: ConditionContext<'_>) -> bool {
         self.is_about_promises()
             && context.first_violation.is_none()

@@ -22,14 +22,14 @@ const MAX_ROUTES: usize = 4;
 /// What has to happen, on any one of several routes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Objective(
-    /// Never empty.
+    /// The alternative routes. There is at least one.
     Vec<Route>,
 );
 
 /// How far a run has come in an [`Objective`].
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// One for each route, once the objective has looked at a moment.
+    /// The progress on each route, once the objective has looked at a moment.
     places: Vec<Place>,
     /// The index of the first route that is met.
     met: Option<usize>,
@@ -38,7 +38,7 @@ pub struct Progress {
 /// What has to happen, stage by stage. A plain condition is a route of one stage.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Route(
-    /// Never empty.
+    /// The stages in their order. There is at least one.
     Vec<Stage>,
 );
 
@@ -131,12 +131,12 @@ impl Objective {
         self.0[0].as_plain().filter(|_| self.0.len() == 1)
     }
 
-    /// Whether it has `never` or `always`, which hold from the start.
+    /// Whether the objective has `never` or `always`, which hold from the start.
     pub(crate) fn has_prohibition(&self) -> bool {
         self.stages().any(Stage::is_prohibition)
     }
 
-    /// Whether it asks if promises are kept.
+    /// Whether the objective asks if promises are kept.
     pub fn is_about_promises(&self) -> bool {
         let mut conditions = self.stages().flat_map(Stage::conditions);
         conditions.any(Condition::is_about_promises)

@@ -178,7 +178,7 @@ fn numbers(frame: &Frame, metric: NodeMetric, on: Option<NodeSelector>) -> Wordi
     }
 }
 
-/// Of several nodes, this names one whose configuration is not the expected one, if there is any.
+/// Describes a node's configuration. Among several nodes, it chooses one whose configuration is unexpected, if there is any.
 fn configuration(frame: &Frame, expected: &ExpectedMembers, on: NodeSelector) -> Wording {
     let running = frame.nodes.iter().filter(|node| node.role().is_some());
     let shown = match on {

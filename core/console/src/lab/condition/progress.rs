@@ -13,7 +13,7 @@ pub(crate) enum IndexKind {
 impl IndexKind {
     pub(super) const ALL: [Self; 2] = [Self::Next, Self::Match];
 
-    /// As it is typed.
+    /// The name of the index as it is typed.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Next => "next-index",
@@ -27,7 +27,7 @@ impl IndexKind {
 pub(crate) struct PeerIndex {
     pub(super) kind: IndexKind,
     pub(super) peer: NodeId,
-    /// `None` for the leader with the highest term at the time of the evaluation.
+    /// The leader that keeps the index; `None` for the one with the highest term at the time of the evaluation.
     pub(super) leader: Option<NodeId>,
 }
 
@@ -36,7 +36,7 @@ impl PeerIndex {
         self.leader.or_else(|| Some(frame.leader()?.node))
     }
 
-    /// `None` unless the leader leads and the peer is a member of its configuration.
+    /// The value of the index; `None` unless the leader leads and the peer is a member of its configuration.
     pub(super) fn value(self, frame: &Frame) -> Option<u64> {
         let progress = frame.progress(self.leader_in(frame)?, self.peer)?;
         Some(match self.kind {

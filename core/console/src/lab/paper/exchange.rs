@@ -27,9 +27,9 @@ pub(super) struct Exchange {
     peers: BTreeMap<NodeId, Peer>,
     /// The node's commitIndex before the order.
     commit: u64,
-    /// The configuration that it used then.
+    /// The configuration that the node used before the order.
     configuration: Option<Rc<Configuration>>,
-    /// Whether it has stepped down because it is outside its configuration.
+    /// Whether the node has stepped down because it is outside its configuration.
     has_resigned: bool,
     /// The nodes that could not go on.
     halted: BTreeSet<NodeId>,
@@ -57,12 +57,12 @@ struct Peer {
     /// Whether the last reply was positive; `None` before the first.
     has_agreed: Option<bool>,
     rejections: u32,
-    /// The lowest index that it has rejected, and the highest that it has accepted.
+    /// The lowest index that the peer has rejected, and the highest that it has accepted.
     lowest: Option<u32>,
     highest: Option<u32>,
     /// Whether no further reply is expected.
     is_done: bool,
-    /// Why it has given no reply to a request that has arrived.
+    /// Why the peer has not replied to a request that has arrived.
     silence: Option<Ruling>,
 }
 

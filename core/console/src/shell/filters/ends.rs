@@ -17,7 +17,7 @@ struct End {
     count: usize,
     /// How many lines or bytes were read.
     seen: usize,
-    /// The last `count` of them, if they are counted from the end.
+    /// The last `count` lines or bytes, if they are counted from the end.
     held: VecDeque<u8>,
     has_failed: bool,
 }

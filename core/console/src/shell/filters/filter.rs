@@ -19,7 +19,7 @@ pub(crate) struct Written {
 }
 
 impl Written {
-    /// Reports it, and returns true, if a filter that holds back so many bytes is over the limit.
+    /// Whether a filter that holds back `held` bytes is over the limit. If so, this also reports the error.
     pub(super) fn overflows(&mut self, program: &str, held: usize) -> bool {
         let overflows = held.max(self.out.len()) > MAX_BYTES;
         if overflows {

@@ -147,7 +147,7 @@ fn translate(pattern: &str, dialect: Dialect, ignores_case: bool) -> Result<Stri
     Ok(regex)
 }
 
-/// The library ignores the case of ASCII letters only.
+/// The regular expression for one character. It spells out both cases where needed, because the library folds only ASCII letters.
 fn literal(character: char, ignores_case: bool) -> String {
     let (lower, upper) = (character.to_lowercase(), character.to_uppercase());
     if ignores_case && !character.is_ascii() && lower.len() == 1 && upper.len() == 1 {

@@ -12,12 +12,12 @@ pub(crate) const PARAMETER: &str = "assignment=";
 /// What students are asked to type, and from which their variants derive.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Identifier {
-    /// Their full name.
+    /// The student's full name.
     #[default]
     Name,
-    /// Their student number.
+    /// The student number.
     Number,
-    /// Their email address.
+    /// The student's email address.
     Email,
 }
 
@@ -70,7 +70,7 @@ impl Assignment {
     }
 }
 
-/// What tells an assignment from others.
+/// The key that tells an assignment from others, derived from its title.
 pub(crate) fn title_key(title: &str) -> String {
     title.to_lowercase().split_whitespace().collect()
 }

@@ -24,7 +24,7 @@ pub struct Gradebook {
     assignment: Assignment,
     roster: Roster,
     owners: Owners,
-    /// For each part.
+    /// For each part, the runs that were judged so far.
     seen: Vec<SeenRuns>,
     rows: Vec<StudentMarks>,
     current: Option<Current>,

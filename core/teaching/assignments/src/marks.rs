@@ -5,7 +5,7 @@ use crate::part::Points;
 /// What became of a student's hand-in as a whole.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It was marked, with however many points.
+    /// The hand-in was marked, with however many points.
     Marked,
     /// The student has handed in no link.
     Missing,
@@ -18,7 +18,7 @@ pub enum Status {
 }
 
 impl Status {
-    /// All of them.
+    /// All statuses.
     pub const ALL: [Self; 5] = [
         Self::Marked,
         Self::Missing,
@@ -27,7 +27,7 @@ impl Status {
         Self::Error,
     ];
 
-    /// The word in reports.
+    /// The word for the status in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -44,7 +44,7 @@ impl Status {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Mark {
-    /// `None` if the part was not attempted, or cannot be judged.
+    /// The points earned; `None` if the part was not attempted, or cannot be judged.
     pub points: Option<Points>,
     /// The student's explanation, as it was typed.
     pub explanation: String,
@@ -61,7 +61,7 @@ pub struct StudentMarks {
     /// The name in the input, or else the one in the link.
     pub name: String,
     pub status: Status,
-    /// One for each part.
+    /// The mark for each part of the assignment.
     pub marks: Vec<Mark>,
     /// What is missing, and what the teacher should look at.
     pub notes: Vec<String>,

@@ -9,7 +9,7 @@ use crate::assignment::{Assignment, Identifier, PARAMETER, unpack};
 use crate::part::{Part, Points, Subject};
 use crate::sections::{Line, filled, joined, named, sections, split_at_rule, without_last_rule};
 
-/// The longest file.
+/// The maximum size of an assignment's file.
 const MAX_BYTES: usize = 128 * 1024;
 
 /// The most tasks and questions together.
@@ -240,7 +240,7 @@ fn points(value: &str) -> Option<Points> {
     (!value.is_empty() && decimals.len() <= 2 && read <= MAX_POINTS).then_some(read)
 }
 
-/// YAML needs quotes around a value with a colon, so people add them here too.
+/// A value without its quotes. YAML needs them around a value with a colon, so people add them here too.
 fn unquoted(value: &str) -> &str {
     let inner = value
         .strip_prefix('"')

@@ -26,7 +26,7 @@ pub(crate) enum Subject {
 }
 
 impl Subject {
-    /// What tells it from the other parts, and survives corrections of its prose.
+    /// A key that tells this part from the others, and survives corrections of its prose.
     pub(crate) fn key(&self) -> String {
         match self {
             Self::Task(TaskSource::BuiltIn(task), _) => format!("task {}", task.name),
@@ -40,7 +40,7 @@ impl Subject {
 #[derive(Clone, Debug)]
 pub struct Part {
     pub(crate) subject: Subject,
-    /// What it is worth.
+    /// What the part is worth.
     pub points: Points,
     /// What the student is asked to explain.
     pub explain: Option<String>,

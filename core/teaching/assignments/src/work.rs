@@ -12,7 +12,7 @@ use crate::review::{MAX_STUDENT_CHARS, Name};
 
 const PARAMETER: &str = "hand-in=";
 
-/// The longest explanation.
+/// The maximum length of a student's explanation.
 pub const MAX_EXPLANATION_CHARS: usize = 1_000;
 
 /// The most parts that a link can have work for, including those that the teacher has since removed.
@@ -37,7 +37,7 @@ struct Entry {
     variant: u64,
     /// The link of the best attempt at a task.
     run: String,
-    /// The most goals that held at once in it. Marks do not rely on this.
+    /// The most goals that held at once in the best attempt. Marks do not rely on this.
     held: usize,
     answer: Dated,
     explanation: Dated,
@@ -51,7 +51,7 @@ struct Dated {
 }
 
 impl Dated {
-    /// A change is newer than what it replaces, even if the clock of this device is slow.
+    /// Replaces the text. A change counts as newer than what it replaces, even if the clock of this device is slow.
     fn set(&mut self, text: String, now_ms: u64) {
         (self.text, self.at_ms) = (text, now_ms.max(self.at_ms.saturating_add(1)));
     }
@@ -111,19 +111,19 @@ impl Work {
         Assignment::parse(&self.assignment.text)
     }
 
-    /// Whether it belongs to the assignment with this title.
+    /// Whether the work belongs to the assignment with this title.
     #[must_use]
     pub fn is_on(&self, title: &str) -> bool {
         title_key(&self.title) == title_key(title)
     }
 
-    /// Whether it is the work of this student.
+    /// Whether the work is that of this student.
     #[must_use]
     pub fn is_by(&self, student: &str) -> bool {
         Name::new(&self.student).key() == Name::new(student).key()
     }
 
-    /// Whether one of its parts has this variant.
+    /// Whether one of the work's parts has this variant.
     #[must_use]
     pub fn has(&self, variant: u64) -> bool {
         self.entry(variant).is_some()
@@ -196,7 +196,7 @@ impl Work {
         Some(format!("{PARAMETER}{packed}"))
     }
 
-    /// Reads such a fragment. `None` if it is another kind of link.
+    /// Reads the fragment of a URL that a student has handed in. `None` if it is another kind of link.
     ///
     /// # Errors
     /// The link is damaged.
@@ -209,7 +209,7 @@ impl Work {
         }))
     }
 
-    /// The greater, the newer the copy. Runs carry no time, but a later copy never holds fewer goals.
+    /// A rank that is greater for a newer copy of the work. Runs carry no time, but a later copy never holds fewer goals.
     pub(crate) fn recency(&self) -> (u64, usize) {
         let times = self
             .entries
@@ -224,7 +224,7 @@ impl Work {
         )
     }
 
-    /// The variants for which it has a run or an answer.
+    /// The variants for which the work has a run or an answer.
     pub(crate) fn attempted(&self) -> impl Iterator<Item = u64> {
         let filled = self
             .entries

@@ -143,7 +143,7 @@ impl Cluster {
         }
     }
 
-    /// The same trial as a run, just after its last action.
+    /// Repeats the trial as a run, up to just after its last action.
     pub(crate) fn into_run(self, opening: &Opening) -> Run {
         let mut run = Run::new(opening.setup.clone(), self.seed).expect(VALID);
         for action in &opening.actions {

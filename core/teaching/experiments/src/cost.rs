@@ -24,7 +24,7 @@ pub enum Operation {
 }
 
 impl Operation {
-    /// In the order in which they are shown.
+    /// All operations, in the order in which they are shown.
     pub const ALL: [Self; 5] = [
         Self::Write,
         Self::SlowFollower,

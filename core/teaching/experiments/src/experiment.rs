@@ -14,7 +14,7 @@ pub const MAX_LINES: usize = 6;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Experiment {
     pub(crate) kind: Kind,
-    /// At least one, and more only for a failover.
+    /// The settings that are compared: at least one, and more only for a failover.
     pub(crate) lines: Vec<Settings>,
     pub(crate) trials: u32,
     pub(crate) seed: u64,
@@ -43,7 +43,7 @@ impl Experiment {
         }
     }
 
-    /// What it measures.
+    /// What the experiment measures.
     #[must_use]
     pub fn kind(&self) -> Kind {
         self.kind
@@ -67,7 +67,7 @@ impl Experiment {
         self.seed
     }
 
-    /// The preset whose lines it has.
+    /// The preset that has the same lines as this experiment, if any.
     #[must_use]
     pub fn preset(&self) -> Option<Preset> {
         Preset::ALL

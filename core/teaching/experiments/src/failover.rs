@@ -13,10 +13,11 @@ const USUAL_LIMIT_US: Micros = 10_000_000;
 const MIN_TIMEOUTS: u64 = 30;
 const MAX_TIMEOUTS: u64 = 100;
 
-/// For how many of the longest timeouts after the victory needless elections are counted.
+/// For how long after the victory needless elections are counted, as a multiple of the longest timeout.
 const WATCHED_TIMEOUTS: u64 = 10;
 
-/// With a very wide range of timeouts, that time would hold so many heartbeats that one trial took seconds.
+/// The most heartbeat intervals during which needless elections are counted. With a very wide range of timeouts, one trial
+/// would otherwise take seconds.
 const MAX_WATCHED_HEARTBEATS: u64 = 200;
 
 pub(crate) fn limit_us(settings: &Settings) -> Micros {
@@ -29,7 +30,7 @@ pub(crate) fn watch_us(settings: &Settings) -> Micros {
         .min(MAX_WATCHED_HEARTBEATS * heartbeat_us(settings))
 }
 
-/// Half of the shortest timeout, as in §9.3.
+/// The heartbeat interval, which is half of the shortest timeout, as in §9.3.
 fn heartbeat_us(settings: &Settings) -> Micros {
     settings.timeout.min_us / 2
 }

@@ -5,17 +5,17 @@ use glassraft_base::Micros;
 use crate::settings::{Kind, Settings, Start};
 use crate::span::Span;
 
-/// These are fitted to the median of 150–155 ms, because the paper does not say how network and disk divide its
-/// broadcast time. `docs/experiments.md` compares other assumptions.
+/// The times of the network and the disk are fitted to the median of 150–155 ms, because the paper does not say how the two
+/// divide its broadcast time. `docs/experiments.md` compares other assumptions.
 const DELAY: Span = Span::new(500, 0);
 const DISK: Span = Span::new(2_500, 0);
 
 /// A half of the figure.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Preset {
-    /// More and more randomness.
+    /// The upper half, whose timeouts have more and more randomness.
     Figure16Top,
-    /// Longer and longer timeouts.
+    /// The lower half, whose timeouts are longer and longer.
     Figure16Bottom,
 }
 
@@ -33,7 +33,7 @@ pub enum Published {
 }
 
 impl Preset {
-    /// In the order in which they are shown.
+    /// Both presets, in the order in which they are shown.
     pub const ALL: [Self; 2] = [Self::Figure16Top, Self::Figure16Bottom];
 
     /// The name, which can stand wherever that of a [`Kind`] can.

@@ -3,7 +3,7 @@
 use crate::settings::{Kind, MAX_DELAY_US, MAX_NODES, MIN_NODES, Settings, TIMEOUTS_US};
 use crate::span::Span;
 
-/// Times matter by their ratios, so the stops are spaced about logarithmically.
+/// The positions of the timeout's slider. Times matter by their ratios, so these are spaced about logarithmically.
 const TIMEOUT_STOPS_MS: [u64; 23] = [
     0, 1, 2, 3, 5, 8, 10, 12, 15, 20, 25, 30, 40, 50, 75, 100, 150, 200, 250, 300, 500, 750, 1_000,
 ];
@@ -17,11 +17,11 @@ const DELAY_STOPS_US: [u64; 19] = [
 pub enum Knob {
     /// The shortest election timeout.
     Timeout,
-    /// The most that is added to it at random.
+    /// The most that is added to the election timeout at random.
     TimeoutExtra,
     /// The shortest delay of a message.
     Delay,
-    /// The most that is added to it at random.
+    /// The most that is added to the delay of a message at random.
     DelayExtra,
     /// The mean time of a sync. Moving the slider makes that time fixed.
     Disk,
@@ -65,13 +65,13 @@ impl Knob {
         }
     }
 
-    /// Whether its values are microseconds rather than nodes.
+    /// Whether the slider's values are microseconds rather than nodes.
     #[must_use]
     pub fn is_time(self) -> bool {
         !matches!(self, Self::Nodes | Self::Down)
     }
 
-    /// Where it stands.
+    /// The slider's value in these settings.
     #[must_use]
     pub fn value(self, settings: &Settings) -> u64 {
         match self {
@@ -118,7 +118,7 @@ impl Knob {
         }
     }
 
-    /// Moves it as near to a value as the other settings allow.
+    /// Moves the slider as near to a value as the other settings allow.
     pub(crate) fn set(self, settings: &mut Settings, wanted: u64) {
         let (least, most) = self.bounds(settings);
         let value = wanted.clamp(least, most);

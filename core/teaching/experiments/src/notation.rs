@@ -112,7 +112,7 @@ impl Experiment {
         pairs.try_for_each(|(line, value)| parameter.read(value.trim(), line))
     }
 
-    /// The fragment of its address.
+    /// The fragment of the experiment's address.
     #[must_use]
     pub fn to_fragment(&self) -> String {
         format!("{KEY}={self}").replace(' ', "&")

@@ -61,7 +61,7 @@ impl Parameter {
         }
     }
 
-    /// Its value as a user writes it.
+    /// The parameter's value as a user writes it.
     #[must_use]
     pub fn text(self, settings: &Settings) -> String {
         match self {

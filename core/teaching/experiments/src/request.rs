@@ -15,7 +15,7 @@ use crate::summary::Measure;
 /// How many ticks a trial waits for a leader or a response. An election timeout has 10 to 20.
 const MAX_TICKS: u64 = 200;
 
-/// A number as the value would read as an index in "n1 commits 1".
+/// The write that is measured. Its value is a word, because a number would read as an index in "n1 commits 1".
 pub(crate) const WRITE: &str = "kv put x dune";
 
 pub(crate) fn opening(settings: &Settings, delay: impl Fn(NodeId, NodeId) -> Span) -> Opening {

@@ -42,13 +42,13 @@ impl<M> Sample<M> {
         }
     }
 
-    /// The position of a measure is the number of its trial.
+    /// The measures so far. The position of each is the number of its trial.
     #[must_use]
     pub fn measures(&self) -> &[M] {
         &self.measures
     }
 
-    /// The number of trials that it will have.
+    /// The number of trials that the sample has once it is complete.
     #[must_use]
     pub fn size(&self) -> u32 {
         self.size

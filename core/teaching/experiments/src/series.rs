@@ -68,13 +68,13 @@ impl Series {
         }
     }
 
-    /// What happens in its trials.
+    /// What happens in the trials of the series.
     #[must_use]
     pub fn case(&self) -> Case {
         self.case
     }
 
-    /// The cluster of its trials.
+    /// The cluster on which the trials of the series run.
     #[must_use]
     pub fn settings(&self) -> &Settings {
         &self.settings

@@ -9,7 +9,7 @@ use crate::span::Span;
 /// The largest cluster, which is the largest that a table of logs can have.
 pub(crate) const MAX_NODES: u8 = 9;
 
-/// A smaller cluster survives no crash, and cannot fill three sites.
+/// The smallest cluster. A smaller one survives no crash, and cannot fill three sites.
 pub(crate) const MIN_NODES: u8 = 3;
 
 /// The allowed election timeouts. Half of the shortest is the shortest heartbeat interval that a node accepts.
@@ -30,7 +30,7 @@ pub enum Kind {
 }
 
 impl Kind {
-    /// In the order in which they are shown.
+    /// All kinds of experiment, in the order in which they are shown.
     pub const ALL: [Self; 3] = [Self::Failover, Self::WriteCost, Self::DataCentres];
 
     /// The name in addresses, lectures and the command line.

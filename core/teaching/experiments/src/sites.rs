@@ -9,7 +9,7 @@ use crate::request;
 use crate::settings::Settings;
 use crate::summary::Measure;
 
-/// With three sites, any one can fail. Further ones teach nothing new.
+/// The most sites. With three, any one can fail, and further ones teach nothing new.
 pub(crate) const MAX_SITES: u8 = 3;
 
 /// The nodes in each site, spread as evenly as possible. The first site is a largest one, and has the leader.

@@ -28,7 +28,7 @@ fn read_ms(text: &str) -> Option<Micros> {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Span {
     pub min_us: Micros,
-    /// At least `min_us`.
+    /// The upper end, which is at least `min_us`.
     pub max_us: Micros,
 }
 

@@ -75,13 +75,13 @@ impl Summary {
             .copied()
     }
 
-    /// `None` if fewer than half of the trials finished.
+    /// The trial with the median time; `None` if fewer than half of the trials finished.
     #[must_use]
     pub fn median(&self) -> Option<Point> {
         self.quantile(500)
     }
 
-    /// `None` if any trial did not finish.
+    /// The slowest trial; `None` if any trial did not finish.
     #[must_use]
     pub fn slowest(&self) -> Option<Point> {
         self.quantile(1_000)
@@ -95,7 +95,7 @@ impl Summary {
         (total_us + count / 2).checked_div(count)
     }
 
-    /// The mean over all trials.
+    /// The mean number of messages over all trials.
     #[must_use]
     pub fn mean_messages(&self) -> f64 {
         self.per_trial(self.messages)

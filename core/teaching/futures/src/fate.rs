@@ -12,9 +12,9 @@ pub(super) struct Fate<'a> {
     write: &'a Write,
     /// Whether the original entry has been kept, once that is settled.
     is_kept: Option<bool>,
-    /// Until then, the outcome under a later leader that has nothing of its own to commit.
+    /// Until `is_kept` is settled, the outcome under a later leader that has nothing of its own to commit.
     idle: Option<Outcome>,
-    /// The leader that is the reason for either, and its term.
+    /// The leader that is the reason for `is_kept` or `idle`, and its term.
     pub(super) settled_by: Option<(NodeId, u64)>,
     /// An entry for the same write that was appended in this future and has not been ruled out.
     later: Option<LogEntry>,

@@ -22,7 +22,7 @@ pub struct Write {
     pub subject: Subject,
     /// The leader that is to crash, unless there is none already.
     pub leader: Option<NodeId>,
-    /// `None` until a leader has appended it.
+    /// The write's entry; `None` until a leader has appended it.
     pub entry: Option<LogEntry>,
     /// The client, if it is known to be waiting for the response.
     pub client: Option<RequestId>,
@@ -58,7 +58,7 @@ impl FuturesQuestion {
         survival.into_iter().chain(winner).collect()
     }
 
-    /// The write that it is about.
+    /// The write that the question is about.
     #[must_use]
     pub fn write(&self) -> Option<&Write> {
         match self {
@@ -69,7 +69,7 @@ impl FuturesQuestion {
 }
 
 impl Write {
-    /// `None` if the story is about something else, or the write has come to nothing.
+    /// The write that a story tells of; `None` if the story is about something else, or the write has come to nothing.
     fn of(run: &Run, frame: &Frame, story: &Story) -> Option<Self> {
         let Topic::Write(subject, _) = &story.topic else {
             return None;

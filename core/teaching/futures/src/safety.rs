@@ -11,22 +11,22 @@ use super::question::Write;
 /// How far Raft protects a write.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Safety {
-    /// No leader has appended it.
+    /// No leader has appended the write.
     InNoLog,
-    /// These nodes do not have it on disk, and are enough to elect a leader.
+    /// These nodes do not have the write on disk, and are enough to elect a leader.
     Exposed(Vec<NodeId>),
-    /// Every majority has a replica, so only a log that ends in a later term could win without it.
+    /// Every majority has a replica, so only a log that ends in a later term could win without the write.
     Contestable,
-    /// It is not committed, but no node can win without it.
+    /// The write is not committed, but no node can win without it.
     PastNoReturn,
-    /// It is committed.
+    /// The write is committed.
     Committed,
     /// Raft's assumptions do not hold, so it guarantees nothing.
     Unprotected,
 }
 
 impl Safety {
-    /// That of a write at the newest moment of a run. Only the paper's Raft has `points` of no return.
+    /// The safety of a write at the newest moment of a run. Only the paper's Raft has `points` of no return.
     #[must_use]
     pub fn of(write: &Write, run: &Run, points: &[NoReturn]) -> Self {
         let frame = run.frame();

@@ -11,7 +11,7 @@ pub enum Outcome {
     Survived,
     /// The next leader has the entry, but without a no-op entry only another write will commit it.
     Held,
-    /// Its entry is lost, but the client sends it again, and that entry is committed.
+    /// The write's entry is lost, but the client sends the write again, and the new entry is committed.
     Resent,
     /// The next leader lacks the entry, but without a no-op entry only another write will rule it out.
     Doomed,
@@ -26,24 +26,24 @@ pub enum Outcome {
 /// The measure of one future.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Future {
-    /// How it ends.
+    /// How the future ends.
     pub outcome: Outcome,
     /// The leader that has settled the question, or else the last one to be elected, with its term.
     pub leader: Option<(NodeId, u64)>,
     /// Whether the client that was waiting has been told that its write succeeded.
     pub is_acknowledged: bool,
-    /// For how long it was followed.
+    /// For how long the future was followed.
     pub span_us: Micros,
 }
 
 /// The futures with one outcome.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Group {
-    /// How many there are.
+    /// The number of futures in the group.
     pub count: usize,
-    /// The one with the median duration, which is typical of them.
+    /// The future with the median duration, which is typical of the group.
     pub example: Future,
-    /// The number of that trial.
+    /// The number of the example's trial.
     pub number: u32,
 }
 

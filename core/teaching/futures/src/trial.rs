@@ -15,7 +15,7 @@ pub const FUTURES: u32 = 200;
 /// A future is undecided after this many of the longest election timeouts, although it always outlasts a client's request.
 const MAX_TIMEOUTS: u64 = 10;
 
-/// It is also undecided after this many steps of the world.
+/// A future is undecided after this many steps of the world, however little time has passed.
 const MAX_STEPS: u32 = 20_000;
 
 /// The ways in which a run can continue from one moment.

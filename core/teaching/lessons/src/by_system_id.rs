@@ -6,7 +6,7 @@ use crate::scene::{Scene, SceneError};
 use crate::task::Task;
 
 impl Scene {
-    /// The same as [`Self::parse_on`], for a [`SystemId`].
+    /// Reads a scene like [`Self::parse_on`], but takes the system as a [`SystemId`].
     ///
     /// # Errors
     /// The first line that a scene cannot have, or what is missing.
@@ -16,7 +16,7 @@ impl Scene {
 }
 
 impl Task {
-    /// The same as [`Self::system_kind`], but the paper's Raft counts as etcd.
+    /// The system that the task plays on. Unlike in [`Self::system_kind`], the paper's Raft counts as etcd.
     #[must_use]
     pub fn system(&self) -> SystemId {
         self.system_kind().to_system_id()

@@ -27,7 +27,7 @@ fn shelf(system: SystemKind, number: u32) -> String {
 /// What the clients of a run have done with a key.
 #[derive(Clone, Copy, PartialEq)]
 enum Use {
-    /// They have only put books there, most recently in the action with this number.
+    /// Clients have only put books under the key, most recently in the action with this number.
     Automatic(usize),
     Own,
 }

@@ -120,11 +120,11 @@ fn connected(nodes: &[NodeId], works: &impl Fn(NodeId, NodeId) -> bool) -> Vec<V
 /// The running voters of a side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SideVoters {
-    /// Of those that decide: if an old and a new configuration count, of the one without a majority.
+    /// The running voters of the deciding configuration. If an old and a new one count, that is the one without a majority.
     pub up: Tally,
-    /// Whether these are the voters of the old configuration.
+    /// Whether `up` counts the voters of the old configuration.
     pub is_old: bool,
-    /// Whether they can elect a leader and commit entries.
+    /// Whether the side can elect a leader and commit entries.
     pub is_majority: bool,
 }
 

@@ -76,7 +76,7 @@ impl Answer {
         &self.0
     }
 
-    /// The same answer with another value for one part.
+    /// A copy of the answer with another value for one part.
     pub(crate) fn with(&self, part: usize, value: Value) -> Self {
         let mut values = self.0.clone();
         values[part] = value;
@@ -122,16 +122,16 @@ impl fmt::Display for Answer {
 /// How a student answers a part.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Input {
-    /// By choosing one of these flags or numbers.
+    /// The student chooses one of these flags or numbers.
     Choice(Vec<Value>),
-    /// By editing a log.
+    /// The student edits a log.
     Log {
         /// The log before the student changes it.
         start: Vec<u64>,
         /// The terms that new entries can have.
         terms: Vec<u64>,
     },
-    /// By choosing any of these nodes.
+    /// The student chooses any of these nodes.
     Nodes(Vec<NodeId>),
 }
 
@@ -157,7 +157,7 @@ impl Input {
         }
     }
 
-    /// A number need not be among the choices, because a sheet leaves a blank for it.
+    /// Reads a value from its words. A number need not be among the choices, because a sheet leaves a blank for it.
     fn read(&self, words: &[&str]) -> Option<Value> {
         Some(match (self, words) {
             (Self::Choice(_), [word]) if self.is_yes_or_no() => Value::Flag(match *word {
@@ -196,13 +196,13 @@ impl Part {
         Self { label, input }
     }
 
-    /// What it asks.
+    /// What the part asks.
     #[must_use]
     pub fn label(&self) -> &Wording {
         &self.label
     }
 
-    /// How it is answered.
+    /// How the part is answered.
     #[must_use]
     pub fn input(&self) -> &Input {
         &self.input

@@ -85,7 +85,7 @@ impl ShownNode {
         self.node
     }
 
-    /// The terms of its entries, from index 1, including any that a snapshot has replaced.
+    /// The terms of the node's entries, from index 1, including any that a snapshot has replaced.
     #[must_use]
     pub fn log(&self) -> &[u64] {
         &self.log
@@ -98,13 +98,13 @@ impl ShownNode {
         self.compacted
     }
 
-    /// Its commitIndex, if that is part of the question.
+    /// The node's commitIndex, if that is part of the question.
     #[must_use]
     pub fn commit(&self) -> Option<u64> {
         self.commit
     }
 
-    /// Whether it leads its term.
+    /// Whether the node is the leader of its term.
     #[must_use]
     pub fn is_leader(&self) -> bool {
         self.is_leader
@@ -130,20 +130,20 @@ impl Field {
         Self { name, value }
     }
 
-    /// Its name in the paper, which is the same in every language.
+    /// The field's name in the paper, which is the same in every language.
     #[must_use]
     pub fn name(&self) -> &'static str {
         self.name
     }
 
-    /// Its value.
+    /// The field's value.
     #[must_use]
     pub fn value(&self) -> &Wording {
         &self.value
     }
 }
 
-/// `term 4`.
+/// Writes the name and the value, as in `term 4`.
 impl fmt::Display for Field {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} {}", self.name, self.value)
@@ -165,13 +165,13 @@ pub struct Message {
 }
 
 impl Message {
-    /// Its name and its sender.
+    /// The message's name and its sender.
     #[must_use]
     pub fn title(&self) -> Wording {
         wording!("{name} from {node}", name = self.name, node = self.from)
     }
 
-    /// Its other fields.
+    /// The message's fields other than its sender.
     #[must_use]
     pub fn fields(&self) -> &[Field] {
         &self.fields
@@ -283,11 +283,11 @@ impl Poll {
 /// How real nodes show the answer.
 #[derive(Debug)]
 pub(crate) struct Demonstration {
-    /// The table from which they start.
+    /// The table from which the nodes start.
     pub(crate) start: String,
-    /// Whether that table has the logs of the question.
+    /// Whether the table in `start` has the logs of the question.
     pub(crate) has_logs: bool,
-    /// At least one.
+    /// The steps, of which there is at least one.
     pub(crate) acts: Vec<Act>,
 }
 

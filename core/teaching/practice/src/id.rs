@@ -50,13 +50,13 @@ impl QuestionId {
         self.kind
     }
 
-    /// Its seed.
+    /// The seed of the question.
     #[must_use]
     pub fn seed(self) -> u32 {
         self.seed
     }
 
-    /// The rule that it tests.
+    /// The rule that the question tests.
     #[must_use]
     pub fn topic(self) -> Topic {
         let topics = self.kind.topics();

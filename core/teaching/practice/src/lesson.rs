@@ -13,9 +13,9 @@ const MAX_STEP_CHARACTERS: usize = 340;
 /// Whether a lesson asks its question.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LessonForm {
-    /// It only shows what the real nodes do.
+    /// The lesson only shows what the real nodes do.
     Watch,
-    /// It asks first, so that a class can vote.
+    /// The lesson asks first, so that a class can vote.
     AskFirst,
 }
 

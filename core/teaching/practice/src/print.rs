@@ -11,7 +11,7 @@ use crate::sheet::Variant;
 /// The most characters in a line, apart from the margin for a question's number.
 const WIDTH: usize = 76;
 
-/// The width of that margin.
+/// The width of the margin for a question's number.
 const MARGIN: usize = 4;
 
 impl Variant {
@@ -67,7 +67,7 @@ impl Question {
         ended(&lines)
     }
 
-    /// Its id, its answer and the reasons.
+    /// The question's id, its answer and the reasons.
     #[must_use]
     pub fn key_text(&self, say: impl Fn(&Wording) -> String) -> String {
         let mut lines = vec![format!("{} ({})", say(&self.topic().name()), self.id())];

@@ -42,31 +42,31 @@ impl Question {
         }
     }
 
-    /// Its id.
+    /// The id from which the question can be generated again.
     #[must_use]
     pub fn id(&self) -> QuestionId {
         self.id
     }
 
-    /// Its kind.
+    /// The kind of the question.
     #[must_use]
     pub fn kind(&self) -> Kind {
         self.id.kind()
     }
 
-    /// The rule that it tests.
+    /// The rule that the question tests.
     #[must_use]
     pub fn topic(&self) -> Topic {
         self.id.topic()
     }
 
-    /// The sentences with which it begins.
+    /// The sentences with which the question begins.
     #[must_use]
     pub fn prompt(&self) -> &Wording {
         &self.content.prompt
     }
 
-    /// The one to five nodes that it shows.
+    /// The one to five nodes that the question shows.
     #[must_use]
     pub fn rows(&self) -> &[ShownNode] {
         &self.content.rows
@@ -78,7 +78,7 @@ impl Question {
         self.content.message.as_ref()
     }
 
-    /// The one to four things that it asks.
+    /// The one to four things that the question asks.
     #[must_use]
     pub fn parts(&self) -> &[Part] {
         &self.content.parts
@@ -90,7 +90,7 @@ impl Question {
         &self.content.right
     }
 
-    /// Why that answer is right.
+    /// The reasons for the right answer.
     #[must_use]
     pub fn reasons(&self) -> &[Reason] {
         &self.content.reasons

@@ -20,7 +20,7 @@ const MAX_DRAWS: usize = 8;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 pub struct Record {
-    /// By [`Topic::key`], so that the topics of a later release are kept.
+    /// The results by [`Topic::key`], so that the topics of a later release are kept.
     topics: BTreeMap<String, Tally>,
 }
 
@@ -87,7 +87,7 @@ impl Record {
         QuestionId::on_topic(id.kind(), id.topic(), dice)
     }
 
-    /// These depend on the number of answers, so that even a constant seed goes on to new questions.
+    /// Random numbers that depend on the number of answers, so that even a constant seed goes on to new questions.
     fn dice(&self, seed: u64) -> Dice {
         Dice::new(&[seed, self.answered().into()])
     }

@@ -42,7 +42,7 @@ impl Sheet {
         })
     }
 
-    /// Its seed.
+    /// The seed of the sheet.
     #[must_use]
     pub fn seed(&self) -> u64 {
         self.seed
@@ -86,13 +86,13 @@ pub struct Variant {
 }
 
 impl Variant {
-    /// Its number.
+    /// The number of the variant.
     #[must_use]
     pub fn number(&self) -> u32 {
         self.number
     }
 
-    /// Its questions.
+    /// The questions of the variant.
     #[must_use]
     pub fn questions(&self) -> &[Question] {
         &self.questions

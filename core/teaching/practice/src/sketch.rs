@@ -26,7 +26,7 @@ enum Move {
 /// A story up to the end of a term.
 #[derive(Debug)]
 pub(crate) struct Sketch {
-    /// By [`NodeId::index`].
+    /// The log of each node, by [`NodeId::index`].
     pub(crate) logs: Vec<Vec<u64>>,
     pub(crate) leader: NodeId,
     pub(crate) term: u64,
@@ -36,7 +36,7 @@ pub(crate) struct Sketch {
 
 /// The end of a story on real nodes.
 pub(crate) struct Played {
-    /// All its nodes are in the term of the last leader.
+    /// The cluster, all of whose nodes are in the term of the last leader.
     pub(crate) cluster: Cluster,
     /// The commitIndex with which the last leader was elected.
     pub(crate) first_commit: u64,

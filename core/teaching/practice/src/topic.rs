@@ -49,7 +49,7 @@ impl Topic {
         Self::Timing,
     ];
 
-    /// Its name for programs and in saved records, such as `up-to-date`.
+    /// The topic's name for programs and in saved records, such as `up-to-date`.
     #[must_use]
     pub fn key(self) -> &'static str {
         match self {
@@ -68,7 +68,7 @@ impl Topic {
         }
     }
 
-    /// Its name for people.
+    /// The topic's name for people.
     #[must_use]
     pub fn name(self) -> Wording {
         match self {

@@ -73,7 +73,7 @@ impl Marking {
         Self::of(Roster::from_text(text)?, task)
     }
 
-    /// The same for hand-ins that were read already.
+    /// Begins to check hand-ins that have already been read.
     ///
     /// # Errors
     /// The links do not tell the task, or the task is invalid.
@@ -147,7 +147,7 @@ impl Marking {
         Dialect::Plain.write(&self.table())
     }
 
-    /// The same in the form that Excel expects, and with partial credit between 0 and 1 in a last column.
+    /// The rows that are done, as CSV in the form that Excel expects, with partial credit between 0 and 1 in a last column.
     #[must_use]
     pub fn to_spreadsheet(&self) -> String {
         let dialect = Dialect::like(self.roster.delimiter);

@@ -5,7 +5,7 @@
 pub enum Verdict {
     /// The run reaches all goals.
     Solved,
-    /// It does not, or nothing was handed in.
+    /// The run does not reach all goals, or nothing was handed in.
     Open,
     /// Another student has handed in the same run on an earlier line.
     Copy,
@@ -17,7 +17,7 @@ impl Verdict {
     /// All verdicts.
     pub const ALL: [Self; 4] = [Self::Solved, Self::Open, Self::Copy, Self::Error];
 
-    /// The word in reports.
+    /// The word for the verdict in reports.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -34,7 +34,7 @@ impl Verdict {
 pub struct Row {
     /// The line of the file, from 1.
     pub line: usize,
-    /// Empty if the file has none.
+    /// The student's name; empty if the file has none.
     pub name: String,
     /// The part of the address after `#`; empty if nothing was handed in.
     pub link: String,

@@ -20,7 +20,7 @@ pub fn without_accents(word: &str) -> String {
     plain
 }
 
-/// The same with `ue` for `ü`, as in German.
+/// A word without its accents, but with `ue` for `ü` and so on, as in German.
 pub(super) fn transliterated(word: &str) -> String {
     without_accents(
         &word

@@ -19,18 +19,18 @@ const MAX_COMPARED_DEEDS: usize = 100;
 pub enum Likeness {
     /// Another student has handed in the same run on this line.
     Copy(usize),
-    /// The same student has handed it in before, on this line.
+    /// The run is one that its student has already handed in, on this line.
     Repeated(usize),
     /// This line has the same run, and may or may not be the same student's.
     Namesake(usize),
-    /// Its first deeds are those of another student.
+    /// The run's first deeds are those of another student.
     Beginning {
-        /// The line of that student.
+        /// The line of the other student.
         line: usize,
-        /// The number of deeds that they share.
+        /// The number of deeds that the two runs share.
         deeds: usize,
     },
-    /// It is the run of the task's own solution.
+    /// The run is that of the task's own solution.
     Model,
 }
 
@@ -67,7 +67,7 @@ type Step = (u64, usize, Micros, String);
 pub struct SeenRuns {
     model: Option<String>,
     whole: BTreeMap<String, Rc<Person>>,
-    /// Each step has a number, from 1.
+    /// The tree of beginnings, in which each step has a number, from 1.
     beginnings: BTreeMap<Step, (usize, Rc<Person>)>,
 }
 

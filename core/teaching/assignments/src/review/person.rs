@@ -85,7 +85,7 @@ impl Name {
             && (self.key() == other.key() || is_spelled(self, other) || is_spelled(other, self))
     }
 
-    /// Whether they are equal apart from accents.
+    /// Whether two names are equal apart from accents.
     pub(crate) fn is_spelled_like(&self, other: &Self) -> bool {
         self.in_ascii()
             .iter()
@@ -93,7 +93,7 @@ impl Name {
             .any(|(own, theirs)| own.equals(theirs))
     }
 
-    /// Whether they differ at most by missing words, accents and typing errors.
+    /// Whether two names differ at most by missing words, accents and typing errors.
     pub(crate) fn resembles(&self, other: &Self) -> bool {
         self.is_part_of(other)
             || other.is_part_of(self)
@@ -134,22 +134,22 @@ fn are_alike(one: &str, other: &str) -> bool {
 /// How well a typed name fits a student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Fit {
-    /// Not at all.
+    /// The name does not fit at all.
     None,
-    /// Apart from a missing word, accents or a typing error.
+    /// The name fits apart from a missing word, accents or a typing error.
     Near,
-    /// Apart from case, punctuation and the order of the words.
+    /// The name fits apart from case, punctuation and the order of the words.
     Exact,
 }
 
 /// Whether two rows of a table stand for one student.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Sameness {
-    /// They have the same address, or the same name and nothing that tells them apart.
+    /// The rows have the same address, or the same name and nothing that tells them apart.
     Same,
-    /// They have the same name but different addresses or numbers, or similar names and nothing else to go by.
+    /// The rows have the same name but different addresses or numbers, or similar names and nothing else to go by.
     Unsure,
-    /// They stand for two.
+    /// The rows stand for two students.
     Different,
 }
 

@@ -52,7 +52,7 @@ impl Review {
         }
     }
 
-    /// What was found so far.
+    /// The judge, which holds what was found so far.
     #[must_use]
     pub fn judge(&self) -> &Judge {
         &self.judge

@@ -10,7 +10,7 @@ pub enum Dialect {
     Plain,
     /// Commas, and the byte-order mark by which Excel recognises UTF-8.
     Commas,
-    /// The same with semicolons and decimal commas, as Excel expects in much of Europe and South America.
+    /// Semicolons, decimal commas and a byte-order mark, as Excel expects in much of Europe and South America.
     Semicolons,
 }
 

@@ -11,9 +11,9 @@ use super::script::{PlayedScript, Script, ScriptStep};
 pub struct Comparison {
     /// The script.
     pub script: Script,
-    /// Its run with the change.
+    /// The script's run with the change.
     pub changed: PlayedScript,
-    /// Its run with the correct rule.
+    /// The script's run with the correct rule.
     pub correct: PlayedScript,
     /// The index of the first step that goes differently.
     pub decisive: usize,
@@ -75,7 +75,7 @@ fn has_same_input(one: &RaftStep, other: &RaftStep) -> bool {
     (one.node, one.at, &one.trigger) == (other.node, other.at, &other.trigger)
 }
 
-/// The numbers of the events differ, because it takes one to change the rule.
+/// Whether two steps go the same way. The numbers of their events are ignored, because it takes an event to change the rule.
 fn is_alike(one: &RaftStep, other: &RaftStep) -> bool {
     has_same_input(one, other)
         && (&one.after, &one.progress_after) == (&other.after, &other.progress_after)

@@ -21,9 +21,9 @@ pub enum Harm {
     Safety(Promise),
     /// After a script, no [write](Script::WRITE) succeeds, although it does with the correct rule.
     Progress,
-    /// After a script, that write takes longer on average.
+    /// After a script, a [write](Script::WRITE) takes longer on average.
     Time,
-    /// None of these has been found, which does not prove that there is none.
+    /// No harm has been found, which does not prove that there is none.
     NotFound,
 }
 

@@ -28,15 +28,15 @@ pub struct PlayedScript {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct ScriptStep {
-    /// The numbers of its events.
+    /// The numbers of the step's events.
     pub events: Range<u64>,
-    /// How long it took.
+    /// How long the step took.
     pub duration_us: Micros,
-    /// What its lines printed.
+    /// What the step's lines printed.
     pub output: String,
-    /// Whether all of them succeeded.
+    /// Whether all lines of the step succeeded.
     pub is_successful: bool,
-    /// The cluster at its end.
+    /// The cluster at the end of the step.
     pub frame: Frame,
 }
 
@@ -111,13 +111,13 @@ impl PlayedScript {
         });
     }
 
-    /// The run at its end.
+    /// The run at the end of the script.
     #[must_use]
     pub fn run(&self) -> &Run {
         self.console.run()
     }
 
-    /// The checks of all its events.
+    /// The checks of all events in the run.
     #[must_use]
     pub fn observer(&self) -> &RunObserver {
         self.console.observer()
@@ -129,7 +129,7 @@ impl PlayedScript {
         &self.start
     }
 
-    /// One for each step of the script.
+    /// The steps that were played, one for each step of the script.
     #[must_use]
     pub fn steps(&self) -> &[ScriptStep] {
         &self.steps

@@ -15,7 +15,7 @@ pub struct Searched {
     change: RuleChange,
     /// The number of states within [`Self::bounds`].
     pub states: u64,
-    /// Their total in a few much smaller searches, by which a quick test notices that the model has changed.
+    /// The total number of states in a few much smaller searches, by which a quick test notices that the model has changed.
     pub fingerprint: u64,
 }
 
@@ -42,7 +42,7 @@ impl Searched {
         bounds
     }
 
-    /// `None` if the change violates a property, or if a search cannot see what it does.
+    /// The recorded search for a change; `None` if the change violates a property, or if a search cannot see what it does.
     #[must_use]
     pub fn of(change: RuleChange) -> Option<Self> {
         let figures = FIGURES

@@ -12,13 +12,13 @@ pub(super) const MAX_NAMED_ENTRIES: usize = 12;
 /// Where the logs have what a text names.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct NamedEntries {
-    /// The most important first.
+    /// The indexes of the named entries, the most important first.
     pub indexes: Vec<u64>,
     /// How many of the first indexes it takes to show each named thing once. The others repeat a value.
     essential: usize,
     /// The named values that some log has.
     pub values: Vec<String>,
-    /// Those that are highlighted: the ones in the question if it has any, and otherwise all.
+    /// The values that are highlighted: those in the question if it has any, and otherwise all.
     pub stressed: Vec<String>,
 }
 

@@ -21,11 +21,11 @@ const MAX_COUNTED: usize = 100;
 
 /// The keys that are worth showing.
 pub struct WantedKeys {
-    /// The most important first.
+    /// The keys, the most important first.
     by_rank: Vec<Rc<[u8]>>,
     /// The key of the newest write on which the logs conflict.
     disputed: Option<Rc<[u8]>>,
-    /// How many of those are named, or have a named value that the logs do not show.
+    /// How many of the keys are named, or have a named value that the logs do not show.
     pub essential: usize,
 }
 

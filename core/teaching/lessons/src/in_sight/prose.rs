@@ -13,7 +13,7 @@ const VARIABLES: [(&str, &str); 4] = [
     ("lastApplied", "lastApplied"),
 ];
 
-/// Every word in emphasis counts as a value, and those of the first text are the topic.
+/// Guesses what some texts name. Every word in emphasis counts as a value, and those of the first text are the topic.
 #[must_use]
 pub fn in_texts(texts: &[&Text]) -> Named {
     // An empty translation restores the English words, so that the picture is the same in every language.

@@ -6,7 +6,7 @@ use super::part::Part;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lecture {
     pub(super) title: String,
-    /// The first is the title slide.
+    /// The parts, beginning with the title slide.
     pub(super) parts: Vec<Part>,
 }
 

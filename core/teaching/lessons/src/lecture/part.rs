@@ -14,12 +14,12 @@ use super::vote::Vote;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Part {
-    /// The line of its heading, from 1.
+    /// The line of the part's heading, from 1.
     pub line: usize,
     pub content: Content,
     /// The paragraphs that only the speaker sees.
     pub notes: Vec<Text>,
-    /// When it is planned to begin and end, in seconds since the lecture began.
+    /// When the part is planned to begin and end, in seconds since the lecture began.
     pub planned_s: Range<u32>,
 }
 
@@ -59,13 +59,13 @@ pub struct Line {
 }
 
 impl Part {
-    /// All that a translation can replace. Lessons have translations of their own.
+    /// All texts of the part that a translation can replace. Lessons have translations of their own.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
         self.clone().texts_mut().map(std::mem::take).collect()
     }
 
-    /// The same part in another language.
+    /// A copy of the part in another language.
     #[must_use]
     pub fn translated(&self, translation: &Translation) -> Self {
         let mut part = self.clone();

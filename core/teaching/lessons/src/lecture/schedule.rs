@@ -8,9 +8,9 @@ const MAX_SECONDS: u64 = 24 * 60 * 60;
 /// How long a part takes, in seconds.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Length {
-    /// The author has said so.
+    /// The length that the author has given.
     Fixed(u32),
-    /// Such a part usually takes this long.
+    /// The length that a part of this kind usually has.
     Usual(u32),
 }
 

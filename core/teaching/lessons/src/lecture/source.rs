@@ -9,9 +9,9 @@ const LECTURE: &str = "lecture=";
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct BuiltInLecture {
-    /// The name of its file without `.md`, for links and the command line.
+    /// The name of the lecture's file without `.md`, for links and the command line.
     pub name: &'static str,
-    /// The text of its file.
+    /// The text of the lecture's file.
     pub source: &'static str,
 }
 
@@ -49,7 +49,7 @@ pub enum LectureSource {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LecturePlace {
     pub part: usize,
-    /// The pause within that part.
+    /// The pause within the part.
     pub pause: usize,
 }
 

@@ -25,7 +25,7 @@ pub struct Vote {
 const ELECTION_WORDS: [&str; 4] = [" win", " elected", " become leader", " become the leader"];
 
 impl Vote {
-    /// Whether it asks who can be elected. In any language, that shows in a right answer that names just the `winners`.
+    /// Whether the question asks who can be elected. In any language, that shows in a right answer that names just the `winners`.
     #[doc(hidden)]
     #[must_use]
     pub fn asks_for(&self, winners: &[NodeId]) -> bool {
@@ -44,7 +44,7 @@ impl Vote {
         self.lesson_with(heading, None)
     }
 
-    /// The same with a paragraph that leads up to the question, in Markdown.
+    /// The Markdown of [`Self::lesson`], with a paragraph of Markdown that leads up to the question.
     #[doc(hidden)]
     #[must_use]
     pub fn lesson_with(&self, heading: &str, situation: Option<&str>) -> String {

@@ -64,7 +64,7 @@ impl Arrangement {
         stage.finish()
     }
 
-    /// The same as lines for the console of a live cluster, with the node to type them at. They do not start a new member.
+    /// The arrangement as lines for the console of a live cluster, with the node to type them at. They do not start a new member.
     ///
     /// # Errors
     /// It does not work now, or needs more than lines.

@@ -28,7 +28,7 @@ pub(super) enum Step {
     Tell(Preparation),
     /// Delays as many of two candidates' requests as it takes for neither to win.
     SplitVotes,
-    /// These two change the members of etcd as soon as it accepts that, or show its refusal.
+    /// Adds a member to etcd as soon as it accepts that, or shows its refusal. `RemoveLeader` removes one in the same way.
     AddNewcomer,
     RemoveLeader,
 }
@@ -38,7 +38,7 @@ const RAFT: Need = System(SystemKind::Raft);
 const WHOLE: Need = Not(&Cut);
 
 const WRITE: Step = Line("{write}");
-/// Those that already wait at a paused node cannot be dropped.
+/// Drops the leader's messages. This may fail in part, because those that already wait at a paused node cannot be dropped.
 const LOSE_MESSAGES: Step = Step::Try("message from {leader} drop");
 const FIRST_VALUE: Step = If(Not(&Value), &[WRITE, Settle]);
 /// A leader changes the members only after it has committed an entry from its own term.
@@ -53,7 +53,7 @@ macro_rules! questions {
         }
 
         impl WhatIf {
-            /// In the order in which they are offered. Those that end a fault come first.
+            /// All questions, in the order in which they are offered. Those that end a fault come first.
             pub const ALL: &[Self] = &[$(Self::$question,)+];
 
             /// The name for texts and tests.
@@ -272,7 +272,7 @@ impl WhatIf {
         }
     }
 
-    /// Whether a new cluster of any system can answer it.
+    /// Whether a new cluster of any system can answer the question.
     #[must_use]
     pub fn is_comparable(self) -> bool {
         self.script_for_alternatives().is_some()
@@ -282,7 +282,7 @@ impl WhatIf {
             )
     }
 
-    /// Whether its script is only lines, which work in every system and can be sent to a live cluster.
+    /// Whether the question's script is only lines, which work in every system and can be sent to a live cluster.
     #[must_use]
     pub fn is_portable(self) -> bool {
         !self

@@ -34,9 +34,9 @@ pub enum Obstacle {
     NoLeader,
     /// etcd would refuse a change of its members, because the leader reaches too few voters.
     TooFewConnected {
-        /// The voters that it reaches, including itself.
+        /// The number of voters that the leader reaches, including itself.
         connected: usize,
-        /// How many etcd demands.
+        /// The number of connected voters that etcd demands.
         needed: usize,
     },
     /// The only voter cannot be removed.

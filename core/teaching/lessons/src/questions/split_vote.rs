@@ -13,7 +13,7 @@ const MAX_SYNC_US: Micros = 1_000_000;
 /// How long after its rival a delayed request arrives, at least.
 const MARGIN_US: Micros = 10_000;
 
-/// Waits until both have sent their requests, and delays those that would give one of them a majority.
+/// Waits until both candidates have sent their requests, and delays those that would give one of them a majority.
 pub(super) fn split_votes(stage: &mut Stage<'_>) -> Result<(), Obstacle> {
     let connected = stage.connected();
     let majority = connected.majority();

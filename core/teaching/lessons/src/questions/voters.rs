@@ -21,17 +21,17 @@ const MAX_HOP_US: Micros = 400_000;
 pub(super) enum Need {
     Not(&'static Need),
     System(SystemKind),
-    /// It is etcd or the paper's Raft, and a majority will elect a leader and keep it.
+    /// The cluster is steady: it runs etcd or the paper's Raft, and a majority will elect a leader and keep it.
     Steady,
-    /// It is steady, or it is etcd without any quorum, which answers a change of its members with a refusal.
+    /// The cluster is steady, or it is etcd without any quorum, which answers a change of its members with a refusal.
     Answering,
-    /// It is steady, or a leader of another system or with changed rules is running.
+    /// The cluster is steady, or a leader of another system or with changed rules is running.
     Leader,
-    /// It is Redis, ZooKeeper or Consul, with at least three nodes and without any fault or simulated client.
+    /// The cluster runs Redis, ZooKeeper or Consul, with at least three nodes and without any fault or simulated client.
     HealthyAlternative,
     /// This many voters work together.
     Working(usize),
-    /// They remain a majority without one of them.
+    /// The working voters remain a majority without one of them.
     Spare,
     /// A majority is down once the working followers have crashed.
     Outnumbered,
@@ -58,7 +58,7 @@ pub(super) enum Need {
     OtherTimeouts,
     OtherDelay,
     OtherLoss,
-    /// Any of those three.
+    /// Any of `OtherTimeouts`, `OtherDelay` and `OtherLoss` holds.
     OtherTiming,
 }
 

@@ -8,9 +8,9 @@ pub const CHECKED_SEEDS: RangeInclusive<u64> = 1..=20;
 /// A scene that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltInScene {
-    /// The name of its file without `.md`, for links and the command line.
+    /// The name of the scene's file without `.md`, for links and the command line.
     pub name: &'static str,
-    /// The text of its file.
+    /// The text of the scene's file.
     pub source: &'static str,
 }
 

@@ -43,7 +43,7 @@ pub(crate) enum BlockKind {
 #[derive(Debug)]
 pub(crate) struct Answer {
     pub(crate) text: LocatedText,
-    /// Whether it is marked as right.
+    /// Whether the answer is marked as right.
     pub(super) is_right: bool,
     /// The quote below the answer, which explains why it is wrong.
     pub(crate) reason: Option<LocatedText>,

@@ -29,11 +29,11 @@ const MAX_ANSWERS: usize = 8;
 pub struct Scene {
     pub(super) title: String,
     pub(super) minutes: u32,
-    /// The sections of the Raft paper that it covers.
+    /// The sections of the Raft paper that the scene covers.
     paper: Vec<String>,
-    /// The systems that it can play on.
+    /// The systems that the scene can play on.
     systems: Vec<SystemKind>,
-    /// The same, for [`Self::systems`].
+    /// The `systems` in the form that [`Self::systems`] returns.
     system_ids: Vec<SystemId>,
     /// The systems that the part being read is about; `None` for all.
     only: Option<Vec<SystemKind>>,
@@ -181,13 +181,13 @@ impl Scene {
         &self.title
     }
 
-    /// The systems that it can play on.
+    /// The systems that the scene can play on.
     #[must_use]
     pub fn system_kinds(&self) -> &[SystemKind] {
         &self.systems
     }
 
-    /// The same as [`Self::system_kinds`], but the paper's Raft counts as etcd.
+    /// The systems that the scene can play on. Unlike in [`Self::system_kinds`], the paper's Raft counts as etcd.
     #[must_use]
     pub fn systems(&self) -> &[SystemId] {
         &self.system_ids
@@ -199,13 +199,13 @@ impl Scene {
         self.minutes
     }
 
-    /// The sections of the Raft paper that it covers, such as `5.4.2`.
+    /// The sections of the Raft paper that the scene covers, such as `5.4.2`.
     #[must_use]
     pub fn paper_sections(&self) -> &[String] {
         &self.paper
     }
 
-    /// The number of its steps.
+    /// The number of steps in the scene.
     #[must_use]
     pub fn step_count(&self) -> usize {
         self.steps.len()
@@ -217,13 +217,13 @@ impl Scene {
         steps.filter_map(|(index, step)| step.question.is_some().then_some(index))
     }
 
-    /// The seed of its random numbers.
+    /// The seed of the scene's random numbers.
     #[must_use]
     pub fn seed(&self) -> u64 {
         self.seed
     }
 
-    /// The same scene with other random numbers.
+    /// The scene with other random numbers.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {
         Self { seed, ..self }
@@ -447,7 +447,7 @@ impl Part {
 }
 
 impl Step {
-    /// One part for each of its pauses.
+    /// The parts of the step, one for each of its pauses.
     pub(super) fn parts(&self) -> impl Iterator<Item = &Part> {
         let reveal = self.question.as_ref().map(|question| &question.reveal);
         [&self.part].into_iter().chain(reveal)
@@ -487,7 +487,7 @@ impl Step {
         Ok(())
     }
 
-    /// Every step has to prove what it says, by an assertion or by the trials of a chart.
+    /// Checks that the step proves what it says, by an assertion or by the trials of a chart.
     fn check(&self) -> Result<(), SceneError> {
         let mut commands = self.parts().flat_map(|part| &part.commands);
         if commands.any(|command| command.name() == "expect")

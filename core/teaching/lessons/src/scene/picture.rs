@@ -21,7 +21,7 @@ impl Picture {
     /// All views.
     pub const ALL: &'static [Self] = &[Self::Cluster, Self::Logs, Self::Sequence, Self::Roles];
 
-    /// Its name in lessons and addresses.
+    /// The view's name in lessons and addresses.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -38,7 +38,7 @@ impl Picture {
         Self::ALL.iter().copied().find(|known| known.name() == name)
     }
 
-    /// Whether it can show a run of a system.
+    /// Whether the view can show a run of a system.
     #[must_use]
     pub fn can_show(self, system: SystemKind) -> bool {
         match self {

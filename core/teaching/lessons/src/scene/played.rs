@@ -73,7 +73,7 @@ pub struct PlayedStep {
     pub again: Option<RunPosition>,
     /// The part up to the pause.
     pub part: PlayedPart,
-    /// The question that is asked there.
+    /// The question that is asked at the step's pause.
     pub question: Option<PlayedQuestion>,
 }
 

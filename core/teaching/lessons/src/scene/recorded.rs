@@ -17,16 +17,16 @@ use glassraft_world::{
 
 use super::parse::MAX_STEPS;
 
-/// Shorter pauses between two lines are left out.
+/// Pauses between two lines are left out if they are shorter than this.
 const MIN_PAUSE_US: Micros = 20_000;
 
 /// Longer pauses without a fault are shortened to this, because a scene has a limited time.
 const MAX_CALM_US: Micros = 5_000_000;
 
-/// The same, before a read of what other nodes were told: it may miss that for ten seconds.
+/// The longest pause without a fault before a read of what other nodes were told, which may miss that for ten seconds.
 const MAX_CALM_BEFORE_READ_US: Micros = 12_000_000;
 
-/// Put before a request that was answered. A client would have given up after this time.
+/// The prefix for a request that was answered. A client would have given up after this time.
 const ASK_AGAIN: &str = "retry 5";
 
 /// The faults of a run, and the requests that were typed, up to a time.
@@ -47,7 +47,7 @@ pub struct FaultRecorder {
     /// The time of the last line.
     now: Micros,
     leader: Option<NodeId>,
-    /// The leader before that.
+    /// The leader before the present one.
     former: Option<NodeId>,
     /// When the leader was elected, if no line has waited for that.
     elected_at: Option<Micros>,

@@ -24,9 +24,9 @@ pub struct Repair {
     follower: NodeId,
     refused: Vec<(u64, u64)>,
     accepted: (u64, u64),
-    /// Whether the request that it accepts is InstallSnapshot.
+    /// Whether the request that the follower accepts is InstallSnapshot.
     is_snapshot: bool,
-    /// The last index in its snapshot afterwards, where `log` goes on; 0 without one.
+    /// The last index in the follower's snapshot afterwards, where `log` goes on; 0 without one.
     snapshot: u64,
     snapshot_term: u64,
     log: Vec<u64>,
@@ -105,7 +105,7 @@ impl Repair {
         self.leader
     }
 
-    /// The node that receives them.
+    /// The node that receives the requests.
     #[must_use]
     pub fn follower(&self) -> NodeId {
         self.follower
@@ -117,7 +117,7 @@ impl Repair {
         &self.refused
     }
 
-    /// The prevLogIndex and prevLogTerm of the request that it accepts.
+    /// The prevLogIndex and prevLogTerm of the request that the follower accepts.
     #[must_use]
     pub fn accepted(&self) -> (u64, u64) {
         self.accepted
@@ -152,7 +152,7 @@ impl Repair {
         self.is_snapshot.then(|| wording!("The nextIndex of {node} reaches entries that {leader} has compacted, so {leader} sends InstallSnapshot up to index {index}, and {node} ends with {log}.", node = self.follower, leader = self.leader, index = self.accepted.0, log = self.log()))
     }
 
-    /// The console lines that play it in manual mode, which end with an `expect` line for the log.
+    /// The console lines that play the repair in manual mode, which end with an `expect` line for the log.
     #[must_use]
     pub fn lines(&self) -> &str {
         &self.lines

@@ -90,7 +90,7 @@ pub(super) fn batches(count: u64) -> impl Iterator<Item = u64> {
         .map(move |batch| (count - batch * MAX_PROPOSED).min(MAX_PROPOSED))
 }
 
-/// The line with which a node stands.
+/// The console line with which a node stands for election.
 pub(super) fn stand_line(node: NodeId, term: u64, asks: &[NodeId]) -> String {
     match asks {
         [] => format!("stand {node} term {term} asks nobody\n"),

@@ -35,7 +35,7 @@ pub struct Beat {
 /// What happens in a [`Beat`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum BeatKind {
-    /// Nothing, because the example has no round.
+    /// Nothing happens, because the example has no round.
     Start,
     /// The leader of the round is elected.
     Election,
@@ -49,13 +49,13 @@ pub enum BeatKind {
 }
 
 impl Beat {
-    /// What happens.
+    /// What happens in the beat.
     #[must_use]
     pub fn kind(&self) -> BeatKind {
         self.kind
     }
 
-    /// The indices of its rounds in the example. Only [`BeatKind::Rounds`] can have several.
+    /// The indices of the beat's rounds in the example. Only [`BeatKind::Rounds`] can have several.
     #[must_use]
     pub fn rounds(&self) -> Range<usize> {
         self.rounds.clone()
@@ -68,7 +68,7 @@ impl Beat {
         &self.restarted
     }
 
-    /// The indices of its passages in the example.
+    /// The indices of the beat's passages in the example.
     #[doc(hidden)]
     #[must_use]
     pub fn passages(&self) -> Range<usize> {

@@ -9,7 +9,7 @@ use super::renaming::Renaming;
 /// How a part of a text looks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub enum SpanStyle {
-    /// As the text around it.
+    /// The style of the surrounding text.
     #[default]
     Plain,
     /// `*emphasis*` or `**strong**`.
@@ -23,7 +23,7 @@ pub enum SpanStyle {
 pub struct Span {
     /// The characters.
     pub text: String,
-    /// Their style.
+    /// The style of the characters.
     pub style: SpanStyle,
 }
 
@@ -70,7 +70,7 @@ impl Text {
         }
     }
 
-    /// Its characters as the file has them, which are the same in every language.
+    /// The text's characters as the file has them, which are the same in every language.
     #[must_use]
     pub fn original(&self) -> String {
         self.written().iter().map(|span| &*span.text).collect()

@@ -39,7 +39,7 @@ impl Translation {
         }
     }
 
-    /// Whether it has a translation of the text as the file has it now.
+    /// Whether there is a translation of the text as the file has it now.
     #[must_use]
     pub fn has(&self, text: &Text) -> bool {
         self.texts.contains_key(text.written())
@@ -64,7 +64,7 @@ impl Translation {
 }
 
 impl Scene {
-    /// All that a translation can replace.
+    /// All texts of the scene that a translation can replace.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
         let mut all = Vec::from_iter(&self.intro);
@@ -88,7 +88,7 @@ impl Scene {
 }
 
 impl PlayedScene {
-    /// Translates all its texts.
+    /// Translates all texts of the scene.
     pub fn translate(&mut self, translation: &Translation) {
         let mut all = vec![&mut self.title];
         all.extend(&mut self.intro);

@@ -18,9 +18,9 @@ pub struct LessonWriter {
 pub struct OfferedAnswer {
     /// What the class can choose.
     pub text: String,
-    /// Whether it is marked as right.
+    /// Whether the answer is marked as right.
     pub is_right: bool,
-    /// Why it is wrong.
+    /// Why the answer is wrong.
     pub reason: Option<String>,
 }
 
@@ -117,7 +117,7 @@ fn plain(text: &str) -> String {
     text.chars().flat_map(with_escape).flatten().collect()
 }
 
-/// Code ends at the next run of as many backticks as began it, so the fence must differ from every run inside.
+/// A text as inline code. Code ends at the next run of as many backticks as began it, so the fence differs from every run inside.
 fn code(text: &str) -> String {
     let mut fence = "``".to_owned();
     while text.split(|sign| sign != '`').any(|run| run == fence) {
@@ -126,7 +126,7 @@ fn code(text: &str) -> String {
     format!("{fence} {text} {fence}")
 }
 
-/// After a line break, the rest of a text would be read as another setting or block.
+/// A text without line breaks, after which the rest would be read as another setting or block.
 fn one_line(text: &str) -> String {
     text.replace(['\n', '\r'], " ")
 }

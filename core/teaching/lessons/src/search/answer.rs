@@ -13,9 +13,9 @@ use crate::harm::Harm;
 /// How the reader's language writes what a [`Wording`] cannot translate.
 #[derive(Clone, Copy, Debug)]
 pub struct Spelling {
-    /// The name of a property.
+    /// Returns the name of a property.
     pub property: fn(Promise) -> &'static str,
-    /// A large number.
+    /// Writes a large number.
     pub number: fn(u64) -> String,
 }
 
@@ -23,7 +23,7 @@ pub struct Spelling {
 pub struct Answer {
     /// The result in one sentence.
     pub headline: Wording,
-    /// What that sentence does not cover.
+    /// What the headline does not cover.
     pub caveats: Vec<Wording>,
     /// The run to the violation or the goal.
     pub finding: Option<Finding>,

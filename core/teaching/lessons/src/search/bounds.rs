@@ -6,15 +6,15 @@ use glassraft_explore::Bounds;
 /// One of the numbers in [`Bounds`].
 #[derive(Debug)]
 pub struct Bound {
-    /// Its name as an option, in JSON and in an address.
+    /// The bound's name as an option, in JSON and in an address.
     pub name: &'static str,
-    /// The label of its field.
+    /// The label of the bound's field.
     pub label: fn() -> Wording,
-    /// The help for its option.
+    /// The help for the bound's option.
     pub help: &'static str,
-    /// Reads it.
+    /// Reads the bound.
     pub get: fn(&Bounds) -> u64,
-    /// Changes it. The search refuses a value that is out of range.
+    /// Changes the bound. The search refuses a value that is out of range.
     pub set: fn(&mut Bounds, u64),
 }
 

@@ -118,7 +118,7 @@ impl Events<'_> {
         })
     }
 
-    /// A node may time out several times, and may have left the term of its election by the end of the step.
+    /// The term of a node's election. It may time out several times, and may have left that term by the end of the step.
     fn election_term(&self, node: NodeId) -> Option<u64> {
         let entered = self.of_node(node).filter_map(|event| match event {
             NodeEvent::Became {
@@ -173,7 +173,7 @@ fn is_reply(packet: &Packet) -> bool {
     )
 }
 
-/// `None` for a RequestVote, which the election implies.
+/// The sentence about a message being sent; `None` for a RequestVote, which the election implies.
 fn sending(packet: &Packet) -> Option<Wording> {
     let (from, to) = (packet.from, packet.to);
     let (first, last) = (

@@ -13,11 +13,11 @@ use crate::harm::{PlayedScript, Script};
 
 /// A run in which real nodes have done what the search predicted.
 pub struct Finding {
-    /// Its table and its console lines.
+    /// The run's table and its console lines.
     pub script: Script,
     /// The start, and then the end of each step.
     pub moments: Vec<Moment>,
-    /// The property that it violates. On the way to a goal, it is the one that held longest.
+    /// The property that the run violates. On the way to a goal, it is the one that held longest.
     pub violation: Option<Promise>,
     played: PlayedScript,
 }
@@ -25,7 +25,7 @@ pub struct Finding {
 /// A panel of a storyboard.
 #[derive(Debug)]
 pub struct Moment {
-    /// The sentences that say what has happened since the previous one.
+    /// The sentences that say what has happened since the previous moment.
     pub caption: Vec<Wording>,
     /// The cluster.
     pub frame: Frame,
@@ -106,7 +106,7 @@ impl Moment {
     }
 }
 
-/// A node that is down has only its log to show.
+/// Whether a real node is in the predicted state. A node that is down has only its log to show.
 fn is_alike(real: &NodeFrame, predicted: &NodeState) -> bool {
     real.role() == predicted.role
         && (real.snapshot_index, real.first_index - 1, real.last_index())

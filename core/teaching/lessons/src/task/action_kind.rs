@@ -33,7 +33,7 @@ enum ActionKind {
     Hand,
 }
 
-/// Each with its name, and whether a task allows it without saying so. The others would change what a task is about.
+/// Each kind of action with its name, and whether a task allows it without saying so. The others would change what a task is about.
 const ACTION_KINDS: [(&str, ActionKind, bool); 18] = [
     ("kill", ActionKind::Kill, true),
     ("pause", ActionKind::Pause, true),

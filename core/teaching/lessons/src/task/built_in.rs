@@ -3,9 +3,9 @@
 /// A task that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltInTask {
-    /// The name of its file without `.md`, for links and the command line.
+    /// The name of the task's file without `.md`, for links and the command line.
     pub name: &'static str,
-    /// The text of its file.
+    /// The text of the task's file.
     pub source: &'static str,
 }
 

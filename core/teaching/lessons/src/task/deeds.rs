@@ -26,11 +26,11 @@ const MAX_GROUP: usize = MAX_NODES as usize * (MAX_NODES as usize - 1);
 /// Something that a student has done: a click or a command. `cut n3` is one deed, though it changes eight links.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Deed {
-    /// The moment just after it.
+    /// The moment just after the deed.
     pub moment: Position,
-    /// Such as `crash n4`, or `write emma at n1`.
+    /// The deed in words, such as `crash n4` or `write emma at n1`.
     pub text: String,
-    /// Of a request that has ended: whether it succeeded, and what the client heard.
+    /// For a request that has ended: whether it succeeded, and what the client heard.
     pub outcome: Option<(bool, String)>,
 }
 
@@ -81,7 +81,7 @@ impl Teller {
         }
     }
 
-    /// `None` for what a client does by itself, such as closing a stream.
+    /// The words for the next action; `None` for what a client does by itself, such as closing a stream.
     pub(super) fn tell(&mut self, recorded: &RecordedAction) -> Option<DeedText> {
         let last = self.group.last().filter(|_| self.group.len() < MAX_GROUP);
         let extends_last = last.is_some_and(|before| belong_together(before, recorded));

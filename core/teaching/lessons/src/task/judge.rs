@@ -35,7 +35,7 @@ pub struct GoalState {
     pub holds: bool,
     /// What there is to see, in a few words: `n1, n2 and n3 reach each other`.
     pub seen: Wording,
-    /// When it began to hold; `None` if it does not.
+    /// When the goal began to hold; `None` if it does not hold.
     pub since: Option<Position>,
 }
 
@@ -43,9 +43,9 @@ pub struct GoalState {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Solved {
     pub moment: Position,
-    /// The number of deeds up to then.
+    /// The number of deeds up to the solution.
     pub actions: usize,
-    /// Why it worked. A paragraph is left out if it names a fact that the run did not have then.
+    /// Why the solution worked. A paragraph is left out if it names a fact that the run did not have then.
     pub why: Vec<Text>,
 }
 
@@ -58,9 +58,9 @@ pub struct Judge {
     /// The frame at the start of the task, once that is reached.
     before: Option<Frame>,
     chronicle: Chronicle,
-    /// Only if a goal asks for promises, because their checks take time.
+    /// The checks of the run. They take time, so they are made only if a goal asks for promises.
     observer: Option<RunObserver>,
-    /// For each objective of each goal.
+    /// The progress of each objective of each goal.
     progress: Vec<Vec<Progress>>,
     /// When a goal can change even if no event happens.
     next_check_at: Option<Micros>,
@@ -211,7 +211,7 @@ impl Judge {
         self.unmet(&self.goals_at(u64::MAX, Micros::MAX))
     }
 
-    /// The same at the moment for which [`Self::credit`] is given.
+    /// What keeps the task from being solved at the moment for which [`Self::credit`] is given.
     #[must_use]
     pub fn missing_at_best(&self) -> String {
         match (self.changes.get(self.best), &self.foul) {

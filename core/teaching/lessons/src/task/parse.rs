@@ -54,12 +54,12 @@ pub struct Task {
     pub(super) solution_line: usize,
     /// The names and values of the settings, as they are written.
     pub(super) settings: Vec<(String, String)>,
-    /// `None` if the file does not say what varies.
+    /// What differs between the variants; `None` if the file does not say.
     pub(super) vary: Option<Vary>,
     pub(super) extras: Extras,
     /// The task of which this is a variant.
     pub(super) original: Option<Rc<Task>>,
-    /// It has been applied to the title, the console lines and the conditions, but not to the other texts.
+    /// This variant's names. They have been applied to the title, the console lines and the conditions, but not to the other texts.
     pub(super) renaming: Rc<Renaming>,
     /// What tells the runs of variants apart if they have to share a seed.
     pub(super) signature: Option<u64>,
@@ -70,7 +70,7 @@ pub struct Task {
 pub(super) struct Extras {
     pub(super) goals: Vec<Goal>,
     pub(super) hints: Vec<LocatedText>,
-    /// It replaces the task's solution, unless it is empty.
+    /// The variants' solution, which replaces the task's own unless it is empty.
     pub(super) solution: Vec<Command>,
     pub(super) solution_line: usize,
 }
@@ -79,7 +79,7 @@ pub(super) struct Extras {
 pub(super) struct Goal {
     pub(super) label: LocatedText,
     pub(super) is_decisive: bool,
-    /// All have to hold. Each has its line, and can have `{names}`.
+    /// The conditions, which all have to hold. Each has its line, and can have `{names}`.
     pub(super) conditions: Vec<(usize, String)>,
 }
 
@@ -176,12 +176,12 @@ impl Task {
         &self.original.as_deref().unwrap_or(self).title
     }
 
-    /// Its own goals, and those that only its variants have.
+    /// The task's own goals, and those that only its variants have.
     fn all_goals(&self) -> impl Iterator<Item = &Goal> {
         self.goals.iter().chain(&self.extras.goals)
     }
 
-    /// All that a translation can replace.
+    /// All texts of the task that a translation can replace.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
         let labels = self.all_goals().map(|goal| &goal.label);
@@ -195,13 +195,13 @@ impl Task {
             .collect()
     }
 
-    /// The system that it plays on.
+    /// The system that the task plays on.
     #[must_use]
     pub fn system_kind(&self) -> SystemKind {
         self.setup.system_kind()
     }
 
-    /// The view in which it opens; `None` if it does not choose one.
+    /// The view in which the task opens; `None` if it does not choose one.
     #[must_use]
     pub fn picture(&self) -> Option<Picture> {
         self.picture
@@ -372,7 +372,7 @@ impl Task {
         Ok(())
     }
 
-    /// A word in `vary` that the task does not use is probably a typing error.
+    /// Refuses a word in `vary` that the task does not use, because it is probably a typing error.
     fn check_varied_words(&self) -> Result<(), SceneError> {
         let is_unused = |word: &&String| {
             let eraser = Renaming::new(Vec::new(), vec![((*word).clone(), String::new())]);

@@ -31,7 +31,7 @@ pub struct PreparedTask {
     /// For each goal, all that has to hold.
     pub(super) objectives: Vec<Vec<Objective>>,
     pub(super) allowed: Allowed,
-    /// It gets its facts when the task is solved.
+    /// Why the solution works. These texts get their facts when the task is solved.
     pub(super) why: Vec<LocatedText>,
     pub(super) names: Names,
     picture: Option<Picture>,
@@ -45,7 +45,7 @@ impl PreparedTask {
         self.allowed.has_named(kind)
     }
 
-    /// The view in which it opens; `None` if it does not choose one.
+    /// The view in which the task opens; `None` if it does not choose one.
     #[must_use]
     pub fn picture(&self) -> Option<Picture> {
         self.picture
@@ -57,7 +57,7 @@ impl PreparedTask {
         self.prompt
     }
 
-    /// Translates its texts. Why it worked is a part of the solution.
+    /// Translates the task's texts, except those on why it worked, which are a part of the solution.
     pub fn translate(&mut self, translation: &Translation) {
         let lists = [&mut self.intro, &mut self.goals, &mut self.hints];
         let listed = lists.into_iter().flatten();

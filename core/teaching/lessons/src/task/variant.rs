@@ -78,7 +78,7 @@ impl Task {
         task
     }
 
-    /// A text can fail to get its facts, which must not influence the choice.
+    /// The task without its texts. A text can fail to get its facts, which must not influence the choice of a variant.
     fn without_texts(&self) -> Self {
         let mut task = self.clone();
         (task.intro, task.hints, task.why, task.remark, task.solution) = Default::default();
@@ -88,7 +88,7 @@ impl Task {
         task
     }
 
-    /// Texts other than the title are renamed when they get their facts, so that they keep their translations.
+    /// The variant for a choice. Texts other than the title are renamed when they get their facts, so that they keep their translations.
     fn varied(&self, choice: &Choice) -> Self {
         let renaming = Renaming::new(choice.cast.clone(), choice.words.clone());
         let mut task = self.clone();

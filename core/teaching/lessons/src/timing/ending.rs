@@ -11,11 +11,11 @@ use super::question::Timing;
 pub enum End {
     /// The leader of the highest term leads for ever.
     Stable,
-    /// It does so although other nodes keep standing, because their requests are disregarded (§6).
+    /// The leader leads for ever although other nodes keep standing, because their requests are disregarded (§6).
     Shielded,
     /// The cluster has returned to an earlier state, except for its terms.
     Repeats {
-        /// The time since that state.
+        /// The time since the earlier state.
         period_us: Micros,
     },
     /// No node can exchange messages with a majority.

@@ -13,7 +13,7 @@ const MAX_ELECTIONS: usize = 200;
 /// The maximum number of ties that are broken the other way, each in a run of its own.
 const MAX_TRIED_TIES: usize = 4;
 
-/// The maximum number of elections in such a run, so that its added microseconds stay below the precision.
+/// The maximum number of elections in a run that breaks a tie, so that its added microseconds stay below the precision.
 const MAX_TRIED_ELECTIONS: usize = 20;
 
 /// What real nodes do with the numbers of a question.

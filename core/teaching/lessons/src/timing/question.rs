@@ -42,7 +42,7 @@ pub struct Timing {
     pub(super) crashes: BTreeMap<NodeId, Micros>,
     /// The delay of all links that have none of their own.
     pub(super) delay_us: Micros,
-    /// The other delays, by sender and receiver; `None` if the link is cut.
+    /// The links with a delay of their own, by sender and receiver; `None` if the link is cut.
     pub(super) links: BTreeMap<(NodeId, NodeId), Option<Micros>>,
     pub(super) heartbeat_us: Option<Micros>,
 }

@@ -8,26 +8,26 @@ use glassraft_world::Packet;
 pub struct Reign {
     /// The leader.
     pub node: NodeId,
-    /// Its term.
+    /// The leader's term.
     pub term: u64,
-    /// When it wins; 0 if the table names it.
+    /// When the leader wins; 0 if the table names it.
     pub from_us: Micros,
-    /// When it steps down or crashes, if it does.
+    /// When the leader steps down or crashes, if it does.
     pub until_us: Option<Micros>,
-    /// Whether it ends with a crash.
+    /// Whether the reign ends with a crash.
     pub has_crashed: bool,
 }
 
 /// Two inputs that reach a node at the same time, and whose order changes what it does.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tie {
-    /// When both arrive, in µs from the start of the question.
+    /// When both inputs arrive, in µs from the start of the question.
     pub at_us: Micros,
-    /// The node that has to take one of them first.
+    /// The node that has to take one of the inputs first.
     pub node: NodeId,
     /// The sender of the message that the run takes first; `None` for the node's election timer.
     pub first: Option<NodeId>,
-    /// The other input.
+    /// The sender of the message that the run takes second; `None` for the node's election timer.
     pub second: Option<NodeId>,
     /// A victory that only another order brings, if one was found.
     pub otherwise: Option<Reign>,
@@ -38,53 +38,53 @@ pub struct Tie {
 pub struct Flight {
     /// The message.
     pub packet: Packet,
-    /// The event that sends it, and its time.
+    /// The event that sends the message, and its time.
     pub sent: (u64, Micros),
-    /// The event that delivers it, and its time; `None` if it is lost.
+    /// The event that delivers the message, and its time; `None` if it is lost.
     pub arrival: Option<(u64, Micros)>,
 }
 
 /// Something that a node does in an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
-    /// The event that makes it do so.
+    /// The event that makes the node act.
     pub event: u64,
-    /// The time of that event.
+    /// The time of the step's event.
     pub at_us: Micros,
     /// The node.
     pub node: NodeId,
-    /// Its term afterwards.
+    /// The node's term after the step.
     pub term: u64,
-    /// What it does.
+    /// What the node does.
     pub kind: StepKind,
 }
 
 /// What a node does, and whose message makes it do so.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StepKind {
-    /// It times out, and becomes a candidate.
+    /// The node times out, and becomes a candidate.
     Stands,
-    /// It grants its vote.
+    /// The node grants its vote.
     Grants(NodeId),
-    /// It refuses its vote, because its own log is more up-to-date.
+    /// The node refuses its vote, because its own log is more up-to-date.
     RefusesLog(NodeId),
-    /// It refuses its vote, because it has already voted.
+    /// The node refuses its vote, because it has already voted.
     RefusesVoted(NodeId),
-    /// It refuses its vote, because it is in a later term.
+    /// The node refuses its vote, because it is in a later term.
     RefusesTerm(NodeId),
-    /// It receives a vote, but has no majority yet.
+    /// The node receives a vote, but has no majority yet.
     Counts(NodeId),
-    /// It receives a vote for a term that it has left.
+    /// The node receives a vote for a term that it has left.
     Discards(NodeId),
-    /// It receives the vote that completes its majority.
+    /// The node receives the vote that completes its majority.
     Wins(NodeId),
-    /// It hears from the leader of its term for the first time.
+    /// The node hears from the leader of its term for the first time.
     Follows(NodeId),
-    /// As a leader or a candidate, it becomes a follower.
+    /// A leader or a candidate becomes a follower.
     StepsDown,
-    /// It disregards a RequestVote, because it knows of a working leader (§6).
+    /// The node disregards a RequestVote, because it knows of a working leader (§6).
     Ignores(NodeId),
-    /// It crashes at the time that the question gives.
+    /// The node crashes at the time that the question gives.
     Crashes,
 }
 

@@ -29,7 +29,7 @@ pub(super) struct Watch {
     pub(super) flights: Vec<Flight>,
     pub(super) ties: Vec<Tie>,
     pub(super) now: Micros,
-    /// By the event that sends them, with its time.
+    /// The messages under way, by the event that has sent them, each with the time of that event.
     under_way: BTreeMap<u64, (Micros, Packet)>,
     /// The kind, sender, receiver and term of each flight.
     drawn: BTreeSet<(MessageKind, NodeId, NodeId, u32)>,
@@ -368,7 +368,7 @@ impl Input {
     }
 }
 
-/// A leader needs no timeout, unless it steps down and may stand again.
+/// Checks that no timer lacks its timeout. A leader needs none, unless it steps down and may stand again.
 fn check_timers(timing: &Timing, frame: &Frame) -> Result<(), Wording> {
     let lacks_one = |own: &&Rc<NodeFrame>| {
         own.role() == Some(Role::Follower)

@@ -18,7 +18,7 @@ pub enum TableTopic {
 }
 
 impl TableTopic {
-    /// In the order of the panel.
+    /// All topics, in the order of the panel.
     pub const ALL: [Self; 3] = [Self::Reach, Self::Leaders, Self::Survival];
 
     /// The name for tests.
@@ -46,7 +46,7 @@ pub enum Asked {
 }
 
 impl Asked {
-    /// The topic whose answer it would give away.
+    /// The topic whose answer this question would give away.
     #[must_use]
     pub fn topic(self) -> TableTopic {
         match self {
@@ -56,7 +56,7 @@ impl Asked {
         }
     }
 
-    /// The entry that it is about.
+    /// The entry that the question is about.
     #[must_use]
     pub fn cell(self) -> Option<Cell> {
         match self {
@@ -136,7 +136,7 @@ impl Answered {
         self.table.nodes().filter(has_it).count()
     }
 
-    /// With configurations, a majority of all nodes means nothing.
+    /// Whether a majority has the entry of a cell. False with configurations, where a majority of all nodes means nothing.
     #[must_use]
     pub fn is_on_majority(&self, cell: Cell) -> bool {
         2 * self.holders(cell) > self.table.rows().len() && !self.table.has_membership()

@@ -15,10 +15,10 @@ use crate::scene::Repair;
 #[derive(Debug, PartialEq, Eq)]
 pub struct Report {
     pub reach: Reach,
-    /// What qualifies that answer, and what it takes as given.
+    /// What qualifies the answer in `reach`. What that answer takes as given is in `assumptions`.
     pub caveats: Vec<Wording>,
     pub assumptions: Vec<Wording>,
-    /// One for each node. An impossible table has them only if a wrong change of members reaches it.
+    /// Each node's prospect of becoming leader. An impossible table has them only if a wrong change of members reaches it.
     pub prospects: Vec<Prospect>,
     /// What can come of the elections under way. It is empty if there are no prospects.
     pub elections: Vec<Wording>,
@@ -28,7 +28,7 @@ pub struct Report {
     pub applications: Vec<Wording>,
     pub repairs: Vec<Repaired>,
     pub ranking: Option<Ranking>,
-    /// With configurations, a fate can be undecided although this holds.
+    /// Whether all logs are known. With configurations, a fate can be undecided even so.
     pub are_logs_known: bool,
 }
 
@@ -61,14 +61,14 @@ impl Report {
 /// Whether Raft can reach the logs.
 #[derive(Debug, PartialEq, Eq)]
 pub enum Reach {
-    /// A history leads to them.
+    /// A history leads to the logs.
     Yes {
-        /// `None` if a count of its rounds might omit elections that nobody wins.
+        /// The number of elections in the history; `None` if a count of its rounds might omit elections that nobody wins.
         elections: Option<usize>,
-        /// The terms in which it needs a leader that the table does not show.
+        /// The terms in which the history needs a leader that the table does not show.
         unshown_terms: Vec<u64>,
     },
-    /// They violate a property.
+    /// The logs violate a property.
     No(Violation),
     /// No history was found.
     Undecided,
@@ -95,9 +95,9 @@ impl Reach {
 pub struct Prospect {
     pub node: NodeId,
     pub chance: Chance,
-    /// The other nodes that would certainly vote for it.
+    /// The other nodes that would certainly vote for this one.
     pub voters: Vec<NodeId>,
-    /// Its votes in each part of its configuration; `None` if that does not let it stand.
+    /// The node's votes in each part of its configuration; `None` if that does not let it stand.
     pub majorities: Option<Vec<Majority>>,
     /// The whole answer, if configurations make a list of voters too little to explain it.
     pub reason: Option<Wording>,
@@ -106,11 +106,11 @@ pub struct Prospect {
 /// How a node would fare in an election.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Chance {
-    /// It is down, and so does not stand.
+    /// The node is down, and so does not stand.
     Down,
-    /// It gets enough votes.
+    /// The node gets enough votes.
     Wins,
-    /// It is up, but cannot win.
+    /// The node is up, but cannot win.
     Loses,
     /// The unknown logs may decide.
     Open,
@@ -191,7 +191,7 @@ fn entries(table: &Table) -> BTreeMap<(u64, u64), Vec<Cell>> {
 #[derive(Debug, PartialEq, Eq)]
 pub struct Commit {
     pub leader: NodeId,
-    /// The last such entry, or else the reason why there is none.
+    /// The last index that the leader may commit. If there is none, `reason` says why.
     pub index: Option<u64>,
     pub reason: Option<Wording>,
     /// Whether the answer goes by the leader's matchIndex rather than by the logs.
@@ -223,11 +223,11 @@ pub struct Repaired {
 pub enum RepairKind {
     /// The follower needs the snapshot, as this story says.
     Snapshot(Wording),
-    /// It accepts the first request.
+    /// The follower accepts the first request.
     Accepts,
-    /// It refuses requests, and the fast back-up takes other steps.
+    /// The follower refuses requests, and the fast back-up takes other steps.
     BacksUp,
-    /// It refuses requests, and the fast back-up changes nothing.
+    /// The follower refuses requests, and the fast back-up changes nothing.
     BacksUpAlike,
 }
 

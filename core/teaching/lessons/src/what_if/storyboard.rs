@@ -11,14 +11,14 @@ use crate::scene::Beat;
 pub enum Pace {
     /// The election, the appending and the replication of a round always share a panel.
     Brief,
-    /// They get a panel each if the example has only one round.
+    /// The election, the appending and the replication get a panel each if the example has only one round.
     Roomy,
 }
 
 /// What a step of a lesson says.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Caption {
-    /// The terms that its heading names.
+    /// The terms that the step's heading names.
     pub terms: Vec<u64>,
     pub sentences: Vec<Sentence>,
 }

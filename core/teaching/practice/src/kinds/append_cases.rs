@@ -43,7 +43,7 @@ pub(super) struct AppendCase(Ordering, Trap);
 /// What makes the request hard to judge.
 #[derive(Clone, Copy, Debug)]
 enum Trap {
-    /// It would succeed, but for its term.
+    /// The request would succeed, but for its term.
     Outdated,
     /// The entry at prevLogIndex has another term.
     OtherTerm,
@@ -51,11 +51,11 @@ enum Trap {
     Gap,
     /// A new entry conflicts with one of the follower.
     Conflict,
-    /// The same, and the follower has entries after the request's last.
+    /// A new entry conflicts with one of the follower, which also has entries after the request's last.
     ConflictWithTail,
     /// The follower has entries after the request's last, and no conflict.
     ExtraEntries,
-    /// The same, and the request has entries, all of which the follower has.
+    /// The request has entries, all of which the follower already has, along with later ones.
     Late,
     /// leaderCommit is beyond the request's last entry.
     CommitAhead,
@@ -83,7 +83,7 @@ struct Plan {
     voter: NodeId,
     /// The number of entries that the leader appends.
     appends: usize,
-    /// The number of its requests that the follower has already rejected.
+    /// The number of the leader's requests that the follower has already rejected.
     rejections: usize,
     /// The number of entries in the request.
     entries: usize,

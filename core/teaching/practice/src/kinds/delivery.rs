@@ -77,7 +77,7 @@ impl Delivery {
         }
     }
 
-    /// Asking for the new term would give it away, because it is always the highest in sight.
+    /// The part that asks whether the term changes. Asking for the new term would give it away, as it is always the highest in sight.
     pub(super) fn term_part() -> Part {
         Part::new(wording!("Does your term change?"), Input::yes_or_no())
     }

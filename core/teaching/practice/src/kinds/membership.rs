@@ -66,7 +66,7 @@ struct Change {
     stage: Stage,
     old: Vec<NodeId>,
     new: Vec<NodeId>,
-    /// It ends with the configuration entries, and all but its last entry are committed.
+    /// The node's log, which ends with the configuration entries. All but its last entry are committed.
     log: Vec<u64>,
     /// Whether the node wants to commit its last entry, rather than win an election.
     leads: bool,

@@ -71,7 +71,7 @@ impl Kind {
     #[doc(hidden)]
     pub const USUAL: &[Self] = Self::ALL.split_at(6).0;
 
-    /// Its name in ids and options, such as `vote`.
+    /// The kind's name in ids and options, such as `vote`.
     #[must_use]
     pub fn key(self) -> &'static str {
         match self {
@@ -93,7 +93,7 @@ impl Kind {
         Self::ALL.iter().copied().find(|kind| kind.key() == key)
     }
 
-    /// Its name for people.
+    /// The kind's name for people.
     #[must_use]
     pub fn name(self) -> Wording {
         let answering = |name: &str| wording!("Answering {name}", name = name);
@@ -142,7 +142,7 @@ impl Kind {
 }
 
 impl Topic {
-    /// The kinds that have questions on it.
+    /// The kinds that have questions on this topic.
     #[must_use]
     pub fn kinds(self) -> Vec<Kind> {
         let all = Kind::ALL.iter().copied();
@@ -154,7 +154,7 @@ impl Topic {
 mod tests {
     use super::*;
 
-    /// So generating a question cannot fail.
+    /// If the fixed runs contain every case, generating a question cannot fail.
     #[test]
     fn every_case_is_in_the_fixed_runs() {
         for kind in Kind::ALL {

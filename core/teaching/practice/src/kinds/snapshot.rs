@@ -26,13 +26,13 @@ pub(super) const CASES: [(Arrival, usize); 5] = [
 /// How the snapshot relates to the receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Arrival {
-    /// It matches the log, but its sender has been deposed.
+    /// The snapshot matches the log, but its sender has been deposed.
     EarlierTerm,
-    /// It ends before the receiver's own snapshot does.
+    /// The snapshot ends before the receiver's own snapshot does.
     Overtaken,
     Matching,
     Conflicting,
-    /// It ends after the receiver's log does.
+    /// The snapshot ends after the receiver's log does.
     Beyond,
 }
 

@@ -33,13 +33,13 @@ const MAX_DRAWS: usize = 500;
 /// How the election goes. The *first* and *second* nodes are those with the two shortest timeouts.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum ElectionKind {
-    /// Only the first stands.
+    /// Only the first node stands.
     Unopposed,
-    /// Both stand in the same term, and the third votes for the first.
+    /// The first two nodes stand in the same term, and the third votes for the first.
     FirstArrivesFirst,
-    /// Both stand in the same term, and the third votes for the second.
+    /// The first two nodes stand in the same term, and the third votes for the second.
     SecondArrivesFirst,
-    /// The first is refused for its log, and the second wins the next term.
+    /// The first node is refused for its log, and the second wins the next term.
     FirstIsBehind,
 }
 
@@ -95,7 +95,7 @@ struct Race {
     log: Vec<u64>,
     /// A less up-to-date log.
     outdated: Vec<u64>,
-    /// The place of the one node that has it.
+    /// The place of the one node that has the `outdated` log.
     behind: usize,
     /// The place of the node that the question names.
     asked: usize,

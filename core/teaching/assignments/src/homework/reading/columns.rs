@@ -15,7 +15,7 @@ pub(super) struct Columns {
     /// The sets of columns that can make up a name. Each row uses the first set in which it has something.
     pub(super) names: Vec<Vec<usize>>,
     pub(super) identity: Vec<usize>,
-    /// Empty if links count in every column.
+    /// The columns in which links count; empty if they count in every column.
     pub(super) links: Vec<usize>,
 }
 

@@ -26,7 +26,7 @@ const MAX_DATE_BYTES: usize = 64;
 /// The year, month, day, hour, minute and second.
 pub(crate) type Date = [u32; 6];
 
-/// `None` for any other text, and for `1/2/2026`, which can be in January or in February.
+/// Reads a date. Returns `None` for any other text, and for `1/2/2026`, which can be in January or in February.
 pub(super) fn read(text: &str) -> Option<Date> {
     of_rows(&[vec![text]])[0]
 }

@@ -6,7 +6,7 @@ use super::grid::Record;
 use super::wrapping::Unwrapped;
 use super::{headings, links};
 
-/// Of two delimiters that fit equally well, the later is taken, because names contain commas.
+/// The delimiters that are tried. Of two that fit equally well, the later is taken, because names contain commas.
 const DELIMITERS: [u8; 4] = *b"|,;\t";
 
 /// The rows and their delimiter, or `None` if the text is more likely a list and the teacher has not said otherwise.

@@ -49,7 +49,7 @@ pub struct Overrides {
     pub heading_row: Option<usize>,
     /// The columns that make up a name: headings, letters or numbers, separated by commas.
     pub name_columns: String,
-    /// The only columns in which links count, written in the same way.
+    /// The only columns in which links count: headings, letters or numbers, separated by commas.
     pub link_columns: String,
 }
 

@@ -6,7 +6,7 @@ use super::roster::{Roster, Student};
 use super::vocabulary::{self, Kind};
 use super::{links, platforms};
 
-/// A column of numbers that begins below this only counts its rows.
+/// A column of numbers that begins below this value only counts its rows.
 const LEAST_IDENTIFIER: u64 = 3;
 
 /// From this many digits on, two columns do not share a number by chance.
@@ -15,7 +15,7 @@ const LONG_NUMBER_DIGITS: usize = 5;
 /// What forms write for a student who has not signed in.
 const UNKNOWN: &str = "anonymous,anonym,anonyme,anonimo,none,unknown,n a,na,匿名";
 
-/// The family of identifiers to which one belongs. A student has only one value in each.
+/// The family to which an identifier belongs. A student has only one value in each.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Scheme {
     Mail,
@@ -30,7 +30,7 @@ pub(super) enum Scheme {
 #[derive(Clone, Debug)]
 pub(super) struct Key {
     pub(super) scheme: Scheme,
-    /// In lower case, and without the leading zeros that a spreadsheet drops.
+    /// The identifier in lower case, and without the leading zeros that a spreadsheet drops.
     pub(super) value: String,
 }
 
@@ -60,7 +60,7 @@ impl Key {
         })
     }
 
-    /// `abrandt`, or the number in `hw3_2026004`.
+    /// The identifiers that a name may contain, such as `abrandt` or the number in `hw3_2026004`.
     fn in_name(name: &str) -> Vec<Self> {
         let numbers = name
             .split(|sign: char| !sign.is_ascii_digit())
@@ -92,13 +92,13 @@ impl Key {
 pub(super) struct Identity {
     pub(super) name: Name,
     pub(super) keys: Vec<Key>,
-    /// Rows of one table, or entries of one download, have the same.
+    /// Where the row comes from. The rows of one table, or the entries of one download, share a source.
     pub(super) source: usize,
     pub(super) has_work: bool,
 }
 
 impl Identity {
-    /// One for each student.
+    /// The identity of each student in a roster.
     pub(super) fn of_all(roster: &Roster) -> Vec<Self> {
         let kinds = Vec::from_iter(
             roster

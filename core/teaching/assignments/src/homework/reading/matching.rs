@@ -18,7 +18,7 @@ pub(super) struct Matching<'a> {
     lists: BTreeSet<usize>,
     /// For each row, the first row of its student.
     first: Vec<usize>,
-    /// For each such first row, all rows of its student.
+    /// For the first row of each student, all rows of that student.
     members: Vec<Vec<usize>>,
     /// The schemes through which rows of two sources were joined, such as `Student ID` and `ID number`.
     related: Vec<[Scheme; 2]>,
@@ -95,7 +95,7 @@ impl<'a> Matching<'a> {
         })
     }
 
-    /// Whether one class list has both.
+    /// Whether one class list has a row for each of two students.
     fn are_listed_apart(&self, one: usize, other: usize) -> bool {
         self.any(one, other, &|own, theirs| {
             own.source == theirs.source && self.lists.contains(&own.source)

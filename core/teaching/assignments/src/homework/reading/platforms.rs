@@ -59,9 +59,9 @@ pub(super) struct Owner<'a> {
 
 /// A file that a platform has added to a download.
 pub(super) enum OwnFile {
-    /// It says whose entries begin like its own name.
+    /// A receipt, which names the student whose entries begin like the receipt's own name.
     Receipt { name: String, login: String },
-    /// It has the comments of the students: each name with the links in them.
+    /// An index with the comments of the students: each name with the links in its comments.
     Index(Vec<(String, Vec<String>)>),
 }
 
@@ -117,7 +117,7 @@ fn after_underscore(text: &str) -> &str {
     text.split_once('_').map_or(text, |(_, rest)| rest)
 }
 
-/// `Ada Brandt_101_assignsubmission_file`
+/// Reads a name from Moodle, such as `Ada Brandt_101_assignsubmission_file`.
 fn moodle(entry: &str) -> Option<Owner<'_>> {
     let (start, rest) = entry.split_once("_assignsubmission_")?;
     let (name, id) = start.rsplit_once('_')?;
@@ -142,7 +142,7 @@ pub(super) fn participant(cell: &str) -> Option<&str> {
     Some(&cell[word.len()..]).filter(|number| is_known && !number.is_empty())
 }
 
-/// Whether this heads the marks in that worksheet.
+/// Whether a heading is that of the marks in Moodle's grading worksheet.
 pub(super) fn is_grade(heading: &str) -> bool {
     vocabulary::is_among(
         heading,
@@ -150,7 +150,7 @@ pub(super) fn is_grade(heading: &str) -> bool {
     )
 }
 
-/// `Assignment: Week 3 (Real)`
+/// The assignment's title in a heading from Moodle, such as `Assignment: Week 3 (Real)`.
 fn moodle_item(heading: &str) -> Option<&str> {
     let (start, form) = heading.strip_suffix(')')?.rsplit_once(" (")?;
     let title = start
@@ -178,7 +178,7 @@ fn split_at_attempt(name: &str) -> Option<(&str, &str)> {
     })
 }
 
-/// `Homework 1_ada_brandt_attempt_2026-01-05-09-00-00_link.txt`
+/// Reads a name from Blackboard, such as `Homework 1_ada_brandt_attempt_2026-01-05-09-00-00_link.txt`.
 fn blackboard(entry: &str) -> Option<Owner<'_>> {
     let (prefix, rest) = split_at_attempt(entry)?;
     // Both the title and the user name can have underscores. Too long a name does less harm than one that two students share.
@@ -256,7 +256,7 @@ fn blackboard_receipt(file: &str, text: &str) -> Option<OwnFile> {
     })
 }
 
-/// `101-2002 - Ada Brandt - Jan 5, 2026 900 AM`
+/// Reads a name from Brightspace, such as `101-2002 - Ada Brandt - Jan 5, 2026 900 AM`.
 fn brightspace(entry: &str) -> Option<Owner<'_>> {
     let (numbers, rest) = entry.split_once(" - ")?;
     let ((id, folder), (name, end)) = (numbers.split_once('-')?, rest.split_once(" - ")?);
@@ -326,7 +326,7 @@ fn canvas(entry: &str) -> Option<Owner<'_>> {
     })
 }
 
-/// Canvas turns `util.py` into `util-1.py` when it is uploaded again.
+/// A file name without the number that Canvas adds: `util.py` becomes `util-1.py` when it is uploaded again.
 fn without_version(name: &str) -> String {
     let (stem, extension) = name.split_at(name.rfind('.').unwrap_or(name.len()));
     match stem.rsplit_once('-') {
@@ -337,13 +337,13 @@ fn without_version(name: &str) -> String {
     }
 }
 
-/// `Week 3 (881)`
+/// The assignment's title in a heading from Canvas, such as `Week 3 (881)`.
 fn canvas_item(heading: &str) -> Option<&str> {
     let (title, id) = heading.strip_suffix(')')?.rsplit_once(" (")?;
     is_number(id).then_some(title)
 }
 
-/// `Brandt_Ada_ab123_40101`, where the name and the login can have further underscores.
+/// Reads a name from ILIAS, such as `Brandt_Ada_ab123_40101`, where the name and the login can have further underscores.
 fn ilias(entry: &str) -> Option<Owner<'_>> {
     let (start, _) = entry.rsplit_once('_').filter(|(_, id)| is_number(id))?;
     let parts: Vec<&str> = start.split('_').collect();

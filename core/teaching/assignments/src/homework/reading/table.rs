@@ -10,7 +10,7 @@ use super::grid::{Cell, Record};
 use super::roster::{Roster, Student};
 use super::{date, headings, links, vocabulary};
 
-/// Returns no students if the table has neither links nor headings that identify anyone.
+/// Reads the students of a table. There are none if it has neither links nor headings that identify anyone.
 pub(super) fn read(all: &[Record], overrides: &Overrides) -> Result<Roster, String> {
     let mut roster = Roster::empty();
     let has_links = all.iter().any(|row| row.link_column().is_some());

@@ -16,10 +16,10 @@ const MAX_DEPTH: usize = 32;
 pub(super) struct Entry<'a> {
     pub(super) name: &'a str,
     pub(super) path: &'a str,
-    /// `None` for a folder.
+    /// The content of a file; `None` for a folder.
     pub(super) document: Option<&'a Document>,
     pub(super) children: Vec<Entry<'a>>,
-    /// Whether a platform has named it after a student.
+    /// Whether a platform has named the entry after a student.
     pub(super) has_owner: bool,
     /// The links anywhere inside.
     pub(super) links: Vec<String>,

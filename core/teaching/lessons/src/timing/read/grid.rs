@@ -116,7 +116,7 @@ fn clause(label: &str, heading: &str, cell: &str) -> Result<String, Wording> {
     })
 }
 
-/// Before a number or a snapshot, a dash is an empty log instead.
+/// A line without its bullet. Before a number or a snapshot, a dash is an empty log instead.
 fn without_bullet(line: &str) -> &str {
     let text = line.trim_start();
     let numbered = text

@@ -10,7 +10,7 @@ use crate::timing::question::PRECISION_US;
 /// A sender and a receiver.
 type Link = (NodeId, NodeId);
 
-/// Of two statements about a link, the one for a single direction counts, and otherwise the cut.
+/// Ranks the statements about a link. Of two, the one for a single direction counts, and otherwise the cut.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Precedence {
     is_one_way: bool,
@@ -26,14 +26,14 @@ pub(super) struct Said {
     pub(super) highest: usize,
     /// Timeouts without names: the first of each node, then the second, and so on.
     pub(super) rounds: Vec<Vec<Micros>>,
-    /// Whom those are for, if not for all: [`Token::Followers`] or [`Token::Others`].
+    /// Whom the timeouts in `rounds` are for, if not for all: [`Token::Followers`] or [`Token::Others`].
     pub(super) group: Option<Token>,
     pub(super) first: BTreeMap<NodeId, Micros>,
     pub(super) later: BTreeMap<NodeId, Vec<Micros>>,
     pub(super) delay_us: Option<Micros>,
     pub(super) links: BTreeMap<(Link, Precedence), Option<Micros>>,
     pub(super) heartbeat_us: Option<Micros>,
-    /// By node, or `None` for the leader. Without a time, the node is down from the start.
+    /// The time of each crash, by node or under `None` for the leader. Without a time, the node is down from the start.
     pub(super) crashes: BTreeMap<Option<NodeId>, Option<Micros>>,
     pub(super) isolated: Vec<NodeId>,
     pub(super) isolates_leader: bool,
@@ -41,7 +41,7 @@ pub(super) struct Said {
     pub(super) may_delay_node: bool,
     /// The sides of a network partition. An empty one has all nodes that are on no other.
     pub(super) sides: Vec<Vec<NodeId>>,
-    /// Whether it has given two values for the same thing.
+    /// Whether the question has given two values for the same thing.
     pub(super) is_contradictory: bool,
 }
 
@@ -51,7 +51,7 @@ struct Statement {
     topic: Option<Token>,
     nodes: Vec<NodeId>,
     group: Option<Token>,
-    /// Each with whether it was named in only this direction.
+    /// The links, each with whether it was named in only this direction.
     links: Vec<(Link, bool)>,
     times: Vec<Micros>,
     at_us: Option<Micros>,

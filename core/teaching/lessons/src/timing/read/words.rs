@@ -3,7 +3,7 @@
 use glassraft_base::{NodeId, Wording, shorten, wording};
 use glassraft_logs::Names;
 
-/// Each can stand before the number of a node.
+/// The words that can stand before the number of a node.
 pub(super) const NODE: &str = "node server process";
 pub(super) const DOWN: &str = "down crash crashed crashes dead dies died failed fails fail offline";
 

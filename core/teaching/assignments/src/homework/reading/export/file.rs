@@ -16,7 +16,7 @@ pub struct Export {
     pub(super) bytes: Vec<u8>,
     pub(super) text: String,
     pub(super) delimiter: u8,
-    /// A student's line is the number of a row here, from 1.
+    /// The cells of each row. A student's line is the number of a row here, from 1.
     pub(super) rows: Vec<Vec<String>>,
     pub(super) class: Roster,
     headings: Record,

@@ -22,7 +22,7 @@ use scale::Scale;
 /// What a student of a [`Roster`] has earned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Earned {
-    /// These hundredths, for work that was last changed at this time, in ms since 1970 or 0 if that is unknown.
+    /// The points in hundredths, and when the work was last changed, in ms since 1970 or 0 if that is unknown.
     Points(u32, u64),
     /// No link was handed in.
     Missing,
@@ -37,7 +37,7 @@ pub struct Results {
     /// Full marks in hundredths. `None` for a single task, of which a student earns a share.
     pub out_of: Option<u32>,
     pub roster: Roster,
-    /// One for each student.
+    /// What each student of the roster has earned.
     pub earned: Vec<Earned>,
 }
 
@@ -64,7 +64,7 @@ struct Cases {
     undecided: Vec<Wording>,
     missing: Vec<Wording>,
     zeroed: Vec<Wording>,
-    /// Whether any of the missing have an empty cell.
+    /// Whether any student without a link has an empty cell.
     has_gaps: bool,
     kept: Vec<Wording>,
     replaced: Vec<Wording>,

@@ -50,11 +50,11 @@ impl Policy {
 
 /// What perfect work is worth, in hundredths.
 pub(super) struct Scale {
-    /// In the assignment; `None` for a single task.
+    /// Full marks in the assignment; `None` for a single task.
     own: Option<u32>,
-    /// In the column, if the file says so.
+    /// Full marks in the gradebook's column, if the file gives them.
     pub(super) maximum: Option<u32>,
-    /// In the marks that are entered.
+    /// Full marks on the scale of the marks that are entered.
     pub(super) out_of: u32,
     is_chosen: bool,
     shows_percent: bool,
@@ -64,7 +64,7 @@ fn amount(points: u32) -> Wording {
     Wording::Amount(Dialect::Plain.decimal(points))
 }
 
-/// Of two different signs in a number, as in `1,000.00` or `1.000,00`, the first can only separate thousands.
+/// Removes the thousands separators. Of two different signs, as in `1,000.00` or `1.000,00`, the first can only be one.
 fn without_grouping(number: &str) -> String {
     match number.matches([',', '.']).collect::<Vec<_>>()[..] {
         [first, second] if first != second => number.replace(first, ""),

@@ -9,10 +9,10 @@ use glassraft_base::NodeId;
 use super::http::ServiceDefinition;
 use super::state::{Catalog, Check, CheckStatus, Command, NodeEntry, Registration, Service};
 
-/// Between two comparisons with the catalog.
+/// The time between two comparisons with the catalog.
 const COMPARE_MS: u64 = 60_000;
 
-/// Between two attempts to write a change (`syncRetryInterval`).
+/// The time between two attempts to write a change (`syncRetryInterval`).
 const RETRY_MS: u64 = 15_000;
 
 /// The service of the servers themselves, which the leader registers.
@@ -23,7 +23,7 @@ pub(super) const CONSUL_SERVICE: &str = "consul";
 struct TtlCheck {
     check: Check,
     ttl_ms: u64,
-    /// When it turns critical; `None` if it is.
+    /// When the check turns critical; `None` if it already is.
     expires_at_ms: Option<u64>,
 }
 
@@ -32,7 +32,7 @@ struct TtlCheck {
 pub(super) struct Agent {
     node: NodeId,
     services: BTreeMap<String, Service>,
-    /// By the identifier of the check.
+    /// The checks by their identifier.
     checks: BTreeMap<String, TtlCheck>,
     /// The services of which the catalog may not know the newest state.
     changed: BTreeSet<String>,
@@ -184,7 +184,7 @@ impl Agent {
         }))
     }
 
-    /// The catalog knows a service as `command` has described it.
+    /// Notes that the catalog knows a service as `command` has described it.
     pub(super) fn on_synced(&mut self, id: &str, command: &Command, node: NodeEntry) {
         if self.command(id, node) == *command {
             self.changed.remove(id);

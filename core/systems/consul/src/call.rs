@@ -30,9 +30,9 @@ pub(super) enum Call {
 pub(super) struct Read {
     pub(super) query: Query,
     pub(super) mode: Mode,
-    /// Of a blocking query: the index that the response has to exceed.
+    /// For a blocking query, the index that the response has to exceed.
     pub(super) after: u64,
-    /// How long it waits for that, in ms.
+    /// How long a blocking query waits for a change, in ms.
     pub(super) wait_ms: u64,
 }
 
@@ -76,7 +76,7 @@ pub(super) enum Query {
     Health {
         service: String,
         is_passing: bool,
-        /// The tag that they must have.
+        /// The tag that the instances must have.
         tag: Option<String>,
     },
     NodeHealth(String),

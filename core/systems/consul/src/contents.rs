@@ -20,7 +20,7 @@ pub struct ConsulContents {
     pub is_leader: bool,
     /// When a follower last heard from a leader.
     pub last_contact_at: Option<Micros>,
-    /// Of a leader: when each session with a TTL ends, unless it is renewed.
+    /// For a leader: when each session with a TTL ends, unless it is renewed.
     pub sessions_end_at: Vec<(String, Micros)>,
     /// The keys that cannot be locked yet, and until when.
     pub lock_delays: Vec<(String, Micros)>,
@@ -37,7 +37,7 @@ impl ListsDeadlines for ConsulContents {
         self.sessions_end_at = deadlines.map(|(id, at)| (id.to_string(), at)).collect();
     }
 
-    /// The state is the same if its index is.
+    /// Whether the rest of the contents is the same. States are compared only by their index.
     fn is_otherwise_same(&self, other: &Self) -> bool {
         let parts = |contents: &Self| {
             (
@@ -148,7 +148,7 @@ impl NodeContents for ConsulContents {
         Some(self.state.keys.get(key)?.value.to_string())
     }
 
-    /// The leader has registered all nodes, and the server has applied that.
+    /// Whether the leader has registered all nodes, and the server has applied that.
     fn is_ready(&self) -> bool {
         self.leader.is_some() && self.state.catalog.nodes.len() == self.members.len()
     }

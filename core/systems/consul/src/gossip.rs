@@ -14,16 +14,16 @@ use super::address;
 use super::effects::Effects;
 use super::message::{Gossip, Liveness, Rumor};
 
-/// Between two probes (`ProbeInterval`).
+/// The time between two probes (`ProbeInterval`).
 const PROBE_MS: u64 = 1_000;
 
-/// For the response to a direct probe (`ProbeTimeout`).
+/// How long an agent waits for the response to a direct probe (`ProbeTimeout`).
 const PROBE_TIMEOUT_MS: u64 = 500;
 
-/// From a suspicion to the failure, by the number of confirmations (`suspicion.go`).
+/// The time from a suspicion to the failure, by the number of confirmations (`suspicion.go`).
 const SUSPICION_MS: [u64; 3] = [24_000, 11_381, 4_000];
 
-/// Between two attempts to reach a failed agent (`ReconnectInterval`).
+/// The time between two attempts to reach a failed agent (`ReconnectInterval`).
 const RECONNECT_MS: u64 = 30_000;
 
 /// An agent, as another one sees it.
@@ -47,7 +47,7 @@ struct Probe {
 #[derive(Clone, Debug)]
 pub(super) struct Membership {
     node: NodeId,
-    /// By node.
+    /// What the agent knows of each member, by node.
     members: Vec<Member>,
     incarnation: u64,
     /// The number of probes.

@@ -38,7 +38,7 @@ pub(super) enum Body {
 pub(super) enum Gossip {
     /// An agent probes another. An indirect probe comes through a third agent.
     Ping { sequence: u64, origin: NodeId },
-    /// It asks a third agent to probe for it.
+    /// An agent asks a third one to probe for it.
     PingRequest { sequence: u64, target: NodeId },
     /// The response to a probe of `origin`.
     Ack { sequence: u64, origin: NodeId },
@@ -60,12 +60,12 @@ pub(super) struct Rumor {
 /// Whether an agent lives.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Liveness {
-    /// It answers.
+    /// The agent answers.
     #[default]
     Alive,
-    /// It has not answered a probe.
+    /// The agent has not answered a probe.
     Suspect,
-    /// It has not refuted the suspicion in time.
+    /// The agent has not refuted the suspicion in time.
     Failed,
 }
 

@@ -10,7 +10,7 @@ use super::state::State;
 #[derive(Clone, Debug)]
 pub(super) struct Snapshot {
     pub(super) state: State,
-    /// The term of that entry.
+    /// The term of the last entry that the snapshot covers.
     pub(super) term: u64,
     pub(super) conf_state: ConfState,
 }

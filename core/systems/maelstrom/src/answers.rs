@@ -65,7 +65,7 @@ enum PendingRequest {
 }
 
 impl PendingRequest {
-    /// `None` for a request that these checks ignore.
+    /// What the client of a request waits for; `None` for a request that these checks ignore.
     fn of(asked: &Asked) -> Option<Self> {
         match Self::parse(&asked.body) {
             // Only before the broadcasts of the workload, each program hears its neighbours.
@@ -129,7 +129,7 @@ pub(super) struct AnswerChecker {
     identifiers: BTreeMap<String, EventId>,
     /// The confirmed numbers, in the order of time.
     numbers: Vec<(String, Micros, EventId)>,
-    /// Whether they are elements of a set.
+    /// Whether the confirmed numbers are elements of a set.
     has_elements: bool,
     /// Whether the clients make their final reads.
     is_final: bool,
@@ -138,11 +138,11 @@ pub(super) struct AnswerChecker {
     answers: u64,
     /// How many requests that were not refused have offered each number.
     offered: BTreeMap<String, u64>,
-    /// Whether a value was offered that is not among these.
+    /// Whether a value was offered that is not in `offered`.
     has_unknown_offers: bool,
     /// Why promises could not be checked completely.
     pub(super) undecided: BTreeMap<Promise, String>,
-    /// Those of them for which the reason is that a node has answered no final read.
+    /// The promises that are undecided because a node has answered no final read.
     pub(super) unread: Vec<Promise>,
     /// The first violation that consists only of an update that has not arrived yet.
     pub(super) late: Option<EventId>,
@@ -282,7 +282,8 @@ impl AnswerChecker {
         }
     }
 
-    /// Does so because all final reads at a node have failed. A promise that is already undecided keeps its reason.
+    /// Leaves the promises about reads undecided, because all final reads at a node have failed. A promise that is already
+    /// undecided keeps its reason.
     pub(super) fn miss_final_read(&mut self, node: NodeId) {
         let earlier = self.undecided.clone();
         self.give_up_reads(&format!("no final read at {node} has succeeded"));
@@ -306,7 +307,7 @@ impl AnswerChecker {
         }
     }
 
-    /// No identifier is given twice.
+    /// Checks that no identifier is given twice.
     fn check_identifier(&mut self, identifier: &str, reporter: &mut Reporter<'_>) {
         if let Some(first) = self.identifiers.get(identifier) {
             let (identifier, event) = (shown(identifier), first.0);
@@ -379,7 +380,7 @@ impl AnswerChecker {
         reporter.violation(Promise::ExactCounter, evidence);
     }
 
-    /// A list holds only what clients have sent.
+    /// Checks that a list holds only what clients have sent.
     fn check_origin(
         &mut self,
         list: &BTreeSet<String>,
@@ -409,7 +410,7 @@ impl AnswerChecker {
         );
     }
 
-    /// A list holds all that its node has had enough time to learn.
+    /// Checks that a list holds all that its node has had enough time to learn.
     fn check_numbers(
         &mut self,
         list: &BTreeSet<String>,

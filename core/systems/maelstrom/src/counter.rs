@@ -10,7 +10,7 @@ const MAX_RANGES: usize = 4_096;
 /// The additions to a counter.
 #[derive(Clone, Debug)]
 pub(super) struct Counter {
-    /// All that can have been executed.
+    /// The sums of all additions that can have been executed.
     begun: Sums,
     /// The sums up to each confirmed addition, with its time.
     confirmed: Vec<(Micros, Sums)>,
@@ -28,7 +28,7 @@ impl Default for Counter {
     }
 }
 
-/// Those of additions, and those of the negative and of the positive ones alone.
+/// The sum of the negative additions, and that of the positive ones.
 #[derive(Clone, Copy, Debug, Default)]
 struct Sums {
     negative: i128,

@@ -32,7 +32,7 @@ impl fmt::Display for Exact {
 pub(super) struct Fields<'a>(BTreeMap<String, &'a RawValue>);
 
 impl<'a> Fields<'a> {
-    /// Those in the body of a message. There are none if it is not an object.
+    /// The fields in the body of a message. There are none if it is not an object.
     pub(super) fn of_body(line: &'a str) -> Self {
         let parse = |json: &'a str| Self(serde_json::from_str(json).unwrap_or_default());
         parse(parse(line).json("body"))
@@ -52,12 +52,12 @@ impl<'a> Fields<'a> {
     }
 }
 
-/// The same text for all spellings of a value. As in Maelstrom, the order of fields does not matter, and 1 is not 1.0.
+/// The one text that all spellings of a value share. As in Maelstrom, the order of fields does not matter, and 1 is not 1.0.
 pub(super) fn canonical(json: &str) -> String {
     respell(json, MAX_DEPTH).unwrap_or_else(|| json.to_owned())
 }
 
-/// `None` if the text stays as it is.
+/// The canonical spelling of a value; `None` if the text stays as it is.
 fn respell(json: &str, depth: usize) -> Option<String> {
     let deeper = depth.checked_sub(1)?;
     let part = |raw: &RawValue| respell(raw.get(), deeper).unwrap_or_else(|| raw.get().to_owned());

@@ -22,16 +22,16 @@ const MAX_EARLIER: usize = 6;
 pub enum Figure {
     /// Messages between servers, lost ones included, for a thousand operations of clients.
     Messages,
-    /// In µs.
+    /// The median latency of the broadcasts, in µs.
     MedianLatency,
-    /// In µs.
+    /// The longest latency of a broadcast, in µs.
     MaxLatency,
 }
 
 impl Figure {
     pub const ALL: [Self; 3] = [Self::Messages, Self::MedianLatency, Self::MaxLatency];
 
-    /// Its name in conditions.
+    /// The figure's name in conditions.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -45,11 +45,11 @@ impl Figure {
 /// Whether a figure is below its limit.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rating {
-    /// It is.
+    /// The figure is below its limit.
     Below,
-    /// It is not, but the computer was busy, and with the delays of the network alone it would be.
+    /// The figure is not below its limit, but the computer was busy, and with the delays of the network alone it would be.
     Uncertain,
-    /// It is not, whatever the computer did.
+    /// The figure is not below its limit, whatever the computer did.
     Above,
 }
 
@@ -61,12 +61,12 @@ pub struct Broadcast {
     /// The request.
     pub event: EventId,
     pub at: Micros,
-    /// When it was confirmed, or first read.
+    /// When the number was confirmed, or first read.
     known_at: Option<Micros>,
-    /// The starts of the last read without it, and of the last with it.
+    /// The start of the last read without the number. `present_at` is that of the last read with it.
     absent_at: Option<Micros>,
     present_at: Option<Micros>,
-    /// The nodes that have heard it.
+    /// The nodes that have heard the number, each with the way by which it first came.
     pub ways: BTreeMap<NodeId, Way>,
 }
 
@@ -91,7 +91,7 @@ pub struct Measure {
 }
 
 impl Measure {
-    /// Compares it with its limit.
+    /// Compares the figure with its limit.
     #[must_use]
     pub fn rate(self, limit: u64) -> Rating {
         if self.value < limit {
@@ -105,7 +105,7 @@ impl Measure {
 }
 
 impl Broadcast {
-    /// `None` unless the last read had it.
+    /// The latency of the broadcast; `None` unless the last read had its number.
     #[must_use]
     pub fn latency_us(&self) -> Option<Micros> {
         let known_at = self.known_at.filter(|_| self.present_at > self.absent_at)?;
@@ -130,7 +130,7 @@ pub struct Figures {
     pub repetitions: u64,
     /// The messages between each two nodes, the lower one first.
     pub links: BTreeMap<(NodeId, NodeId), u64>,
-    /// In the order of their numbers.
+    /// The broadcasts, in the order of their numbers.
     pub broadcasts: Vec<Broadcast>,
     /// The start and the node of each answered read.
     reads: BTreeSet<(Micros, NodeId)>,
@@ -145,7 +145,7 @@ pub struct Figures {
 }
 
 impl Figures {
-    /// `None` before there is something to count.
+    /// The value of a figure; `None` before there is something to count.
     #[must_use]
     pub fn get(&self, figure: Figure) -> Option<u64> {
         match figure {
@@ -190,7 +190,7 @@ impl Figures {
         slow.min()?.filter(|us| *us > BUSY_US)
     }
 
-    /// `None` before there is something to count.
+    /// A figure with the least that it could be on an idle computer; `None` before there is something to count.
     #[must_use]
     pub fn measure(&self, figure: Figure) -> Option<Measure> {
         let value = self.get(figure)?;

@@ -7,7 +7,7 @@ use glassraft_base::{Micros, NodeId};
 
 use super::message::Envelope;
 
-/// How such a line begins.
+/// The prefix of a line with a hint.
 pub const HINT: &str = "hint: ";
 
 /// After this time of silence, a program does not just wait for a slow reply.
@@ -29,7 +29,7 @@ pub(super) enum Mistake {
 pub(super) struct Hints {
     told: BTreeSet<Mistake>,
     has_asked_itself: bool,
-    /// If its last message was a request: the receiver, the time, and how many messages it has got since.
+    /// If the program's last message was a request: the receiver, the time, and how many messages the program has got since.
     asked: Option<(String, Micros, u64)>,
 }
 

@@ -30,11 +30,11 @@ const UNSEEN: &str = "unseen";
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Placed {
     pub message: String,
-    /// The last request to send it.
+    /// The last request to send the message.
     pub sent: Option<EventId>,
-    /// The answer that said so first.
+    /// The first answer that placed the message at this offset.
     pub event: EventId,
-    /// The first answer to a poll that had it.
+    /// The first answer to a poll that had the message.
     pub polled: Option<EventId>,
 }
 
@@ -58,10 +58,10 @@ pub struct Log {
 /// The requests to send one message. A user can type the same twice.
 #[derive(Clone, Debug, Default)]
 struct Sends {
-    /// Those that were not refused.
+    /// The number of requests that were not refused.
     possible: usize,
     last: Option<EventId>,
-    /// The final polls ask only for the logs of the workload.
+    /// Whether the workload has sent the message. The final polls ask only for the logs of the workload.
     is_of_workload: bool,
     refused: Option<EventId>,
     offsets: Vec<(i64, EventId)>,
@@ -326,7 +326,7 @@ impl Log {
 }
 
 impl Sends {
-    /// A message is at no more offsets than it was sent.
+    /// Checks that a message is at no more offsets than it was sent.
     fn check(&self, message: &str) -> Result<(), Anomaly> {
         let name = shown(message);
         match (&self.offsets[..], self.refused) {

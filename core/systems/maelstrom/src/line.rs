@@ -8,7 +8,7 @@ use super::node::NO_SUCH_NODE;
 /// The sender and the type of a message, in the words of the program.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct MessageLine {
-    /// A program can leave it out, or pass on a message under the name of its first sender.
+    /// The sender. A program can leave it out, or pass on a message under the name of its first sender.
     pub src: Option<String>,
     #[serde(default)]
     pub dest: Option<String>,
@@ -18,13 +18,13 @@ pub struct MessageLine {
 /// The body of a message, without the fields that belong to its type.
 #[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
 pub struct TypedBody {
-    /// Empty if it has none.
+    /// The type of the message; empty if it has none.
     #[serde(default, rename = "type")]
     pub kind: String,
     /// The number of a request.
     #[serde(default)]
     pub msg_id: Option<Value>,
-    /// The number of the request that it answers.
+    /// The number of the request that the message answers.
     #[serde(default)]
     pub in_reply_to: Option<Value>,
 }

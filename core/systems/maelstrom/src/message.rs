@@ -105,7 +105,7 @@ pub(super) struct Body {
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Message {
     pub(super) line: Option<Rc<str>>,
-    /// The index of its type in [`TYPES`].
+    /// The index of the message's type in [`TYPES`].
     pub(super) kind: u8,
     pub(super) is_reply: bool,
 }

@@ -141,7 +141,7 @@ impl Mix {
         }
     }
 
-    /// Half of its steps read. No value is written twice to a key.
+    /// A random transaction. Half of its steps read, and no value is written twice to a key.
     fn transaction(&mut self, write: &str, keys: u32, random: &mut RandomStream) -> String {
         let count = keys.min(MAX_ACTIVE_KEYS);
         while self.active_keys.len() < count as usize {

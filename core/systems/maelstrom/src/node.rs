@@ -47,9 +47,9 @@ pub(crate) struct ProgramNode {
     nodes: u8,
     tick_us: Micros,
     runs: bool,
-    /// For how long it has not answered `init`, while it has not.
+    /// For how long the program has not answered `init`; `None` once it has.
     unanswered_us: Option<Micros>,
-    /// The last role and term that it has reported.
+    /// The last role and term that the program has reported.
     role: Option<(Role, u64)>,
     /// How many entries are committed, as it was reported last.
     commit: u64,

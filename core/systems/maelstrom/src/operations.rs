@@ -23,7 +23,7 @@ pub(super) struct Asked {
     pub(super) event: EventId,
     pub(super) at: Micros,
     pub(super) body: Value,
-    /// Whether a client of the workload has sent it.
+    /// Whether a client of the workload has sent the request.
     pub(super) is_of_workload: bool,
     pub(super) is_final: bool,
 }
@@ -70,7 +70,7 @@ pub(super) struct Failure {
 }
 
 impl Failure {
-    /// The same failure, with some words before its evidence.
+    /// A copy of the failure with some words before its evidence.
     fn after(&self, words: &str) -> Self {
         Self {
             evidence: format!("{words} {}", self.evidence),
@@ -84,7 +84,7 @@ impl Failure {
 struct Tally {
     all: u64,
     succeeded: u64,
-    /// The first that has failed.
+    /// The first request of this type that has failed.
     failure: Option<Failure>,
 }
 

@@ -18,7 +18,7 @@ use super::state::Client;
 /// How a client begins to say that a reply lacks what it has asked for.
 pub(super) const MALFORMED: &str = "malformed reply: ";
 
-/// The longest part of a reply in such a line.
+/// The longest part of a malformed reply that a client prints.
 const MAX_CHARS: usize = 40;
 
 /// The error codes that say that the request was not executed. All others leave it open, also those of a program's own.
@@ -161,13 +161,13 @@ pub(super) fn reveals_store(asked: &str, outcome: Outcome, printed: &str) -> boo
 /// The field of a reply with the answer.
 struct Answer {
     name: &'static str,
-    /// What it has to be, in words.
+    /// What the field has to be, in words.
     shape: &'static str,
     fits: fn(&Value) -> bool,
 }
 
 impl Answer {
-    /// `None` if the reply only confirms the request.
+    /// The field that answers a request; `None` if the reply only confirms the request.
     fn to(asked: &str, exercise: Option<Exercise>) -> Option<Self> {
         // Go writes an empty list as null, and Maelstrom takes it.
         let is_list = |value: &Value| value.is_array() || value.is_null();

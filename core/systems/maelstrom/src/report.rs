@@ -141,8 +141,7 @@ pub struct ReportShortener {
 }
 
 impl ReportShortener {
-    /// The same report, with only those entries that have changed since the last one. `None` if there is nothing to leave
-    /// out.
+    /// Shortens a report to those entries that have changed since the last one. `None` if there is nothing to leave out.
     pub fn shorten(&mut self, line: &str) -> Option<String> {
         if ReportLine::parse(line)?.first.is_some() {
             // The next whole log is passed on as it is.

@@ -147,7 +147,7 @@ fn write(key: String, value: String) -> KeyAccess {
     }
 }
 
-/// A compare-and-swap, with the same exception.
+/// A compare-and-swap. The checks cannot follow one that writes the text which a read prints if there is no value.
 fn replace(key: String, from: String, to: String) -> KeyAccess {
     if to == NO_VALUE {
         KeyAccess::OtherWrite(Some(key))

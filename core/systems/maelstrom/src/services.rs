@@ -15,7 +15,7 @@ use super::Maelstrom;
 use super::exact::{Fields, canonical};
 use super::state::ClientTimer;
 
-/// The maximum number of such messages that are under way. Further ones are lost.
+/// The maximum number of messages to and from services that are under way. Further ones are lost.
 const MAX_UNDER_WAY: usize = 65_536;
 
 /// Sends a request to a service.
@@ -28,7 +28,7 @@ pub(super) fn ask_service(
     send_service_message(environment, node, (service, line.into()), None);
 }
 
-/// `reply` is `None` for a request.
+/// Sends a message between a node and a service. `reply` is `None` for a request.
 fn send_service_message(
     environment: &mut Environment<Maelstrom>,
     node: NodeId,
@@ -54,7 +54,7 @@ fn send_service_message(
     environment.schedule_after(delay_us, ScheduledEvent::Client(ClientTimer::Service(sent)));
 }
 
-/// That a service has executed a request, perhaps on an old state.
+/// The fact that a service has executed a request, perhaps on an old state.
 struct Served(Option<Staleness>);
 
 /// Lets the message arrive that an event has sent.

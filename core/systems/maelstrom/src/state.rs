@@ -23,7 +23,7 @@ pub(crate) struct Clients {
     pub(super) mix: Mix,
     /// The neighbours that each program has heard.
     pub(super) topologies: BTreeMap<NodeId, Topology>,
-    /// The programs that have not confirmed them, with the time at which they heard them.
+    /// The programs that have not confirmed their neighbours, with the time at which they heard of them.
     pub(super) unconfirmed: BTreeMap<NodeId, Micros>,
     /// The texts that users have written to keys although they look like other values, such as "5".
     pub(super) odd_texts: BTreeSet<String>,
@@ -80,31 +80,31 @@ pub(crate) enum ClientTimer {
 /// A client as a consumer of logs.
 #[derive(Debug, Default)]
 pub(super) struct Consumer {
-    /// The next offset that it wants of each log.
+    /// The next offset that the consumer wants of each log.
     pub(super) positions: BTreeMap<String, i64>,
-    /// The highest offsets of its last poll, until it commits them.
+    /// The highest offsets of the consumer's last poll, until it commits them.
     pub(super) uncommitted: BTreeMap<String, i64>,
-    /// When it began, or last forgot its positions.
+    /// When the consumer began, or last forgot its positions.
     pub(super) since: Option<Micros>,
 }
 
 /// A running client.
 #[derive(Debug)]
 pub(crate) struct Client {
-    /// Its number in the workload; `None` for a client of the user.
+    /// The client's number in the workload; `None` for a client of the user.
     pub(super) worker: Option<u32>,
-    /// Whether it ends after its first request.
+    /// Whether the client ends after its first request.
     pub(super) is_single: bool,
-    /// The number of its requests.
+    /// The number of the client's requests.
     pub(super) requests: u64,
     pub(super) waits: bool,
-    /// The type of its last request.
+    /// The type of the client's last request.
     pub(super) asked: String,
     /// Whether the open request names no key, so that several workloads can have answered it.
     pub(super) is_keyless: bool,
-    /// Whether its last request was to echo a text.
+    /// Whether the client's last request was to echo a text.
     pub(super) echoes_text: bool,
-    /// The time after which it gives up a request.
+    /// The time after which the client gives up a request.
     pub(super) timeout_us: Micros,
     /// A key and its value, as a client of the workload has seen them last.
     pub(super) known: Option<(String, String)>,

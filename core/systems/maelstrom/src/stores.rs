@@ -46,7 +46,7 @@ impl Reply {
 pub(super) struct Stores {
     linearizable: BTreeMap<String, Exact>,
     sequential: Sequential,
-    /// Maelstrom has two.
+    /// The copies of `lww-kv`, of which Maelstrom has two.
     copies: [LastWrites; 2],
     timestamp: u64,
 }

@@ -41,7 +41,7 @@ impl Process {
             })
     }
 
-    /// `HOST:PORT`.
+    /// The address of the program on a node, as `HOST:PORT`.
     #[must_use]
     pub fn address(self, node: NodeId) -> String {
         format!("{HOST}:{}", self.port(node))

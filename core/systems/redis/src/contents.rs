@@ -26,9 +26,9 @@ pub struct ServerContents {
     pub history: LongId,
     /// The length of the stream of commands so far, in bytes.
     pub offset: u64,
-    /// The primary that it follows; `None` for a primary.
+    /// The primary that the server follows; `None` for a primary.
     pub primary: Option<NodeId>,
-    /// Whether it is connected to its primary.
+    /// Whether the server is connected to its primary.
     pub is_link_up: bool,
     /// The connected replicas.
     pub replicas: Vec<ReplicaContents>,
@@ -38,9 +38,9 @@ pub struct ServerContents {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ReplicaContents {
     pub node: NodeId,
-    /// The offset that it has acknowledged.
+    /// The offset that the replica has acknowledged.
     pub offset: u64,
-    /// Whether it waits for a copy of all data.
+    /// Whether the replica waits for a copy of all data.
     pub needs_all: bool,
 }
 
@@ -51,13 +51,13 @@ pub struct SentinelContents {
     pub epoch: u64,
     /// The known primary.
     pub primary: NodeId,
-    /// Whether it gets no reply from the primary (`+sdown`).
+    /// Whether the sentinel gets no reply from the primary (`+sdown`).
     pub is_primary_down: bool,
-    /// Whether enough sentinels agree (`+odown`).
+    /// Whether enough sentinels agree that the primary is down (`+odown`).
     pub has_agreed: bool,
-    /// The step of its failover, if it runs one.
+    /// The step of the sentinel's failover, if it runs one.
     pub failover: Option<Wording>,
-    /// Whether it is in TILT mode: it does not trust its clock, and does nothing.
+    /// Whether the sentinel is in TILT mode, in which it does not trust its clock and does nothing.
     pub is_tilted: bool,
 }
 
@@ -83,7 +83,7 @@ impl ServerContents {
         }
     }
 
-    /// Whether anything but the keys is the same. The keys are the same if their version is.
+    /// Whether two servers hold the same. The keys are compared only by their version.
     fn is_same_as(&self, other: &Self) -> bool {
         (
             self.data_version,

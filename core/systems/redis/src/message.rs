@@ -55,7 +55,7 @@ pub(super) enum Body {
     Report(Box<Report>),
     /// A sentinel publishes what it knows at a server (`PUBLISH __sentinel__:hello`).
     Hello(Hello),
-    /// The server passes it on to the other sentinels.
+    /// The server passes a sentinel's hello on to the other sentinels.
     HelloFrom(Hello),
     /// A sentinel asks another whether the primary is down, and for its vote
     /// (`SENTINEL is-master-down-by-addr`).
@@ -84,11 +84,11 @@ pub(super) struct FullSync {
 #[derive(Clone, Debug)]
 pub(super) struct Report {
     pub(super) run_id: LongId,
-    /// The primary that it follows; `None` for a primary.
+    /// The primary that the server follows; `None` for a primary.
     pub(super) primary: Option<NodeId>,
-    /// Whether it is connected to its primary.
+    /// Whether the server is connected to its primary.
     pub(super) is_link_up: bool,
-    /// For how long it has not been, in ms.
+    /// For how long the server has been disconnected from its primary, in ms.
     pub(super) link_down_ms: u64,
     pub(super) priority: u32,
     pub(super) offset: u64,
@@ -138,7 +138,7 @@ const fn label(name: &str) -> u8 {
 }
 
 impl Message {
-    /// Whether it is a part of the stream that changes the data. Most parts only carry pings and the sentinels' greetings.
+    /// Whether the message is a part of the stream that changes the data. Most parts only carry pings and the sentinels' greetings.
     pub(super) fn has_write(&self) -> bool {
         let is_write = |line: &CommandLine| {
             !["PING", "PUBLISH", "REPLCONF"]

@@ -53,7 +53,7 @@ pub(crate) struct RedisNode {
     clock: NodeClock,
     random: RandomStream,
     server: Option<Server>,
-    /// `None` while the node is down.
+    /// The running sentinel; `None` while the node is down.
     sentinel: Option<Sentinel>,
     next_sentinel_ms: u64,
     shown: ShownContents,

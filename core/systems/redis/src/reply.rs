@@ -37,7 +37,7 @@ impl Reply {
         Self::Error(format!("ERR {}", message.as_ref()))
     }
 
-    /// 1 or 0.
+    /// A truth value as the integer 1 or 0.
     pub(super) fn flag(is_true: bool) -> Self {
         Self::Integer(i64::from(is_true))
     }

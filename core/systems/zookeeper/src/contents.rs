@@ -14,21 +14,21 @@ use super::watches::Watches;
 /// What a server holds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ZooKeeperContents {
-    /// Its phase, as its log names it: `following - broadcast`.
+    /// The server's phase, as its log names it: `following - broadcast`.
     pub state: String,
-    /// Whether it takes clients.
+    /// Whether the server takes clients.
     pub is_serving: bool,
-    /// The epoch of the last leader whose history it has.
+    /// The epoch of the last leader whose history the server has.
     pub epoch: u64,
     /// The nodes and the sessions after the last change ([`DataTree::zxid`]).
     pub tree: DataTree,
-    /// The watches of its clients.
+    /// The watches of the server's clients.
     pub watches: Watches,
-    /// The sessions of its clients.
+    /// The sessions of the server's clients.
     pub clients: Vec<SessionId>,
     /// When each session expires, in virtual time. Only the leader knows it.
     pub expiries: Vec<(SessionId, Micros)>,
-    /// The followers that have the leader's history; empty for all others.
+    /// The followers that have the leader's history; empty unless the server leads.
     pub synced_followers: Vec<NodeId>,
 }
 
@@ -60,7 +60,7 @@ impl ListsDeadlines for ZooKeeperContents {
         self.expiries = deadlines.collect();
     }
 
-    /// A tree has changed if its last change is another one.
+    /// Whether the rest of the contents is the same. Trees are compared only by their last change.
     fn is_otherwise_same(&self, other: &Self) -> bool {
         let position = |contents: &Self| (contents.tree.zxid(), contents.tree.changes);
         position(self) == position(other)

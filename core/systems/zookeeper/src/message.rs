@@ -36,14 +36,14 @@ pub(super) enum Body {
     LeaderInfo {
         epoch: u64,
     },
-    /// The follower accepts it, and tells its history.
+    /// The follower accepts the new epoch, and tells its history.
     AckEpoch {
         epoch: u64,
         zxid: Zxid,
     },
     /// The leader sends what the follower lacks (`DIFF`, `TRUNC` or `SNAP`, then `NEWLEADER`).
     Synchronize(Box<Synchronization>),
-    /// The follower has all of it on its disk.
+    /// The follower has the leader's history on its disk.
     AckNewLeader,
     /// The follower may serve clients.
     UpToDate,
@@ -108,11 +108,11 @@ pub(super) struct Notification {
 /// How a follower is brought up to date.
 #[derive(Clone, Debug)]
 pub(super) enum Start {
-    /// It keeps its history.
+    /// The follower keeps its history.
     Diff,
-    /// It forgets what comes after this change.
+    /// The follower forgets what comes after this change.
     Trunc(Zxid),
-    /// It takes over everything.
+    /// The follower takes over the leader's whole tree.
     Snap(DataTree),
 }
 
@@ -122,7 +122,7 @@ pub(super) struct Synchronization {
     pub(super) start: Start,
     /// The changes that follow.
     pub(super) changes: Vec<Rc<Change>>,
-    /// The change up to which the leader has brought it, for the log.
+    /// The change up to which the leader has brought the follower, for the log.
     pub(super) zxid: Zxid,
     /// The epoch of the leader.
     pub(super) epoch: u64,
@@ -166,7 +166,7 @@ const fn label(name: &str) -> u8 {
 }
 
 impl Message {
-    /// The change that it proposes, acknowledges or commits.
+    /// The change that the message proposes, acknowledges or commits.
     pub(super) fn change(&self) -> Option<Zxid> {
         matches!(
             self.body,

@@ -76,7 +76,7 @@ pub(super) enum Write {
         path: Path,
         version: Option<u32>,
     },
-    /// All of them, or none.
+    /// Performs all of these writes, or none.
     Multi(Vec<Write>),
     Reconfigure,
     /// Opens a session with this timeout in ms.
@@ -101,11 +101,11 @@ pub(super) enum Read {
 /// How a watch of `addWatch` reports.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum WatchMode {
-    /// Once: the usual watch.
+    /// The usual watch, which reports once.
     Once,
-    /// Each change of the node and of its list of children.
+    /// The watch reports each change of the node and of its list of children.
     Persistent,
-    /// Each change of the node and of all below it.
+    /// The watch reports each change of the node and of all below it.
     Recursive,
 }
 
@@ -159,13 +159,13 @@ pub(crate) struct Socket {
 /// All watches of a client. It names them to each new server.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(super) struct WatchList {
-    /// On the data of nodes.
+    /// The watches on the data of nodes.
     pub(super) data: BTreeSet<Path>,
-    /// On nodes that did not exist.
+    /// The watches on nodes that did not exist.
     pub(super) exists: BTreeSet<Path>,
-    /// On lists of children.
+    /// The watches on lists of children.
     pub(super) children: BTreeSet<Path>,
-    /// Those of `addWatch`.
+    /// The watches that were set with `addWatch`.
     pub(super) lasting: BTreeSet<(Path, WatchMode)>,
 }
 

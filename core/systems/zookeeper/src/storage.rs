@@ -16,7 +16,7 @@ use super::tree::{Change, DataTree, Operation};
 /// The limit of changes in the log (`snapCount`).
 const MAX_LOG: usize = 100_000;
 
-/// How many of them go into the snapshot at once.
+/// How many changes of the log go into the snapshot at once.
 const COMPACTED: usize = 1_000;
 
 /// What a server has written. Copies share what does not change.
@@ -24,7 +24,7 @@ const COMPACTED: usize = 1_000;
 pub(super) struct Files {
     /// The newest epoch that the server has promised to a leader.
     pub(super) accepted_epoch: u64,
-    /// The epoch of the last leader whose history it has.
+    /// The epoch of the last leader whose history the server has.
     pub(super) current_epoch: u64,
     /// The tree before the first change in the log.
     pub(super) snapshot: DataTree,
@@ -112,11 +112,11 @@ impl Files {
 /// What a server does once a write is durable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Written {
-    /// It tells that it has accepted an epoch.
+    /// The server tells that it has accepted an epoch.
     AcceptedEpoch,
-    /// It tells that it has the history of the leader, up to this index.
+    /// The server tells that it has the history of the leader, up to this index.
     History(u64),
-    /// It acknowledges the change with this index.
+    /// The server acknowledges the change with this index.
     Change(u64, Zxid),
 }
 
@@ -136,7 +136,7 @@ pub(super) struct Storage {
     pub(super) files: Files,
     /// What a crash leaves.
     durable: Files,
-    /// Oldest first.
+    /// The writes that are not durable yet, oldest first.
     pending: VecDeque<Pending>,
 }
 

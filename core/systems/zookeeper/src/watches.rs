@@ -14,9 +14,9 @@ type Table = OrdMap<(Path, SessionId), WatchMode>;
 /// All watches at a server. Copies share what does not change.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Watches {
-    /// On the data of nodes, and on whether they exist.
+    /// The watches on the data of nodes, and on whether they exist.
     data: Table,
-    /// On lists of children.
+    /// The watches on lists of children.
     children: Table,
 }
 
@@ -27,7 +27,7 @@ impl Watches {
         self.data.len() + self.children.len()
     }
 
-    /// Whether there is none.
+    /// Whether there is no watch.
     #[must_use]
     pub fn is_empty(&self) -> bool {
         self.len() == 0

@@ -19,9 +19,9 @@ pub(super) struct Command {
     pub(super) node: NodeId,
     request: Request,
     print: Print,
-    /// The exit status for an error that it prints.
+    /// The exit status for an error that the command prints.
     status: fn(&str) -> i32,
-    /// Whether it only sets the status.
+    /// Whether an error only sets the exit status, and is not printed.
     hides_errors: bool,
 }
 

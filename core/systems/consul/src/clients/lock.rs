@@ -25,7 +25,7 @@ const LOCK_FLAGS: u64 = 0x2ddc_cbc0_58a5_0c18;
 /// The end of the key that a lock has below its prefix.
 pub(super) const KEY_SUFFIX: &str = "/.lock";
 
-/// Until the next attempt after a refused one.
+/// The pause before the next attempt after a refused one.
 const RETRY_US: Micros = 5 * SECOND;
 
 /// How often the program looks after its lock in vain before it counts as lost.
@@ -33,15 +33,15 @@ const MONITOR_RETRIES: u32 = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Phase {
-    /// It waits for the lock.
+    /// The program waits for the lock.
     Waiting,
     /// The command runs.
     Holding,
-    /// It gives the lock back.
+    /// The program gives the lock back.
     Ending,
 }
 
-/// The program.
+/// A running `consul lock`.
 #[derive(Debug)]
 pub(super) struct Lock {
     pub(super) node: NodeId,
@@ -55,7 +55,7 @@ pub(super) struct Lock {
     index: u64,
     failures: u32,
     renew_at: Option<Micros>,
-    /// When it looks at the key again.
+    /// When the program looks at the key again.
     retry_at: Option<Micros>,
     ends_at: Option<Micros>,
     gives_up_at: Option<Micros>,

@@ -32,7 +32,7 @@ impl Reader {
         }
     }
 
-    /// The input has ended.
+    /// Runs the command line, now that the input has ended.
     fn run(&mut self, steps: &mut Steps) {
         let input: String = self.lines.iter().map(|line| format!("{line}\n")).collect();
         steps.typed(parse::typed(&self.words, Some(&input)));
@@ -74,7 +74,7 @@ impl Task for Reader {
         }
     }
 
-    /// Also the end of the input reaches a program as an interrupt. Without any input, it is Ctrl-C.
+    /// Handles an interrupt, which is also how the end of the input arrives. Without any input, it is Ctrl-C.
     fn interrupt(&mut self, steps: &mut Steps) {
         match &mut self.task {
             Some(task) => task.interrupt(steps),

@@ -12,12 +12,12 @@ use super::task::{CallResult, Purpose, Task};
 /// A running program.
 #[derive(Debug)]
 pub(crate) struct Process {
-    /// The number of the workload's client that runs it.
+    /// The number of the workload's client that runs the program.
     pub(super) client: Option<u32>,
     /// The requests without a response, by number.
     pub(super) calls: BTreeMap<u32, Purpose>,
     pub(super) calls_made: u32,
-    /// The responses that it has not read, with the events that brought them.
+    /// The responses that the program has not read, with the events that brought them.
     pub(super) responses: VecDeque<(Purpose, CallResult, Option<EventId>)>,
     pub(super) task: Box<dyn Task>,
 }

@@ -9,7 +9,7 @@ use glassraft_world::Outcome;
 
 /// A program that runs.
 pub(super) trait Task: fmt::Debug {
-    /// Begins.
+    /// Starts the program.
     fn start(&mut self, steps: &mut Steps);
 
     /// Handles the response to a request.
@@ -30,7 +30,7 @@ pub(super) trait Task: fmt::Debug {
 /// Why a program has made a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Purpose {
-    /// It is the only one of the program.
+    /// The request is the program's only one.
     Command,
     CreateSession,
     RenewSession,

@@ -10,7 +10,7 @@ use super::flags::Flags;
 use super::kv::read;
 use super::task::{CallResult, Purpose, Steps, Task, body};
 
-/// Until the next attempt after an error (`watch/plan.go`, `retryInterval`).
+/// The pause before the next attempt after an error (`watch/plan.go`, `retryInterval`).
 const RETRY_US: Micros = 5_000_000;
 
 /// A key in the order of Consul's Go client.
@@ -41,13 +41,13 @@ impl From<KeyPair> for WatchedKey {
     }
 }
 
-/// The program.
+/// A running `consul watch`.
 #[derive(Debug)]
 pub(super) struct Watch {
     pub(super) node: NodeId,
     request: Request,
     is_key: bool,
-    /// Whether it runs `cat` on each change. Without a command it ends after the first value.
+    /// Whether the program runs `cat` on each change. Without a command it ends after the first value.
     runs_on: bool,
     index: u64,
     last: Option<String>,

@@ -8,11 +8,8 @@ use glassraft_base::NodeId;
 /// The method of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Method {
-    /// Reads.
     Get,
-    /// Writes.
     Put,
-    /// Deletes.
     Delete,
 }
 

@@ -11,7 +11,6 @@ use super::json::{pairs, to_json};
 pub(crate) struct Response {
     /// The status, such as 200.
     pub(crate) status: u16,
-    /// The body.
     pub(crate) body: String,
     /// The header `X-Consul-Index`.
     pub(crate) index: Option<u64>,

@@ -17,7 +17,7 @@ const REGISTER: &str = "/v1/agent/service/register";
 const CREATE_SESSION: &str = "/v1/session/create";
 const TRANSACTION: &str = "/v1/txn";
 
-/// The fields of these bodies. Go reads their names in any case.
+/// The fields of the bodies in JSON. Go reads their names in any case.
 const FIELDS: &str = "ID Name Tags Address Port Check Checks CheckID TTL Status DeregisterCriticalServiceAfter Node \
                       LockDelay Behavior NodeChecks ServiceChecks KV Verb Key Value Flags Index Session";
 
@@ -65,7 +65,7 @@ fn to_whole_units(text: &mut String, behaviour: Behaviour) -> Result<(), String>
     Ok(())
 }
 
-/// The same request in the words that the simulation reads.
+/// Rewrites a request in the words that the simulation reads, or refuses it.
 fn strict(typed: &Request, behaviour: Behaviour) -> Result<Request, Response> {
     if typed
         .parameter("dc")
@@ -152,7 +152,7 @@ fn lacks(what: &str) -> Response {
     Response::new(400, format!("the simulation has no {what}"))
 }
 
-/// Its depth is limited, because it was read as JSON.
+/// A value with its fields spelled as in [`FIELDS`]. The depth of the recursion is limited, because the value was read as JSON.
 fn with_known_names(value: Value) -> Value {
     match value {
         Value::Array(list) => list.into_iter().map(with_known_names).collect(),

@@ -119,7 +119,7 @@ impl Server {
         self.settle(effects);
     }
 
-    /// Another server has stopped. Reads can be asked again elsewhere; a write may have been executed.
+    /// Handles the stop of another server. Reads can be asked again elsewhere; a write may have been executed.
     fn on_closed(&mut self, from: NodeId, effects: &mut Effects<'_>) {
         self.unreachable = Some(from);
         self.on_peer_closed(from);

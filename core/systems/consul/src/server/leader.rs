@@ -133,7 +133,7 @@ impl Server {
         }
     }
 
-    /// The leader has applied the first entry of its term, and so all entries before it.
+    /// Begins to act as the leader, which has now applied the first entry of its term, and so all entries before it.
     fn begin_leadership(&mut self, effects: &mut Effects<'_>) {
         let Some(leadership) = &mut self.leadership else {
             return;

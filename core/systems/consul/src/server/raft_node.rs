@@ -115,7 +115,7 @@ impl RaftNode {
         let _refused = self.raw.step(message);
     }
 
-    /// Returns false if the library drops the proposal.
+    /// Proposes a command. Returns false if the library drops the proposal.
     pub(super) fn propose(&mut self, command: Vec<u8>) -> bool {
         self.raw.propose(Vec::new(), command).is_ok()
     }

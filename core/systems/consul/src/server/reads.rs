@@ -43,7 +43,7 @@ impl Server {
         self.raft.read_index(number);
     }
 
-    /// A majority has confirmed that this server leads.
+    /// Continues the read for which a majority has confirmed that this server leads.
     pub(super) fn on_leader_checked(&mut self, number: u64, effects: &mut Effects<'_>) {
         let leadership = self.leadership.as_mut();
         if let Some(open) = leadership.and_then(|leadership| leadership.unchecked.remove(&number)) {

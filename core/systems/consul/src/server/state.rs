@@ -39,7 +39,7 @@ pub(crate) struct Server {
     pub(crate) snapshot_index: u64,
     /// The keys that cannot be locked yet, and until when.
     pub(crate) lock_delays: BTreeMap<Rc<str>, u64>,
-    /// `None` unless the server leads.
+    /// What only a leader knows; `None` unless the server leads.
     pub(crate) leadership: Option<Leadership>,
     /// A server that has refused a connection and has not been heard since.
     pub(crate) unreachable: Option<NodeId>,
@@ -49,7 +49,7 @@ pub(crate) struct Server {
     pub(crate) last_input_ms: u64,
     /// After a pause of the process: when its Raft loop continues.
     pub(crate) raft_resumes_at_ms: Option<u64>,
-    /// What waits for that.
+    /// The messages that wait until the Raft loop continues.
     pub(crate) inbox: Vec<(NodeId, Body)>,
 }
 
@@ -66,9 +66,9 @@ pub(crate) struct Reported {
 /// The calls that have no response yet. Those that a leader executes are in [`Leadership`].
 #[derive(Debug, Default)]
 pub(crate) struct Calls {
-    /// Those that wait for a leader.
+    /// The calls that wait for a leader.
     pub(crate) held: Vec<HeldCall>,
-    /// Those that another server has, by number.
+    /// The calls that were forwarded to another server, by number.
     pub(crate) forwarded: BTreeMap<u64, ForwardedCall>,
     /// The number of the last call that was passed on.
     pub(crate) sent: u64,
@@ -81,7 +81,7 @@ pub(crate) struct Calls {
 /// What only a leader knows.
 #[derive(Debug, Default)]
 pub(crate) struct Leadership {
-    /// Whether it has applied the first entry of its term.
+    /// Whether the leader has applied the first entry of its term.
     pub(crate) is_ready: bool,
     pub(crate) heartbeat_at_ms: u64,
     /// When each follower last answered.
@@ -90,9 +90,9 @@ pub(crate) struct Leadership {
     pub(crate) sessions: Deadlines<Rc<str>>,
     /// The writes that are not committed, by index.
     pub(crate) writes: BTreeMap<u64, Caller>,
-    /// The number of checks whether it still leads.
+    /// The number of checks whether the server still leads.
     pub(crate) checks: u64,
-    /// The reads that wait for such a check.
+    /// The reads that wait for a check whether the server still leads.
     pub(crate) unchecked: BTreeMap<u64, OpenRead>,
 }
 
@@ -129,9 +129,9 @@ pub(crate) struct ForwardedCall {
     pub(crate) to: NodeId,
     pub(crate) caller: Caller,
     pub(crate) call: Call,
-    /// Until when it may wait for another leader.
+    /// Until when the call may wait for another leader.
     pub(crate) hold_until_ms: u64,
-    /// When it is given up.
+    /// When the call is given up.
     pub(crate) until_ms: u64,
     /// Whether the connection is closed. The call was lost, unless the machine says that it has refused it.
     pub(crate) is_closed: bool,

@@ -88,7 +88,7 @@ pub struct Check {
     /// The service that is checked; empty for a check of the node.
     #[serde(rename = "ServiceID")]
     pub service_id: String,
-    /// The name of that service.
+    /// The name of the service that is checked.
     pub service_name: String,
     /// The index at which the check was registered.
     pub create_index: u64,

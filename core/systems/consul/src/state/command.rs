@@ -13,7 +13,7 @@ use super::session::Session;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Command {
     Key(KeyOperation),
-    /// All operations, or none.
+    /// Performs all of these operations, or none.
     Transaction(Vec<KeyOperation>),
     CreateSession(Session),
     DestroySession(String),
@@ -38,7 +38,7 @@ impl Command {
         serde_json::to_vec(self).expect("a command has only text keys")
     }
 
-    /// `None` for the empty entry of a new leader.
+    /// Reads the command in an entry; `None` for the empty entry of a new leader.
     pub(crate) fn decode(data: &[u8]) -> Option<Self> {
         serde_json::from_slice(data).ok()
     }

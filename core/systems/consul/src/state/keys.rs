@@ -39,7 +39,7 @@ pub struct Keys {
     entries: OrdMap<Rc<str>, Rc<KeyEntry>>,
     /// The index at which a key was deleted.
     tombstones: OrdMap<Rc<str>, u64>,
-    /// The same tombstones, oldest first.
+    /// The `tombstones`, ordered with the oldest first.
     tombstones_by_age: OrdSet<(u64, Rc<str>)>,
     /// The session and the key of each entry that is locked.
     locks: OrdSet<(Rc<str>, Rc<str>)>,
@@ -58,9 +58,9 @@ impl Replicated for Keys {
 /// Why an operation has no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Refusal {
-    /// Its condition does not hold. Alone, the operation answers `false`.
+    /// The operation's condition does not hold. Outside a transaction, the operation answers `false`.
     Condition(String),
-    /// It makes no sense.
+    /// The operation makes no sense.
     Invalid(String),
 }
 

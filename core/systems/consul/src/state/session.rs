@@ -28,7 +28,7 @@ pub struct Session {
     pub node: String,
     /// For how long the keys cannot be locked again after the session has ended by force, in ns.
     pub lock_delay: u64,
-    /// What happens to the keys.
+    /// What happens to the locked keys when the session ends.
     pub behavior: Behavior,
     /// The time without a renewal after which the session may end; empty for no limit.
     #[serde(rename = "TTL")]
@@ -37,7 +37,7 @@ pub struct Session {
     pub node_checks: Vec<String>,
     /// The index at which the session was created.
     pub create_index: u64,
-    /// The same: a session never changes.
+    /// The index of the last change, which equals `create_index` because a session never changes.
     pub modify_index: u64,
 }
 

@@ -49,7 +49,7 @@ pub(super) struct Search<'a> {
     chosen: BTreeMap<usize, (usize, usize)>,
     /// The grounds of each pair's current order.
     grounds: Vec<Grounds>,
-    /// The other pairs, the next one last.
+    /// The pairs that have no order yet, the next one last.
     pending: Vec<usize>,
     steps: usize,
 }

@@ -11,13 +11,13 @@ const MAX_SEARCHES: usize = 500;
 /// Why a transaction has to precede another.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Dependency {
-    /// The other writes after this value of the first (ww).
+    /// The second transaction writes after this value of the first (ww).
     WriteWrite { key: i64, first: i64, second: i64 },
-    /// The other reads a value of the first (wr).
+    /// The second transaction reads a value of the first (wr).
     WriteRead { key: i64, value: i64 },
-    /// The first does not see a value of the other (rw).
+    /// The first transaction does not see a value of the second (rw).
     ReadWrite { key: i64, missed: i64 },
-    /// The first had ended when the other began.
+    /// The first transaction had ended when the second began.
     Time,
 }
 

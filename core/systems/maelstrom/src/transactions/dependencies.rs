@@ -13,7 +13,7 @@ use super::write_order::{MAX_UNORDERED, Unordered, Write};
 pub(super) struct Dependencies {
     pub(super) links: Vec<Link>,
     pub(super) unordered: Vec<Unordered>,
-    /// A key with more than [`MAX_UNORDERED`] such writes, of which the others were left out.
+    /// A key with more than [`MAX_UNORDERED`] writes in an unknown order, of which the others were left out.
     pub(super) crowded: Option<i64>,
 }
 

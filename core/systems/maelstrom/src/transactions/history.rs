@@ -62,16 +62,16 @@ impl Access {
 pub(super) struct Transaction {
     pub(super) node: NodeId,
     pub(super) began: EventId,
-    /// The answer, if it has succeeded.
+    /// The answer, if the transaction has succeeded.
     pub(super) ended: Option<EventId>,
-    /// `Unknown` while it is open.
+    /// How the transaction has ended; `Unknown` while it is open.
     pub(super) outcome: Outcome,
-    /// Its reads have values only if it has succeeded.
+    /// The transaction's steps. Its reads have values only if it has succeeded.
     pub(super) accesses: Vec<Access>,
 }
 
 impl Transaction {
-    /// The value that it read from a register before it did anything else with it.
+    /// The value that the transaction read from a register before it did anything else with it.
     pub(super) fn first_read(&self, key: i64) -> Option<i64> {
         match self.accesses.iter().find(|access| access.key() == key)? {
             Access::Read(_, values, _) if self.ended.is_some() => values.last().copied(),
@@ -79,7 +79,7 @@ impl Transaction {
         }
     }
 
-    /// The values that it writes to a key before one of its steps, the latest first.
+    /// The values that the transaction writes to a key before one of its steps, the latest first.
     pub(super) fn writes_before(&self, step: usize, key: i64) -> impl Iterator<Item = i64> {
         let earlier = self.accesses[..step].iter().rev();
         earlier
@@ -87,7 +87,7 @@ impl Transaction {
             .filter_map(Access::written)
     }
 
-    /// The last value that it writes to a key.
+    /// The last value that the transaction writes to a key.
     pub(super) fn final_write(&self, key: i64) -> Option<i64> {
         self.writes_before(self.accesses.len(), key).next()
     }
@@ -98,7 +98,7 @@ impl Transaction {
         format!("[{}] at {} (event {event})", self.text(), self.node)
     }
 
-    /// Its steps as they are typed, with what it has read: `r 1 = 3, w 2 4`.
+    /// The transaction's steps as they are typed, with what it has read: `r 1 = 3, w 2 4`.
     pub(super) fn text(&self) -> String {
         let steps = self.accesses.iter().map(|access| match access {
             Access::Read(key, ..) if self.ended.is_none() => format!("r {key}"),

@@ -18,7 +18,7 @@ const MAX_TRANSACTIONS: usize = 65_536;
 /// The search is repeated when the history has grown by one part in so many, and at the end of a test.
 const GROWTH: u64 = 16;
 
-/// It is also repeated after each of the first transactions that a user types.
+/// The search is repeated after each transaction that a user types, up to this many.
 const MAX_TYPED: u64 = 256;
 
 /// Transactions of which each has to precede the next, and the last the first.
@@ -26,7 +26,7 @@ const MAX_TYPED: u64 = 256;
 pub struct Cycle {
     /// The anomaly, as Adya and Elle name it.
     pub name: String,
-    /// The event at which it was found.
+    /// The event at which the cycle was found.
     pub found: EventId,
     /// Each transaction: its node, its steps, its answer or else its request, and why it precedes the next one.
     pub members: Vec<(NodeId, String, EventId, Dependency)>,
@@ -38,12 +38,12 @@ pub struct Transactions {
     /// The first anomaly, if it is a cycle.
     pub cycle: Option<Cycle>,
     all: Vec<Transaction>,
-    /// That of the last workload with transactions.
+    /// The consistency model of the last workload with transactions.
     model: Option<ConsistencyModel>,
     succeeded: u64,
-    /// How many had succeeded at the last search.
+    /// How many transactions had succeeded at the last search.
     analysed: u64,
-    /// How many were typed.
+    /// How many transactions a user has typed.
     typed: u64,
     /// The keys and values that were written under earlier models.
     inherited: BTreeSet<(i64, i64)>,

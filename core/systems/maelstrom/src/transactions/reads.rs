@@ -9,7 +9,7 @@ use super::analysis::{Analysis, Key, Read};
 use super::history::{Access, version};
 
 impl Analysis<'_> {
-    /// The first of these anomalies that the model forbids.
+    /// The first anomaly of one or two reads that the model forbids.
     pub(super) fn bad_read(&self) -> Option<String> {
         let impossible = self.keys.iter().find_map(|(number, key)| {
             key.reads

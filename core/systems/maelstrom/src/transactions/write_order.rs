@@ -115,7 +115,7 @@ struct Graph {
     onward: Vec<Vec<usize>>,
     /// The points in a topological order. It stays close to that of time, so that the uses of a key lie close together.
     order: Vec<usize>,
-    /// The place of each point in that order.
+    /// The place of each point in the topological order.
     ranks: Vec<usize>,
 }
 
@@ -127,7 +127,7 @@ struct Past {
 }
 
 impl Graph {
-    /// `None` if the links have a cycle.
+    /// Sorts the graph of some links topologically; `None` if they have a cycle.
     fn sorted(links: &[Link], count: usize, has_snapshots: bool) -> Option<Self> {
         let between = links.iter().map(|link| edge(*link, has_snapshots));
         let points = 2 * count;

@@ -18,7 +18,7 @@ use super::state::{Cli, ClientTimer, Heard, ToNode};
 /// The maximum number of lines that wait until a command has ended.
 const MAX_TYPED: usize = 1_000;
 
-/// The replies that take longer are printed with their time.
+/// A reply that takes longer than this is printed with its time.
 const SLOW_US: Micros = 500_000;
 
 impl ProgramHandler<Redis> for Cli {

@@ -26,7 +26,7 @@ pub(super) struct Options {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Task {
     Connect(Options),
-    /// It prints a text, and ends.
+    /// The program prints a text, and ends.
     Print(String),
 }
 

@@ -19,13 +19,13 @@ pub(crate) struct Clients {
 /// What a client does at a later time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ClientTimer {
-    /// Its connection is closed at the server.
+    /// The client's connection is closed at the server.
     Disconnect(RequestId),
-    /// It reads the next line that was typed while a command ran.
+    /// The client reads the next line that was typed while a command ran.
     ReadTyped(RequestId),
-    /// It tries to send its command again.
+    /// The client tries to send its command again.
     Retry(RequestId),
-    /// It gives up its command with this number.
+    /// The client gives up its command with this number.
     Deadline(RequestId, u32),
 }
 
@@ -44,11 +44,11 @@ pub(crate) struct Cli {
 /// What a `redis-cli` hears on its connection.
 #[derive(Debug)]
 pub(crate) enum Heard {
-    /// The reply to its command.
+    /// The reply to the client's command.
     Reply(Reply),
-    /// A message that it has subscribed to.
+    /// A message that the client has subscribed to.
     Message(Reply),
-    /// The end of its connection.
+    /// The end of the client's connection.
     Closed,
 }
 
@@ -56,9 +56,9 @@ pub(crate) enum Heard {
 #[derive(Debug)]
 pub(super) struct Worker {
     pub(super) number: u32,
-    /// The number of its commands.
+    /// The number of the client's commands.
     pub(super) commands: u32,
-    /// The command that it wants a reply to.
+    /// The command that the client wants a reply to.
     pub(super) command: Option<Vec<String>>,
     /// The server that has the command.
     pub(super) sent_to: Option<NodeId>,

@@ -40,9 +40,9 @@ pub struct Keyspace {
 /// What a key holds between two changes.
 struct Version {
     stored: Stored,
-    /// The same in its public form, which is made only if a user of the library asks for it.
+    /// The public form of `stored`, which is made only if a user of the library asks for it.
     entry: OnceLock<Entry>,
-    /// The number of the write that has made it.
+    /// The number of the write that has made this version.
     written_at: OnceLock<u64>,
 }
 

@@ -30,7 +30,7 @@ impl Data {
         }
     }
 
-    /// Whether it is a collection without elements.
+    /// Whether the value is a collection without elements.
     pub(super) fn is_empty(&self) -> bool {
         match self {
             Self::String(_) => false,

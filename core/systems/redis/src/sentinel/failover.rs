@@ -205,7 +205,7 @@ impl Sentinel {
         candidates.min().map(|(_, node)| node)
     }
 
-    /// The chosen replica says that it is a primary.
+    /// Handles the chosen replica's report that it is now a primary.
     pub(super) fn on_promoted(&mut self, node: NodeId, now_ms: u64, effects: &mut Effects) {
         let epoch = self.failover.as_ref().map(|failover| failover.epoch);
         self.memory.primary_epoch = epoch.unwrap_or(self.memory.epoch);

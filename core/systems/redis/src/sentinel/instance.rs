@@ -8,13 +8,13 @@ use glassraft_base::NodeId;
 pub(super) struct Health {
     /// Whether there is a connection.
     pub(super) is_connected: bool,
-    /// Since when it has not answered.
+    /// Since when the program has not answered.
     pub(super) silent_since_ms: Option<u64>,
     pub(super) pinged_ms: u64,
     pub(super) replied_ms: u64,
-    /// Since when this sentinel thinks that it is down.
+    /// Since when this sentinel thinks that the program is down.
     pub(super) down_since_ms: Option<u64>,
-    /// When it was last down.
+    /// When the program was last down.
     pub(super) was_down_ms: Option<u64>,
 }
 
@@ -34,26 +34,26 @@ impl Health {
         self.down_since_ms.is_some()
     }
 
-    /// Whether it was not down within the last `span_ms`.
+    /// Whether the program was not down within the last `span_ms`.
     pub(super) fn was_up_for(&self, span_ms: u64, now_ms: u64) -> bool {
         let was_down_ms = self.was_down_ms.or(self.down_since_ms);
         was_down_ms.is_none_or(|down_ms| now_ms > down_ms + span_ms)
     }
 }
 
-/// A server.
+/// A server, as a sentinel knows it.
 #[derive(Clone, Debug)]
 pub(super) struct Watched {
     pub(super) health: Health,
-    /// When it was last asked about its role.
+    /// When the server was last asked about its role.
     pub(super) asked_ms: Option<u64>,
     pub(super) report: Option<Report>,
     pub(super) reported_ms: u64,
-    /// Whether it reports that it is a primary.
+    /// Whether the server reports that it is a primary.
     pub(super) is_primary: bool,
-    /// Since when it has reported the same role.
+    /// Since when the server has reported the same role.
     pub(super) role_since_ms: u64,
-    /// Since when it has followed the same server, or none.
+    /// Since when the server has followed the same primary, or none.
     pub(super) follows_since_ms: u64,
     pub(super) greeted_ms: u64,
     pub(super) reconfiguration: Reconfiguration,
@@ -89,13 +89,13 @@ impl Watched {
 #[derive(Clone, Debug)]
 pub(super) struct Peer {
     pub(super) health: Health,
-    /// Whether it thinks that the primary is down.
+    /// Whether the peer thinks that the primary is down.
     pub(super) says_down: bool,
     pub(super) vote: Option<NodeId>,
     pub(super) vote_epoch: u64,
-    /// When it last answered a question about the primary.
+    /// When the peer last answered a question about the primary.
     pub(super) voted_ms: Option<u64>,
-    /// When its last hello came.
+    /// When the peer's last hello came.
     pub(super) greeted_ms: u64,
 }
 
@@ -127,21 +127,21 @@ pub(crate) struct Failover {
     pub(super) started_ms: u64,
     /// When the step began.
     pub(super) since_ms: u64,
-    /// Whether a client has ordered it, so that no election is needed.
+    /// Whether a client has ordered the failover, so that no election is needed.
     pub(super) is_ordered: bool,
 }
 
 /// The steps of a failover.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Step {
-    /// It waits for the votes.
+    /// The sentinel waits for the votes.
     WaitForVotes,
-    /// It chooses a replica.
+    /// The sentinel chooses a replica.
     SelectReplica,
-    /// It tells the replica to become a primary.
+    /// The sentinel tells the chosen replica to become a primary.
     Promote,
-    /// It waits until the replica says that it is one.
+    /// The sentinel waits until the chosen replica says that it is a primary.
     WaitForPromotion,
-    /// It lets the other replicas follow the new primary.
+    /// The sentinel lets the other replicas follow the new primary.
     Reconfigure,
 }

@@ -26,12 +26,12 @@ pub(crate) struct Settings {
 /// What a sentinel keeps in its configuration file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Memory {
-    /// The newest epoch that it knows. Every election has one of its own.
+    /// The newest epoch that the sentinel knows. Every election has one of its own.
     pub(crate) epoch: u64,
     pub(crate) primary: NodeId,
-    /// The epoch of the election that made it the primary.
+    /// The epoch of the election that chose the known primary.
     pub(crate) primary_epoch: u64,
-    /// Its last vote, and the epoch of it.
+    /// The sentinel's last vote, which it cast in `vote_epoch`.
     pub(crate) vote: Option<NodeId>,
     pub(crate) vote_epoch: u64,
     pub(crate) settings: Settings,
@@ -72,12 +72,12 @@ pub(crate) struct Sentinel {
     /// Since when enough sentinels agree that the primary is down.
     pub(crate) agreed_down_since_ms: Option<u64>,
     pub(crate) failover: Option<Failover>,
-    /// When it last started a failover or voted for another sentinel.
+    /// When the sentinel last started a failover or voted for another sentinel.
     pub(super) failover_started_ms: Option<u64>,
     /// Whether the log already says that the next failover has to wait.
     pub(super) has_logged_delay: bool,
     pub(super) last_tick_ms: u64,
-    /// When it leaves TILT mode, in which it does not trust its clock.
+    /// When the sentinel leaves TILT mode, in which it does not trust its clock.
     pub(crate) tilt_until_ms: Option<u64>,
 }
 

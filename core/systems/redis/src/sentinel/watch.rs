@@ -229,7 +229,7 @@ impl Sentinel {
         }
     }
 
-    /// A server that should be a replica reports that it is a primary.
+    /// Handles a server that should be a replica, but reports that it is a primary.
     fn on_second_primary(&mut self, node: NodeId, now_ms: u64, effects: &mut Effects) {
         let is_promoted = self.failover.as_ref().is_some_and(|failover| {
             failover.promoted == Some(node) && failover.step == Step::WaitForPromotion

@@ -52,7 +52,7 @@ pub(crate) struct Primary {
 /// The connection of a replica to its primary.
 #[derive(Debug)]
 pub(crate) enum Link {
-    /// There is none. The replica tries again later.
+    /// There is no connection. The replica tries again later.
     Down { since_ms: u64, retry_at_ms: u64 },
     /// The primary has not answered yet.
     Connecting { since_ms: u64 },
@@ -63,9 +63,9 @@ pub(crate) enum Link {
 /// A replica, as its primary knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct Replica {
-    /// When it began to wait for a copy of all data; `None` once it has one.
+    /// When the replica began to wait for a copy of all data; `None` once it has one.
     pub(crate) waits_since_ms: Option<u64>,
-    /// Whether it has not said yet that it has loaded the copy.
+    /// Whether the replica has yet to say that it has loaded the copy.
     pub(crate) is_loading: bool,
     pub(crate) acked: u64,
     pub(crate) acked_at_ms: u64,

@@ -15,7 +15,7 @@ pub(super) struct Session {
     /// The names of `SUBSCRIBE` and the patterns of `PSUBSCRIBE`.
     pub(super) channels: Vec<Bytes>,
     pub(super) patterns: Vec<Bytes>,
-    /// The offset after its last command, for `WAIT`.
+    /// The offset after the client's last command, for `WAIT`.
     pub(super) written: u64,
     pub(super) waiting: Option<Waiting>,
     /// The command that waits for an item of a list.
@@ -36,7 +36,7 @@ pub(super) struct Transaction {
 pub(super) struct Waiting {
     pub(super) replicas: usize,
     pub(super) offset: u64,
-    /// `None` for ever.
+    /// When the client stops waiting; `None` if it waits for ever.
     pub(super) until_ms: Option<u64>,
 }
 
@@ -46,7 +46,7 @@ pub(super) struct Blocked {
     /// A sequence number: the client that has waited longest has the smallest.
     pub(super) since: u64,
     pub(super) command: CommandLine,
-    /// `None` for ever.
+    /// When the client stops waiting; `None` if it waits for ever.
     pub(super) until_ms: Option<u64>,
 }
 
@@ -57,7 +57,7 @@ impl Session {
         waiting.into_iter().chain(blocked).min()
     }
 
-    /// Whether it waits for a reply.
+    /// Whether the client waits for a reply.
     pub(super) fn is_blocked(&self) -> bool {
         self.waiting.is_some() || self.blocked.is_some()
     }

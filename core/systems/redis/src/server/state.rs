@@ -30,7 +30,7 @@ pub(crate) struct Server {
     pub(crate) data_version: u64,
     /// The number of writes in the data's history, which numbers them in frames.
     pub(crate) writes: u64,
-    /// The epoch of the election that made its primary one, for frames.
+    /// The epoch of the election that chose the server's primary, for frames.
     pub(crate) epoch: u64,
     pub(crate) config: Config,
     pub(crate) replication: Replication,
@@ -153,7 +153,6 @@ impl Server {
         self.sessions.remove(&session);
     }
 
-    /// Whether it is a replica.
     pub(crate) fn is_replica(&self) -> bool {
         self.replication.primary.is_some()
     }

@@ -54,7 +54,7 @@ pub(super) fn leave(environment: &mut Environment<ZooKeeper>, id: RequestId, exi
     }
 }
 
-/// The session is closed because the user wanted it.
+/// Handles a session that was closed at the user's request.
 pub(super) fn close_session(environment: &mut Environment<ZooKeeper>, id: RequestId, then: &Then) {
     let Some(client) = environment.programs.get_mut(id) else {
         return;

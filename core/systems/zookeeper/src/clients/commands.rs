@@ -20,14 +20,14 @@ const BATCH: usize = 1_000;
 /// What a command makes the program do.
 #[derive(Debug)]
 pub(super) enum Step {
-    /// It sends a request, and prints the response.
+    /// The program sends a request, and prints the response.
     Ask(Request, Print),
-    /// It prints a text.
+    /// The program prints a text.
     Say(String),
-    /// It runs an earlier command again.
+    /// The program runs an earlier command again.
     Redo(usize),
     History,
-    /// It shows whether it prints the events of watches, or changes that.
+    /// The program shows whether it prints the events of watches, or changes that.
     PrintWatches(Option<bool>),
 }
 

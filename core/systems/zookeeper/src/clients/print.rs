@@ -47,17 +47,17 @@ pub(super) struct Deletion {
     /// The nodes that are left, each before its children.
     pub(super) left: Vec<Path>,
     pub(super) batch: usize,
-    /// Whether some could not be deleted.
+    /// Whether some nodes could not be deleted.
     pub(super) has_failed: bool,
 }
 
 /// What the program does after its session.
 #[derive(Clone, Debug)]
 pub(super) enum Then {
-    /// It waits for commands.
+    /// The program waits for commands.
     Stay,
     Quit,
-    /// It opens another session at these addresses, which belong to these servers.
+    /// The program opens another session at these addresses, which belong to these servers.
     Connect(String, Vec<NodeId>),
 }
 

@@ -178,7 +178,7 @@ fn fail_request(environment: &mut Environment<ZooKeeper>, id: RequestId, code: E
     }
 }
 
-/// The connection of a client is closed.
+/// Handles the end of a client's connection.
 fn lose_server(environment: &mut Environment<ZooKeeper>, id: RequestId) {
     let Some(client) = environment.programs.get_mut(id) else {
         return;

@@ -29,15 +29,15 @@ pub(crate) struct Clients {
 /// What a client does at a later time.
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum ClientTimer {
-    /// It connects, unless it has tried again since this attempt.
+    /// The client connects, unless it has tried again since this attempt.
     Connect(Socket),
-    /// It has cleaned up after the end of this connection.
+    /// The client has cleaned up after the end of this connection.
     CleanUp(Socket),
-    /// It sends what waits for the connection.
+    /// The client sends what waits for the connection.
     Send(RequestId),
-    /// It pings the server, or gives up a silent one.
+    /// The client pings the server, or gives up a silent one.
     Check(Socket),
-    /// It closes a connection to this server.
+    /// The client closes a connection to this server.
     Disconnect(Socket, NodeId),
     /// A client of the workload gives up its operation with this number.
     Deadline(RequestId, u32),
@@ -81,14 +81,14 @@ pub(crate) type Heard = (Socket, ToClient);
 #[derive(Debug)]
 pub(super) struct Cli {
     pub(super) addresses: String,
-    /// Whether it was started for one command.
+    /// Whether the program was started for one command.
     pub(super) is_single: bool,
     /// The number of typed lines.
     pub(super) lines: usize,
     /// The last lines, at most [`MAX_HISTORY`], with their numbers.
     pub(super) history: VecDeque<(usize, Rc<[String]>)>,
     pub(super) prints_watches: bool,
-    /// Whether it waits for a line.
+    /// Whether the program waits for a line.
     pub(super) is_idle: bool,
 }
 
@@ -96,11 +96,11 @@ pub(super) struct Cli {
 #[derive(Debug)]
 pub(super) struct Worker {
     pub(super) number: u32,
-    /// The number of its operations.
+    /// The number of the client's operations.
     pub(super) operations: u32,
-    /// What it wants to do, as a command.
+    /// The operation that the client wants to perform, as a command.
     pub(super) wanted: Vec<String>,
-    /// What it does for that at the moment; `None` while it thinks.
+    /// The command that the client runs at the moment for its operation; `None` while it thinks.
     pub(super) command: Option<Vec<String>>,
 }
 
@@ -133,7 +133,7 @@ pub(super) struct Pending {
 /// What a client remembers of its session.
 #[derive(Debug)]
 pub(super) struct Session {
-    /// The servers that it may use.
+    /// The servers that the client may use.
     pub(super) servers: Vec<NodeId>,
     /// The index of the present server, and of the last one that took the client.
     pub(super) place: usize,
@@ -143,7 +143,7 @@ pub(super) struct Session {
     pub(super) attempt: u32,
     /// Whether the client has not yet told of the end of the last connection.
     pub(super) is_cleaning_up: bool,
-    /// Whether that connection had the session.
+    /// Whether the last connection had the session.
     pub(super) was_up: bool,
     pub(super) id: Option<SessionId>,
     pub(super) timeout_ms: u64,
@@ -197,7 +197,7 @@ impl Session {
         }
     }
 
-    /// After what time without a request it sends a ping.
+    /// After what time without a request the client sends a ping.
     pub(super) fn ping_us(&self) -> Micros {
         self.timeout_ms * 1_000 / 3
     }

@@ -88,7 +88,7 @@ impl Server {
         effects.send(to, ELECTION, Body::Notification(said));
     }
 
-    /// The connection to another server is closed.
+    /// Notes that the connection to another server is closed.
     pub(super) fn forget_peer(&mut self, from: NodeId) {
         if let Some(peer) = self.peers.get_mut(&from) {
             peer.is_connected = false;

@@ -69,7 +69,7 @@ impl Server {
         }
     }
 
-    /// The connection to the leader is closed, or was refused because the leader does not lead yet.
+    /// Handles a connection to the leader that is closed, or was refused because the leader does not lead yet.
     pub(super) fn on_leader_closed(&mut self, now_ms: u64, effects: &mut Effects) {
         let Phase::Following(following) = &mut self.phase else {
             return;
@@ -158,7 +158,7 @@ impl Server {
         }
     }
 
-    /// The accepted epoch is on the disk.
+    /// Tells the leader how far this server's history goes, once the accepted epoch is on the disk.
     pub(super) fn tell_history(&mut self, effects: &mut Effects) {
         let epoch = self.storage.files.current_epoch;
         let zxid = self.tree.zxid;

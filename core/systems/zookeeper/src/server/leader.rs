@@ -173,7 +173,7 @@ impl Server {
         self.write(Written::AcceptedEpoch, effects);
     }
 
-    /// The new epoch is on the leader's own disk.
+    /// Tells the followers the new epoch, once it is on the leader's own disk.
     pub(super) fn tell_epoch(&mut self, now_ms: u64, effects: &mut Effects) {
         let Phase::Leading(leading) = &mut self.phase else {
             return;
@@ -236,7 +236,7 @@ impl Server {
         self.begin_to_serve(now_ms, effects);
     }
 
-    /// The leader's own disk has its history.
+    /// Notes that the leader's own disk has its history, which may let it take clients.
     pub(super) fn on_history_written(&mut self, now_ms: u64, effects: &mut Effects) {
         if let Phase::Leading(leading) = &mut self.phase {
             leading.has_history = true;

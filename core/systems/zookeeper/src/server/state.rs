@@ -44,7 +44,7 @@ pub(crate) enum Phase {
     Starting {
         until_ms: u64,
     },
-    /// It looks for a leader.
+    /// The server looks for a leader.
     Looking(Looking),
     Following(Following),
     Leading(Box<Leading>),
@@ -54,7 +54,7 @@ pub(crate) enum Phase {
 #[derive(Debug)]
 pub(crate) struct Looking {
     pub(super) since_ms: u64,
-    /// Its own vote, which would be the one of a new round.
+    /// The server's vote for itself, with which it would begin a new round.
     pub(super) own: Vote,
     /// The last votes of this round.
     pub(super) votes: BTreeMap<NodeId, Notification>,
@@ -62,7 +62,7 @@ pub(crate) struct Looking {
     pub(super) settled: BTreeMap<NodeId, Notification>,
     /// The pause before the vote is sent again.
     pub(super) pause_ms: u64,
-    /// When that is, or when the vote is decided.
+    /// When the vote is sent again, or when it is decided.
     pub(super) deadline_ms: u64,
     /// Whether a majority agrees, and only a better vote would change the result.
     pub(super) is_deciding: bool,
@@ -71,7 +71,7 @@ pub(crate) struct Looking {
 /// How far a server has come with its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Stage {
-    /// They agree on an epoch.
+    /// The leader and its followers agree on an epoch.
     Discovery,
     /// The followers get what they lack.
     Synchronization,
@@ -94,17 +94,17 @@ impl Stage {
 pub(crate) struct Following {
     pub(super) leader: NodeId,
     pub(super) stage: Stage,
-    /// The number of its connection to the leader.
+    /// The number of the follower's connection to the leader.
     pub(super) connection: u32,
     pub(super) connected_ms: u64,
     /// The number of attempts to connect.
     pub(super) attempts: u32,
-    /// When it tries again; `None` once the leader has taken the connection, or may do so.
+    /// When the follower tries to connect again; `None` once the leader has taken the connection, or may do so.
     pub(super) retry_ms: Option<u64>,
-    /// When it last heard from the leader.
+    /// When the follower last heard from the leader.
     pub(super) heard_ms: u64,
     pub(super) epoch: u64,
-    /// The sessions that it has heard from since the leader's last ping.
+    /// The sessions that the follower has heard from since the leader's last ping.
     pub(super) touched: BTreeSet<SessionId>,
     /// The clients that wait until the leader has confirmed their session.
     pub(super) revalidating: BTreeMap<SessionId, Socket>,
@@ -140,15 +140,15 @@ pub(crate) struct Leading {
 /// How far a follower has come, as its leader knows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Progress {
-    /// It has told its epoch.
+    /// The follower has told its epoch.
     Connected,
-    /// It has accepted the new epoch, and told its last change.
+    /// The follower has accepted the new epoch, and told its last change.
     Accepted(Zxid),
-    /// It gets the history, and all new proposals.
+    /// The follower gets the history, and all new proposals.
     Synchronizing,
-    /// It has the history on its disk.
+    /// The follower has the history on its disk.
     Synchronized,
-    /// It takes clients.
+    /// The follower takes clients.
     Active,
 }
 
@@ -158,7 +158,7 @@ pub(super) struct Learner {
     pub(super) connection: u32,
     pub(super) accepted_epoch: u64,
     pub(super) progress: Progress,
-    /// The tick in which the leader last heard from it.
+    /// The tick in which the leader last heard from the follower.
     pub(super) heard_tick: u64,
 }
 
@@ -167,7 +167,7 @@ pub(super) struct Learner {
 pub(super) struct Outstanding {
     pub(super) change: Rc<Change>,
     pub(super) acks: BTreeSet<NodeId>,
-    /// The `sync` requests that wait for it: server, session and request.
+    /// The `sync` requests that wait for the proposal: server, session and request.
     pub(super) syncs: Vec<(NodeId, SessionId, u64)>,
 }
 
@@ -175,7 +175,7 @@ pub(super) struct Outstanding {
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Peer {
     pub(super) is_connected: bool,
-    /// The last notification for it. It is sent again on a new connection.
+    /// The last notification for the peer. It is sent again on a new connection.
     pub(super) last: Option<Notification>,
 }
 

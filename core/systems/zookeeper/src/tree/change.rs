@@ -14,9 +14,9 @@ use super::znode::{Lifetime, Path};
 /// A change that the leader has proposed. All servers apply it in the same way.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Change {
-    /// Its number.
+    /// The number of the change.
     pub zxid: Zxid,
-    /// The session that asked for it.
+    /// The session that asked for the change.
     pub session: SessionId,
     /// The number of the request in the session; 0 if the leader itself made the change.
     pub xid: u64,
@@ -31,10 +31,10 @@ pub struct Change {
 pub enum Operation {
     /// Creates a node.
     Create {
-        /// Its path, with the number of a sequential node.
+        /// The new node's path, with the number of a sequential node.
         path: Path,
         data: Option<Bytes>,
-        /// How long it lives.
+        /// How long the new node lives.
         lifetime: Lifetime,
     },
     /// Deletes a node without children.
@@ -43,7 +43,7 @@ pub enum Operation {
     SetData(Path, Option<Bytes>),
     /// Confirms the version of a node.
     Check(Path),
-    /// Does all of them.
+    /// Performs all of these operations.
     Multi(Vec<Operation>),
     /// Opens the session with this timeout in ms.
     CreateSession(u64),

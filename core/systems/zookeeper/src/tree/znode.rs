@@ -15,11 +15,11 @@ pub type Path = Rc<str>;
 /// How long a node lives.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lifetime {
-    /// Until a client deletes it.
+    /// The node lives until a client deletes it.
     Persistent,
-    /// As long as this session.
+    /// The node lives as long as this session.
     Ephemeral(SessionId),
-    /// Until its last child is deleted. Then the leader deletes it, too.
+    /// The node lives until its last child is deleted. Then the leader deletes it, too.
     Container,
 }
 
@@ -30,13 +30,13 @@ pub struct Znode {
     pub data: Option<Bytes>,
     /// How long the node lives.
     pub lifetime: Lifetime,
-    /// The change that created the node (`cZxid`), and its time.
+    /// The change that created the node (`cZxid`).
     pub created: Zxid,
-    /// The time of this change, in ms since the run began.
+    /// When the node was created, in ms since the run began.
     pub created_ms: u64,
     /// The last change of the data (`mZxid`).
     pub modified: Zxid,
-    /// The time of this change.
+    /// When the data last changed, in ms since the run began.
     pub modified_ms: u64,
     /// The last change that created or deleted a child (`pZxid`).
     pub children_modified: Zxid,
@@ -90,26 +90,26 @@ impl Znode {
 /// The numbers of a node, as `stat` prints them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stat {
-    /// `cZxid`.
+    /// The change that created the node (`cZxid`).
     pub created: Zxid,
-    /// `ctime`.
+    /// When the node was created (`ctime`).
     pub created_ms: u64,
-    /// `mZxid`.
+    /// The last change of the data (`mZxid`).
     pub modified: Zxid,
-    /// `mtime`.
+    /// When the data last changed (`mtime`).
     pub modified_ms: u64,
-    /// `pZxid`.
+    /// The last change that created or deleted a child (`pZxid`).
     pub children_modified: Zxid,
     /// `cversion`: how many children clients have created or deleted. Children that were there from the
     /// beginning count as deleted, so it is negative at first.
     pub children_version: i64,
-    /// `dataVersion`.
+    /// How often the data has changed (`dataVersion`).
     pub version: u32,
-    /// `ephemeralOwner`.
+    /// The session that owns an ephemeral node (`ephemeralOwner`).
     pub owner: SessionId,
-    /// `dataLength`, in bytes.
+    /// The length of the data in bytes (`dataLength`).
     pub data_length: usize,
-    /// `numChildren`.
+    /// The number of children (`numChildren`).
     pub children: u32,
 }
 

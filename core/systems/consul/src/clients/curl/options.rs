@@ -19,9 +19,9 @@ enum Meaning {
     ShowError,
     Verbose,
     Fail,
-    /// It makes no difference here, and has a value.
+    /// An option with a value that makes no difference here.
     Ignored,
-    /// It makes no difference here, and has none.
+    /// An option without a value that makes no difference here.
     IgnoredFlag,
     Help,
     Version,

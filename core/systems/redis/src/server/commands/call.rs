@@ -16,7 +16,7 @@ pub(in crate::server) struct Call<'a> {
     pub(in crate::server) arguments: &'a [Bytes],
     pub(in crate::server) now_ms: u64,
     pub(in crate::server) effects: &'a mut Effects,
-    /// Whether the reply may come later. Inside a transaction it may not.
+    /// Whether the reply may come later, which it may not inside a transaction.
     pub(in crate::server) may_wait: bool,
 }
 

@@ -10,7 +10,6 @@ use crate::reply::Reply;
 use super::call::{Call, CommandResult, bulks, not_an_integer, now, syntax_error, wrong_arity};
 use super::slices::{place, range};
 
-/// An end of a list.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     Left,

@@ -24,7 +24,6 @@ pub(super) enum Keys {
     Everything,
 }
 
-/// A command.
 pub(super) struct Command {
     pub(super) name: &'static str,
     /// The fewest arguments with the name, and whether more are possible.

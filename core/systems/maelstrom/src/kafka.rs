@@ -10,7 +10,7 @@ use glassraft_base::RequestId;
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{EventId, Exercise, Outcome, Workload};
 
-use super::exact::{distinct, in_one_line};
+use super::exact_json::{distinct, in_one_line};
 use super::operations::{Answer, Asked};
 use super::request::text;
 

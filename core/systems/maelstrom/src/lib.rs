@@ -9,13 +9,13 @@
 //! - `node.rs`: a node, which passes lines on, and `hints.rs`: what it says about usual mistakes;
 //! - `report.rs`: what a program says of itself on standard error;
 //! - `services.rs`: messages to and from services, and `stores.rs`: what these answer;
-//! - `clients.rs`: the clients of a node, with `request.rs`, `reply.rs`, and `mix.rs`: what workloads ask;
-//! - `exact.rs`: values exactly as a program wrote them;
+//! - `clients.rs`: the clients of a node, with `request.rs`, `reply.rs`, and `workload_mix.rs`: what workloads ask;
+//! - `exact_json.rs`: values exactly as a program wrote them;
 //! - `state.rs`: what the world keeps of clients and services.
 //!
 //! What judges:
 //! - `promises.rs`: what Raft promises, judged by the reports. It calls the other checks;
-//! - `answers.rs`: the simple workloads, and `calm.rs`: since when no fault hinders them;
+//! - `answers.rs`: the simple workloads, and `fault_free_period.rs`: since when no fault hinders them;
 //! - `counter.rs`: the values that a counter can have;
 //! - `operations.rs`: requests with their answers, the end of a test, and its availability;
 //! - `kafka.rs`: logs and offsets;
@@ -26,16 +26,16 @@
 //! [`NodeEvent::Heard`]: glassraft_world::NodeEvent::Heard
 
 mod answers;
-mod calm;
+mod fault_free_period;
 mod clients;
 mod counter;
-mod exact;
+mod exact_json;
 pub mod figures;
 mod hints;
 pub mod kafka;
 pub mod line;
 mod message;
-mod mix;
+mod workload_mix;
 mod node;
 mod operations;
 mod promises;
@@ -47,7 +47,7 @@ mod state;
 mod stores;
 pub mod transactions;
 
-pub use calm::{MESSAGES_LEFT_OUT, RECOVERY_US};
+pub use fault_free_period::{MESSAGES_LEFT_OUT, RECOVERY_US};
 pub use hints::HINT;
 pub use node::NO_SUCH_NODE;
 pub use promises::ProgramChecker;

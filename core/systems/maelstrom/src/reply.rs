@@ -10,7 +10,7 @@ use glassraft_base::markers::PROGRAM_SUCCESS;
 use glassraft_base::text::shorten;
 use glassraft_world::{Exercise, Outcome};
 
-use super::exact::{Fields, canonical, needs_quotes};
+use super::exact_json::{Fields, canonical, needs_quotes};
 use super::message::Body;
 use super::request::{NO_VALUE, text};
 use super::state::Client;

@@ -12,7 +12,7 @@ use glassraft_world::{
 };
 
 use super::Maelstrom;
-use super::exact::{Fields, canonical};
+use super::exact_json::{Fields, canonical};
 use super::state::ClientTimer;
 
 /// The maximum number of messages to and from services that are under way. Further ones are lost.

@@ -7,7 +7,7 @@ use serde_json::Value;
 use glassraft_base::NodeId;
 use glassraft_world::{RandomStream, Service, Staleness};
 
-use super::exact::{Exact, Fields};
+use super::exact_json::{Exact, Fields};
 
 /// How many changes a state of `seq-kv` can lack: Maelstrom keeps 32 states.
 const MAX_BEHIND: usize = 31;

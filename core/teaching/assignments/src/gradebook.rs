@@ -10,7 +10,7 @@ use crate::assignment::Assignment;
 use crate::homework::{Earned, Results, Roster, Student};
 use crate::marker::{self, Marker};
 use crate::marks::{Mark, Status, StudentMarks};
-use crate::newest::{MAX_QUOTED_CHARS, Newest, newest};
+use crate::newest_link::{MAX_QUOTED_CHARS, Newest, newest};
 use crate::ownership::{Claim, Owners};
 use crate::part::Points;
 use crate::review::{Dialect, Likeness, Person, Review, SeenRuns};

@@ -16,7 +16,7 @@ mod gradebook;
 pub mod homework;
 mod marker;
 mod marks;
-mod newest;
+mod newest_link;
 mod ownership;
 mod parse;
 mod part;

@@ -6,7 +6,7 @@
 
 mod calls;
 mod leader;
-mod local;
+mod agent_calls;
 mod raft;
 mod raft_node;
 mod reads;

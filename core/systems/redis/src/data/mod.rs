@@ -3,14 +3,14 @@
 mod collections;
 mod list;
 mod numbers;
-mod stored;
+mod stored_value;
 mod strings;
 mod table;
 mod value;
 
 pub(super) use list::List;
 pub(super) use numbers::{parse, parse_float, score_text, sum_text};
-pub(super) use stored::{Data, Stored};
+pub(super) use stored_value::{Data, Stored};
 pub(super) use strings::IncrementError;
 pub(super) use table::{Hash, Set, SortedSet};
 pub use value::{Entry, Value};

@@ -6,12 +6,12 @@
 //! - `subscriptions.rs`: what clients are told without asking;
 //! - `replication.rs`, `stream.rs`, `replica.rs` and `primary.rs`: the stream of commands and both its
 //!   ends;
-//! - `blocked.rs`: clients that wait for an item of a list;
-//! - `chance.rs`: what commands such as `SPOP` draw;
-//! - `config.rs`, `info.rs` and `sections.rs`: settings, and what `INFO` and `ROLE` say.
+//! - `blocked_clients.rs`: clients that wait for an item of a list;
+//! - `random_choices.rs`: what commands such as `SPOP` draw;
+//! - `config.rs`, `info.rs` and `info_sections.rs`: settings, and what `INFO` and `ROLE` say.
 
-mod blocked;
-mod chance;
+mod blocked_clients;
+mod random_choices;
 mod commands;
 mod config;
 mod execute;
@@ -19,8 +19,8 @@ mod info;
 mod primary;
 mod replica;
 mod replication;
-mod saved;
-mod sections;
+mod saved_files;
+mod info_sections;
 mod session;
 mod state;
 mod stream;
@@ -29,5 +29,5 @@ mod subscriptions;
 pub use commands::is_request_name;
 pub(super) use commands::{VERSION, command_names, write_access};
 pub(super) use replication::Link;
-pub(super) use saved::Saved;
+pub(super) use saved_files::Saved;
 pub(super) use state::Server;

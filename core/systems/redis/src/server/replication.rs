@@ -10,7 +10,7 @@ use crate::long_id::LongId;
 use crate::message::{CommandLine, encoded_len};
 use glassraft_base::NodeId;
 
-use super::saved::Saved;
+use super::saved_files::Saved;
 
 /// The size of the backlog, in bytes (`repl-backlog-size`).
 const BACKLOG_BYTES: u64 = 1 << 20;

@@ -14,7 +14,7 @@ use glassraft_world::{Milestone, NodeEvent};
 
 use super::config::Config;
 use super::replication::{Link, OWN_PARAMETERS, Replication};
-use super::saved::Saved;
+use super::saved_files::Saved;
 use super::session::Session;
 
 /// A running server.

@@ -6,7 +6,7 @@ use bytes::Bytes;
 
 use crate::tree::{Path, validate};
 
-use super::known::{COMMANDS, Known, list};
+use super::command_table::{COMMANDS, Known, list};
 
 /// The name, the options and the other words of a line.
 #[derive(Debug)]

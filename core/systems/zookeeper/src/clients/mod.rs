@@ -7,18 +7,18 @@
 //! - `connection.rs`: connecting and sending;
 //! - `session.rs`: pings, timers, and what a server tells;
 //! - `program.rs`: what the world calls when a program starts, reads a line or ends;
-//! - `options.rs`, `known.rs`, `arguments.rs`, `older_forms.rs`, `commands.rs`, `print.rs`: the command lines,
+//! - `options.rs`, `command_table.rs`, `arguments.rs`, `older_forms.rs`, `commands.rs`, `print.rs`: the command lines,
 //!   and what is printed;
-//! - `cli.rs`, `closing.rs`: `zkCli.sh`, and the ends of its sessions;
+//! - `cli.rs`, `endings.rs`: `zkCli.sh`, and the ends of its sessions;
 //! - `netcat.rs`: `nc`;
 //! - `workload.rs`: the clients of the workload.
 
 mod arguments;
 mod cli;
-mod closing;
+mod endings;
 mod commands;
 mod connection;
-mod known;
+mod command_table;
 mod netcat;
 mod older_forms;
 mod options;
@@ -30,7 +30,7 @@ mod state;
 mod workload;
 
 pub(super) use commands::{operation, value};
-pub use known::is_request_name;
+pub use command_table::is_request_name;
 pub(crate) use session::{close_connections, on_client_timer};
 pub(super) use split::split_line;
 pub(super) use state::{Client, ClientTimer, Clients, Heard, Sent};

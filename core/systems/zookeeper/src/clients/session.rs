@@ -10,7 +10,7 @@ use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{DurationRange, Environment, ScheduledEvent, World};
 
 use super::cli::end_command;
-use super::closing::show_event;
+use super::endings::show_event;
 use super::connection::{check_later, connect, disconnect, send, send_later, send_waiting};
 use super::netcat::end_netcat;
 use super::print;

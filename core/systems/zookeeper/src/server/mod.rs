@@ -8,7 +8,7 @@
 //! - `broadcast.rs`: proposals, acknowledgements and commits;
 //! - `ticks.rs`: what is due at a time;
 //! - `clients.rs`: the requests of clients, their sessions and their watches;
-//! - `words.rs`: the four-letter words.
+//! - `four_letter_words.rs`: the four-letter words.
 
 mod broadcast;
 mod clients;
@@ -18,6 +18,6 @@ mod leader;
 mod state;
 mod synchronization;
 mod ticks;
-mod words;
+mod four_letter_words;
 
 pub(super) use state::Server;

@@ -14,7 +14,7 @@ use super::focus::Named;
 use super::markdown::LocatedText;
 use super::opening::Opening;
 use super::parse::{Part, Scene, Step};
-use super::played::{PlayedPart, PlayedQuestion, PlayedScene, PlayedStep};
+use super::played_scene::{PlayedPart, PlayedQuestion, PlayedScene, PlayedStep};
 use super::text::Text;
 use super::{Names, SceneError};
 

@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::markdown::line_of_text;
 use super::names::fill_spans;
 use super::parse::Scene;
-use super::played::PlayedScene;
+use super::played_scene::PlayedScene;
 use super::text::{Origin, Span, Text};
 
 /// What stands in place of the texts of one file.

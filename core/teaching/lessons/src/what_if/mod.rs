@@ -3,11 +3,11 @@
 //! [`Answered`] holds a table with its [`Report`], which has the findings with their reasons and caveats. There is an
 //! example for each node and entry, so [`Answered::example`] and [`Answered::storyboard`] make them only when asked.
 
-mod answered;
+mod answered_table;
 mod report;
 mod storyboard;
 
-pub use answered::{Answered, Asked, TableTopic};
+pub use answered_table::{Answered, Asked, TableTopic};
 pub use report::{
     Chance, Commit, Prospect, Ranking, Reach, RepairKind, Repaired, Report, Survivors,
 };

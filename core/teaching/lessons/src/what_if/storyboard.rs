@@ -3,7 +3,7 @@
 use glassraft_base::NodeId;
 use glassraft_logs::{Example, Passage, Round, Row, Sentence};
 
-use super::answered::{Answered, Asked, TableTopic};
+use super::answered_table::{Answered, Asked, TableTopic};
 use crate::scene::Beat;
 
 /// How much room a storyboard has.

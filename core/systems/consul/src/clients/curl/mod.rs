@@ -1,7 +1,7 @@
 //! `curl`, as far as Consul's HTTP interface needs it.
 
 mod options;
-mod page;
+mod output;
 
 use crate::address;
 use crate::http::{Method, Request};
@@ -13,7 +13,7 @@ use super::input::Stop;
 use super::task::{Broken, CallResult};
 
 use options::Options;
-use page::{Printer, failed};
+use output::{Printer, failed};
 
 /// The paths below `/v1/` at which the real Consul accepts POST, by its `agent/http_register.go`. A name follows a final slash.
 const POST_PATHS: &str = "acl/login acl/logout acl/templated-policy/preview/ agent/connect/authorize connect/intentions \

@@ -7,7 +7,7 @@ use glassraft_experiments::ms;
 use glassraft_logs::{MAX_ROWS, Row, Table};
 
 use super::numbers::out_of_range;
-use super::said::Said;
+use super::statements::Said;
 use super::tokens::Token;
 use super::words::{ambiguous, not_understood};
 use crate::timing::question::{MAX_TIMEOUTS, Timing, needs_timeout};

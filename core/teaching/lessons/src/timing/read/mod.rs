@@ -1,12 +1,12 @@
 //! Reads a question. Semicolons separate its clauses, whose order does not matter.
 //!
-//! A pasted [`grid`] becomes clauses, each clause becomes [`tokens`](mod@tokens), and these add to what is [`said`]. Only then is the
-//! [`cluster`] worked out. If several fit, the user has to choose.
+//! A pasted [`grid`] becomes clauses, each clause becomes [`tokens`](mod@tokens), and these add to the [`statements`]. Only then
+//! is the [`cluster`] worked out. If several fit, the user has to choose.
 
 mod cluster;
 mod grid;
 mod numbers;
-mod said;
+mod statements;
 mod tokens;
 mod words;
 
@@ -16,7 +16,7 @@ use glassraft_base::{NodeId, Wording, wording};
 use glassraft_logs::Names;
 
 use self::cluster::{contradiction, unclear_partition};
-use self::said::Said;
+use self::statements::Said;
 use self::tokens::{Token, keyword, tokens};
 use self::words::{Naming, Spot, ambiguous, is_number, is_one_of, not_understood, words};
 use super::question::Timing;

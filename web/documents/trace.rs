@@ -68,7 +68,8 @@ impl TraceFile {
     }
 }
 
-/// Each write unpacks only a few kB, so a file that is too large is refused before it fills the memory.
+/// Unpacks a piece of a compressed file. Each write unpacks only a few kB, so a file that is too large is refused before it fills the
+/// memory.
 fn unpack(
     mut piece: &[u8],
     unpacker: &mut MultiGzDecoder<Vec<u8>>,

@@ -11,11 +11,11 @@ const ELEMENT: &str = "<link data-trunk";
 /// What is done with a file.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Kind {
-    /// It is the page's icon.
+    /// The file is the page's icon.
     Icon,
-    /// The page uses it as a style.
+    /// The file is a style sheet of the page.
     Style,
-    /// It keeps its name.
+    /// The file is copied under its own name.
     Copy,
 }
 
@@ -23,7 +23,7 @@ pub(crate) enum Kind {
 #[derive(Debug, PartialEq)]
 pub(crate) struct Asset<'a> {
     pub(crate) kind: Kind,
-    /// Its path from the root of the repository.
+    /// The file's path from the root of the repository.
     pub(crate) file: &'a str,
     /// The folder of the page that it is copied to, if not the page's own.
     pub(crate) folder: Option<&'a str>,

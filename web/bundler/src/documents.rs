@@ -10,7 +10,7 @@ use serde_json::Value;
 use crate::bindings;
 use crate::files::rename_by_content;
 
-/// The name of its crate, and of the compiled file.
+/// The name of the documents module's crate, and of its compiled file.
 pub(crate) const CRATE: &str = "glassraft_documents_module";
 
 /// Writes the module and its script into the page's folder. Returns the page with an element that names both.

@@ -34,10 +34,10 @@ type Messages = BTreeMap<String, Text>;
 
 /// What the code needs to know of a message.
 struct Text {
-    /// Its first line, for the documentation of its function or struct.
+    /// The message's first line, for the documentation of its function or struct.
     source: String,
     arguments: BTreeSet<String>,
-    /// Whether it has code, values or links in itself, as in Markdown.
+    /// Whether the message contains code, values or links, as in Markdown.
     has_marks: bool,
 }
 

@@ -28,7 +28,7 @@ pub(crate) fn diagram(
     (columns(test, steps, &events), arrows(test, steps, &events))
 }
 
-/// The reader allows at most 15 nodes.
+/// A node's number as a byte, which suffices because the reader allows at most 15 nodes.
 fn number(node: usize) -> u8 {
     u8::try_from(node).unwrap_or(u8::MAX)
 }

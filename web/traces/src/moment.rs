@@ -21,20 +21,20 @@ pub fn decode<T: DeserializeOwned>(bytes: &[u8]) -> Option<T> {
 pub struct Refusal {
     /// What is wrong, and where.
     pub reason: String,
-    /// Whether it helps to name a field with `--field`.
+    /// Whether naming a field with `--field` would help.
     pub needs_field: bool,
 }
 
 /// Everything that is shown at one line of a trace.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Moment {
-    /// Those that failed come first, and then the others with findings.
+    /// The tests of the trace. Those that failed come first, and then the others with findings.
     pub tests: Vec<ListedTest>,
-    /// The place in `tests` of the one that has the line.
+    /// The index in `tests` of the test that contains the line.
     pub test: usize,
     /// The lines of this test's first and last events.
     pub lines: (u32, u32),
-    /// Those of this test, beginning with the likeliest cause of a failure.
+    /// The findings of the shown test, beginning with the likeliest cause of a failure.
     pub findings: Vec<Finding>,
     /// What was checked, what could not be checked in this test, and what no trace can show.
     pub limits: Vec<String>,
@@ -48,7 +48,7 @@ pub struct Moment {
     pub can_step: (bool, bool),
     /// The index above each column of the logs; `None` for a column that stands for several.
     pub indexes: Vec<Option<i64>>,
-    /// One for each node, from 0.
+    /// The state of each node, beginning with node 0.
     pub rows: Vec<Row>,
     /// The steps around the line, for the sequence diagram.
     pub columns: Vec<Column>,
@@ -58,15 +58,15 @@ pub struct Moment {
 /// A test in the menu.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ListedTest {
-    /// Its place in the file, from 1.
+    /// The test's place in the file, counted from 1.
     pub number: usize,
-    /// It may be empty.
+    /// The test's name, which may be empty.
     pub name: String,
-    /// The line at which it opens.
+    /// The line at which the test opens.
     pub line: u32,
-    /// `None` if the trace does not say.
+    /// How the test ended; `None` if the trace does not say.
     pub outcome: Option<Outcome>,
-    /// Whether it breaks a rule.
+    /// Whether the test's trace breaks a rule.
     pub is_faulty: bool,
     pub has_observations: bool,
 }
@@ -95,7 +95,7 @@ pub enum Section {
 pub struct Finding {
     pub line: u32,
     pub section: Section,
-    /// Whether labs that pass can show this too.
+    /// Whether labs that pass can show this finding too.
     pub is_possibility: bool,
     /// Where the paper states the rule, the name of the property, or the kind of observation.
     pub title: String,
@@ -120,11 +120,11 @@ pub enum Role {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Row {
     pub role: Role,
-    /// Its currentTerm, or `?`.
+    /// The node's currentTerm, or `?`.
     pub term: String,
-    /// Its votedFor, `null` or `?`.
+    /// The node's votedFor, `null` or `?`.
     pub vote: String,
-    /// One for each of [`Moment::indexes`], up to the end of the log.
+    /// One cell for each of [`Moment::indexes`], up to the end of the log.
     pub cells: Vec<Cell>,
 }
 
@@ -137,9 +137,9 @@ pub enum Cell {
         /// Whether the request of the current step names it as its last entry.
         is_named: bool,
     },
-    /// The trace does not reveal it.
+    /// The trace does not reveal the entry.
     Unknown,
-    /// A snapshot has replaced it.
+    /// A snapshot has replaced the entry.
     Snapshot,
     /// The column stands for several entries.
     Folded,
@@ -175,7 +175,7 @@ pub struct Arrow {
     pub to: u8,
     /// The place in [`Moment::columns`] at which it is sent, which is negative if that was earlier.
     pub start: i32,
-    /// The place at which it arrives, which may lie beyond the last; `None` if it never does.
+    /// The place at which the message arrives, which may lie beyond the last; `None` if it never arrives.
     pub end: Option<i32>,
     pub tone: Tone,
     /// The prevLogIndex of an AppendEntries.

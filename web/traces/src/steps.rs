@@ -14,7 +14,7 @@ pub(crate) struct Fate {
 
 #[derive(Debug)]
 pub(crate) struct Steps {
-    /// One for each call.
+    /// The fate of each call.
     pub(crate) fates: Vec<Fate>,
     /// The lines of the findings.
     pub(crate) findings: Vec<u32>,

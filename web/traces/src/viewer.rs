@@ -31,7 +31,7 @@ impl Judged {
                 .is_ok()
     }
 
-    /// Its most useful finding, or else its end.
+    /// The line at which a test opens: its most useful finding, or else its end.
     fn opening_line(&self) -> u32 {
         let line = self.steps.findings.first().or(self.steps.lines.last());
         line.copied().unwrap_or(self.test.line)
@@ -41,9 +41,9 @@ impl Judged {
 /// Shows a trace line by line.
 #[derive(Debug)]
 pub struct Viewer {
-    /// Never empty, because the reader refuses a trace without tests.
+    /// The tests of the trace. There is at least one, because the reader refuses a trace without tests.
     tests: Vec<Judged>,
-    /// Their places, in the order of the menu.
+    /// The indexes of the tests, in the order of the menu.
     order: Vec<usize>,
     cut_line: Option<u32>,
 }

@@ -66,7 +66,7 @@ impl Gif {
         Ok(())
     }
 
-    /// The file.
+    /// Ends the GIF, and returns the bytes of its file.
     pub fn finish(self) -> Result<Vec<u8>, Box<dyn Error>> {
         Ok(self.encoder.into_inner()?)
     }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 /// Red, green and blue.
 pub(super) type Colour = [u8; 3];
 
-/// With one more for unchanged pixels, each takes seven bits.
+/// The most colours in a palette. With one more index for unchanged pixels, each index takes seven bits.
 const MAX_COLOURS: usize = 127;
 
 /// A colour of fewer pixels is left out if it is this near to another one. It is the square of the distance.

@@ -17,9 +17,9 @@ const PROGRAM: &str = "Glassraft";
 
 /// An encoded picture.
 pub struct Chunk {
-    /// When it appears.
+    /// The time at which the picture appears.
     pub at_ms: u32,
-    /// Whether it can be decoded without those before.
+    /// Whether the picture can be decoded without the earlier ones.
     pub is_key: bool,
     pub bytes: Vec<u8>,
 }

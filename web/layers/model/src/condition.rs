@@ -22,7 +22,7 @@ pub enum ConditionPreset {
 }
 
 impl ConditionPreset {
-    /// In the order of the dialog.
+    /// All presets, in the order of the dialog.
     pub const ALL: [Self; 7] = [
         Self::LeaderChanges,
         Self::Commit,
@@ -33,12 +33,12 @@ impl ConditionPreset {
         Self::Time,
     ];
 
-    /// Whether it can be limited to one node.
+    /// Whether the condition can be limited to one node.
     pub fn has_node(self) -> bool {
         matches!(self, Self::Commit | Self::Term)
     }
 
-    /// Whether it has a number.
+    /// Whether the condition takes a number.
     pub fn has_number(self) -> bool {
         !matches!(self, Self::LeaderChanges | Self::Violation)
     }
@@ -63,9 +63,9 @@ impl ConditionPreset {
 pub struct UntilResult {
     /// The condition as it was typed.
     pub condition: String,
-    /// The number of events at that moment.
+    /// The number of events when the wait ended.
     pub events: u64,
-    /// The virtual time at that moment.
+    /// The virtual time at which the wait ended.
     pub at: Micros,
     /// Why the condition does not hold; `None` if it does.
     pub timed_out: Option<String>,

@@ -17,7 +17,7 @@ pub struct Exercise {
     pub question: Rc<Question>,
     /// What the student has entered for each part of the question.
     pub given: Vec<Option<Value>>,
-    /// `None` until the answer has been checked. From then on, `given` does not change.
+    /// The feedback on the answer; `None` until the answer has been checked. From then on, `given` does not change.
     pub feedback: Option<Feedback>,
     /// Whether the following questions are of the same kind.
     pub keeps_kind: bool,
@@ -56,7 +56,7 @@ impl Exercise {
         }
     }
 
-    /// `None` until every part has been answered.
+    /// The student's answer, or `None` until every part has been answered.
     pub fn answer(&self) -> Option<Answer> {
         let values: Option<Vec<Value>> = self.given.iter().cloned().collect();
         values.map(Answer::new)
@@ -82,7 +82,7 @@ pub enum PracticeLink {
 }
 
 impl PracticeLink {
-    /// `None` if the fragment is not about practice.
+    /// Reads the fragment of an address; `None` if it is not about practice.
     pub fn read(fragment: &str) -> Option<Result<Self, PracticeError>> {
         let named = fragment.split('&').find_map(|parameter| {
             let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));

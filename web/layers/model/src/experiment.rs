@@ -15,7 +15,7 @@ pub struct TrialId {
 
 /// The trials of one series that have run so far.
 pub struct Measured {
-    /// Its position in [`Experiment::series`].
+    /// The position of this series in [`Experiment::series`].
     pub index: usize,
     pub series: Rc<Series>,
     pub measures: Vec<Measure>,

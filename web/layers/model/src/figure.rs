@@ -9,7 +9,7 @@ use glassraft_world::raft_log::LogEntry;
 use super::members::members_label;
 use super::node::DisplayState;
 
-/// Only a snapshot makes a figure wider than this. Its equal columns are then folded.
+/// The most columns that a figure shows without folding equal ones. Only a snapshot makes a figure wider.
 const MAX_UNFOLDED_COLUMNS: usize = 40;
 
 #[derive(Clone, Debug, PartialEq)]
@@ -22,15 +22,15 @@ pub struct Figure {
 pub struct FigureRow {
     pub node: NodeId,
     pub state: DisplayState,
-    /// `None` if the log is unknown.
+    /// The entries of the node's log; `None` if the log is unknown.
     pub entries: Option<Vec<FigureEntry>>,
-    /// Its lastIncludedIndex and lastIncludedTerm. The log may still have entries that it covers.
+    /// The lastIncludedIndex and lastIncludedTerm of the node's snapshot. The log may still have entries that the snapshot covers.
     pub snapshot: Option<(u64, u64)>,
     /// The configuration entries by their indexes. The configuration in a snapshot has the snapshot's index.
     pub configurations: Vec<(u64, Configuration)>,
     /// Whether the node can become leader, if the figure tells.
     pub can_win: Option<Verdict>,
-    /// Its currentTerm and votedFor, if the figure is a moment of a run.
+    /// The node's currentTerm and votedFor, if the figure is a moment of a run.
     pub ballot: Option<(u64, Option<NodeId>)>,
 }
 
@@ -38,9 +38,9 @@ pub struct FigureRow {
 pub struct FigureEntry {
     pub index: u64,
     pub term: u64,
-    /// Whether it is at or below the node's commitIndex.
+    /// Whether the entry is at or below the node's commitIndex.
     pub is_committed: bool,
-    /// What becomes of it, if the figure tells.
+    /// What becomes of the entry, if the figure tells.
     pub fate: Option<Fate>,
     pub ring: Option<Ring>,
 }
@@ -48,9 +48,9 @@ pub struct FigureEntry {
 /// Why an entry stands out.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Ring {
-    /// The text is about it.
+    /// The text beside the figure is about the entry.
     Named,
-    /// It violates a property of Raft.
+    /// The entry violates a property of Raft.
     Offending,
 }
 

@@ -9,16 +9,16 @@ pub const MAX_FILE_MIB: u64 = 256;
 /// Why a file that the user chose is of no use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FileError {
-    /// The browser cannot read it: it was deleted, or the user may not read it.
+    /// The browser cannot read the file, because it was deleted or the user may not read it.
     Unreadable,
-    /// It is not a text.
+    /// The file is not a text.
     NotText(TextError),
-    /// It has more than [`MAX_FILE_MIB`].
+    /// The file is larger than [`MAX_FILE_MIB`].
     TooLarge,
-    /// It is a damaged backup.
+    /// The file is a damaged backup.
     Backup(bbolt::FileError),
-    /// It is compressed or an archive, and the app cannot take a backup out of it.
+    /// The file is compressed or an archive, and the app cannot take a backup out of it.
     Packed,
-    /// The process that was to serve it does not.
+    /// The process that should serve the file does not serve it.
     Gone,
 }

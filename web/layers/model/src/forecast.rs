@@ -7,7 +7,7 @@ use glassraft_futures::{FUTURES, FuturesQuestion, Group, Outcome, Safety};
 pub struct Forecast {
     pub question: FuturesQuestion,
     pub groups: Vec<Group>,
-    /// In how many of them the waiting client is told that its write succeeded.
+    /// In how many futures the waiting client is told that its write succeeded.
     pub acknowledged: usize,
     pub safety: Option<Safety>,
 }

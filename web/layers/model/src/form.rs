@@ -7,9 +7,9 @@ use glassraft_world::EventId;
 /// Why the input of a field is rejected.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum InputError {
-    /// It cannot be parsed.
+    /// The input cannot be parsed.
     Invalid,
-    /// It has to be within these bounds.
+    /// The value has to be within these bounds.
     OutOfBounds(&'static str),
 }
 
@@ -80,7 +80,7 @@ impl FormSubject {
         }
     }
 
-    /// Whether its values are in milliseconds and per cent.
+    /// Whether the form's values are in milliseconds and per cent.
     pub fn is_timing(self) -> bool {
         matches!(self, Self::Timing | Self::ElectionTimeout(_))
     }

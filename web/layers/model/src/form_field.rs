@@ -57,7 +57,7 @@ pub enum FormField {
 const ON_OFF: &[&str] = &["off", "on"];
 
 impl FormField {
-    /// Its word in the console, which is also its name for tests.
+    /// The field's word in the console, which is also its name for tests.
     pub fn name(self) -> &'static str {
         match self {
             Self::Latency => "latency",

@@ -26,7 +26,7 @@ impl Call {
         Self::InstallSnapshot,
     ];
 
-    /// The same in the paper, in the console and in every language.
+    /// The name of the RPC, which is the same in the paper, in the console and in every language.
     pub fn name(self) -> &'static str {
         match self {
             Self::AppendEntries => "AppendEntries",

@@ -36,6 +36,6 @@ pub enum DraftError {
     Character(char),
     /// The paths of ZooKeeper begin with a slash.
     NeedsSlash,
-    /// The keys of Consul do not.
+    /// The keys of Consul must not begin with a slash.
     HasSlash,
 }

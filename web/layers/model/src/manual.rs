@@ -16,7 +16,7 @@ macro_rules! pages {
         impl ManualPage {
             pub const ALL: &[Self] = &[$(Self::$page,)+];
 
-            /// Its address, relative to the app.
+            /// The address of the manual's page, relative to the app.
             pub fn address(self) -> &'static str {
                 match self {
                     $(Self::$page => concat!("manual/", $address),)+
@@ -72,7 +72,7 @@ pages! {
 }
 
 impl ManualPage {
-    /// `None` for a run, whose page depends on what runs.
+    /// The page about a screen; `None` for a run, whose page depends on what runs.
     pub fn of_screen(screen: &Screen) -> Option<Self> {
         Some(match screen {
             Screen::Run => return None,

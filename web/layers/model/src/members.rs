@@ -2,7 +2,7 @@
 
 use glassraft_base::{Configuration, NodeId};
 
-/// `{1,2,4}`, or `{1–3}+{3–5}` for a joint configuration, whose old voters come first.
+/// The label of a configuration: `{1,2,4}`, or `{1–3}+{3–5}` for a joint one, whose old voters come first.
 pub fn members_label(configuration: &Configuration) -> String {
     match &configuration.outgoing[..] {
         [] => numbers(&configuration.voters),

@@ -85,7 +85,7 @@ pub enum MenuAction {
 }
 
 impl MenuAction {
-    /// Whether a system can do this.
+    /// Whether a system supports this action.
     pub fn works_in(self, system: SystemKind) -> bool {
         match self {
             Self::TakeLeadership | Self::TransferLeadership | Self::NodeSettings => {

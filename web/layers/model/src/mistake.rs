@@ -25,7 +25,7 @@ impl From<RuleChange> for Mistake {
 }
 
 impl Mistake {
-    /// The one with which the feature is introduced.
+    /// The mistake with which the feature is introduced.
     pub const FIRST: Self = Self::Paper(RuleChange::VoteForLongestLog);
 
     pub fn all() -> impl Iterator<Item = Self> {
@@ -50,7 +50,7 @@ impl Mistake {
         BrokenRule::from_name(self.name())
     }
 
-    /// The public reports of projects that have made it.
+    /// The public reports of projects that have made this mistake.
     pub fn reports(self) -> &'static [Report] {
         match self {
             Self::Paper(change) => change.reports(),
@@ -58,7 +58,7 @@ impl Mistake {
         }
     }
 
-    /// Whether the nodes of a system can make it.
+    /// Whether the nodes of a system can make this mistake.
     pub fn is_of(self, system: SystemKind) -> bool {
         match system {
             SystemKind::Raft => self.in_paper().is_some(),
@@ -67,7 +67,7 @@ impl Mistake {
         }
     }
 
-    /// The system on which its harm is shown.
+    /// The system on which the harm of this mistake is shown.
     pub fn system(self) -> SystemKind {
         match self {
             Self::Paper(_) => SystemKind::Raft,
@@ -75,7 +75,7 @@ impl Mistake {
         }
     }
 
-    /// The lesson in which etcd makes it.
+    /// The lesson in which etcd makes this mistake.
     pub fn etcd_lesson(self) -> Option<Item> {
         Item::lesson(&format!("break-{}", self.name()))
     }
@@ -96,7 +96,7 @@ impl Mistake {
         format!("{IN_ADDRESS}{}", self.name())
     }
 
-    /// `None` unless the fragment names a mistake that exists.
+    /// The mistake that the fragment of an address names, if it exists.
     pub fn from_fragment(fragment: &str) -> Option<Self> {
         let name = fragment.strip_prefix(IN_ADDRESS)?.split('&').next()?;
         Self::all().find(|mistake| mistake.name().eq_ignore_ascii_case(name))

@@ -6,18 +6,18 @@ use glassraft_run::{Frame, InFlightMessage, NodeFrame, NodeState};
 /// A mark on a message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MessageFlag {
-    /// The user holds it back.
+    /// The user holds the message back.
     Held,
-    /// It will be lost on arrival: its link is cut or its receiver is down.
+    /// The message will be lost on arrival, because its link is cut or its receiver is down.
     Doomed,
-    /// The user delayed it.
+    /// The user has delayed the message.
     Delayed,
-    /// It is a duplicate.
+    /// The message is a duplicate.
     Copy,
 }
 
 impl MessageFlag {
-    /// In the order of the legend.
+    /// All flags, in the order of the legend.
     pub const ALL: [Self; 4] = [Self::Held, Self::Doomed, Self::Delayed, Self::Copy];
 
     /// The name for tests.
@@ -78,7 +78,8 @@ impl DisplayState {
         }
     }
 
-    /// The same, but a node is [`Self::Outside`] if neither it nor any leader or candidate counts it as a member.
+    /// The state of a node within its cluster, which is [`Self::Outside`] if neither the node nor any leader or candidate counts it as a
+    /// member.
     pub fn among(frame: &Frame, node: &NodeFrame) -> Self {
         let counts = |other: &NodeFrame| other.configuration.is_voter(node.node);
         let mut counting = frame

@@ -7,7 +7,7 @@ use glassraft_world::EventId;
 /// How much of the page is shown. The end of the address says it: `#seed=7&view=embed`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PageView {
-    /// Everything.
+    /// The whole app.
     #[default]
     Full,
     /// The view and a few buttons, for a frame in another page.
@@ -65,7 +65,7 @@ pub enum PageDialog {
 /// A tool in the drawer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tab {
-    /// Only the console, which stays beside every other tool.
+    /// The drawer shows only the console, which also stays beside every other tool.
     Console,
     /// The data of all nodes, the watches and leases, and the checked properties.
     Tables,
@@ -76,7 +76,7 @@ pub enum Tab {
 }
 
 impl Tab {
-    /// In the order of the page.
+    /// All tabs, in the order in which the app shows them.
     pub const ALL: [Self; 4] = [Self::Console, Self::Lab, Self::Events, Self::Tables];
 
     /// Reads a name from local storage, which may be that of a tab that is now a part of another.
@@ -113,7 +113,7 @@ pub enum ExportFormat {
 }
 
 impl ExportFormat {
-    /// In the order of the page.
+    /// All formats, in the order in which the app offers them.
     pub const ALL: [Self; 4] = [Self::Text, Self::JsonLines, Self::ShiViz, Self::Perfetto];
 
     /// The name of the downloaded file.

@@ -52,7 +52,7 @@ impl Topic {
         }
     }
 
-    /// Its lessons, and then its tasks.
+    /// The topic's lessons, followed by its tasks.
     pub fn items(self) -> impl Iterator<Item = Item> {
         let lessons = self.lessons().iter().filter_map(|name| Item::lesson(name));
         lessons.chain(self.tasks().iter().filter_map(|name| Item::task(name)))
@@ -224,7 +224,7 @@ impl Item {
         }
     }
 
-    /// `None` for a lesson of the user.
+    /// The item of a built-in lesson; `None` for a user's own lesson.
     pub fn of_lesson(source: &SceneSource) -> Option<Self> {
         match source {
             SceneSource::BuiltIn(lesson) => Some(Self::Lesson(lesson)),
@@ -232,7 +232,7 @@ impl Item {
         }
     }
 
-    /// `None` for a task of the user.
+    /// The item of a built-in task; `None` for a user's own task.
     pub fn of_task(source: &TaskSource) -> Option<Self> {
         match source {
             TaskSource::BuiltIn(task) => Some(Self::Task(task)),
@@ -240,7 +240,7 @@ impl Item {
         }
     }
 
-    /// The path of its file without the ending, which its translations have, too.
+    /// The path of the item's file without the extension, which its translations share.
     pub fn path_in_docs(self) -> String {
         let folder = if self.is_task() { "tasks" } else { "scenes" };
         format!("{folder}/{}", self.name())

@@ -14,14 +14,14 @@ pub struct PictureChoice {
     /// The node whose knowledge takes the place of the view, by the user's choice and by the lesson's at a pause.
     witness: Option<NodeId>,
     scripted_witness: Option<(NodeId, usize)>,
-    /// Whether the user has overridden the latter.
+    /// Whether the user has overridden the lesson's choice to show only what one node knows.
     is_revealed: bool,
     /// Whether the catalogs of the Cluster view are enlarged.
     is_enlarged: bool,
 }
 
 impl PictureChoice {
-    /// `None` leaves the choice to the lesson.
+    /// Records the view that the user has chosen. `None` leaves the choice to the lesson.
     pub fn choose(&mut self, picture: Option<Picture>) {
         self.is_enlarged &= picture.is_some();
         (self.chosen, self.witness, self.is_revealed) = (picture, None, picture.is_some());

@@ -24,7 +24,7 @@ pub struct Plan {
     pub built_in: Option<&'static BuiltInLecture>,
     /// The fragment of a URL that opens the lecture at its title slide.
     pub fragment: Rc<String>,
-    /// Its part always exists. A takeaway counts as the pause after the last.
+    /// The place that the lecture has reached, whose part always exists. A takeaway counts as the pause after the last.
     pub place: LecturePlace,
     /// The number of the run that goes with this part; `None` while the lecturer improvises.
     pub run: Option<u64>,

@@ -44,28 +44,28 @@ pub struct Day(pub u64);
 pub struct Place {
     /// The index of the pause.
     pub pause: usize,
-    /// The index of its step.
+    /// The index of the step to which the pause belongs.
     pub step: usize,
 }
 
 /// Something that a student has just done.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Advance {
-    /// Has come to a pause of a lesson that is not its last.
+    /// The student has come to a pause of a lesson that is not its last.
     Reached(&'static BuiltInScene, Place),
     Finished(&'static BuiltInScene),
     Answered {
         question: QuizQuestion,
         is_right: bool,
     },
-    /// Has answered a generated question.
+    /// The student has answered a generated question.
     Practised(Rc<glassraft_practice::Question>, Feedback),
     Solved(&'static BuiltInTask),
-    /// Has asked for another hint for the task with this title.
+    /// The student has asked for another hint for the task with this title.
     Hinted(String),
-    /// Has begun or changed this work on an assignment.
+    /// The student has begun or changed this work on an assignment.
     Worked(Rc<Work>),
-    /// Has loaded the progress of another device.
+    /// The student has loaded the progress of another device.
     Loaded(Rc<Progress>),
 }
 
@@ -94,7 +94,7 @@ pub struct Progress {
     /// The work on assignments, with the latest at the end. It is stored apart, too.
     #[serde(skip)]
     pub works: Vec<Work>,
-    /// Whether the browser has refused to store some of this, so that only this page has it.
+    /// Whether the browser has refused to store some of the progress, so that only this page has it.
     #[serde(skip)]
     pub is_unstored: bool,
     solved: BTreeSet<String>,
@@ -102,7 +102,7 @@ pub struct Progress {
     places: BTreeMap<String, Place>,
     /// The lesson that was played last.
     last: Option<String>,
-    /// Oldest first.
+    /// The questions that were answered wrongly, oldest first.
     mistakes: Vec<Mistake>,
     /// The titles of tasks, oldest first, each with the number of its shown hints.
     hints: Vec<(String, usize)>,
@@ -154,7 +154,7 @@ impl Progress {
         self.works.push(merged);
     }
 
-    /// Keeps whichever has come further in each respect.
+    /// Merges another record of progress into this one, keeping whichever has come further in each respect.
     pub fn merge(&mut self, other: &Self) {
         self.finished.extend(other.finished.iter().cloned());
         self.solved.extend(other.solved.iter().cloned());
@@ -296,7 +296,7 @@ impl Progress {
 }
 
 impl Mistake {
-    /// `None` if the lesson no longer asks at this step.
+    /// The question that was answered wrongly; `None` if the lesson no longer asks one at this step.
     fn question(&self) -> Option<QuizQuestion> {
         let lesson = lesson_named(&self.lesson)?;
         let step = parsed(lesson)

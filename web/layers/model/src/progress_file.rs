@@ -14,7 +14,7 @@ const VERSION: u32 = 1;
 /// The largest file. Local storage holds no more.
 const MAX_BYTES: usize = 4 * 1024 * 1024;
 
-/// Users keep these files, so the names of the fields must not change.
+/// The content of a progress file. Users keep these files, so the names of the fields must not change.
 #[derive(Serialize, Deserialize)]
 pub struct ProgressFile {
     #[serde(rename = "glassraft-progress")]
@@ -39,7 +39,7 @@ impl ProgressFile {
         serde_json::to_string(&file).expect("all keys are strings")
     }
 
-    /// Whether a text is meant as such a file. It can have errors.
+    /// Whether a text is meant as a progress file, although it may have errors.
     pub fn is_one(text: &str) -> bool {
         let mut mentions = text.split("\"glassraft-progress\"").skip(1);
         mentions.any(|rest| rest.trim_start().starts_with(':'))

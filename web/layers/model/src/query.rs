@@ -144,7 +144,7 @@ fn filled(text: &str) -> Option<&str> {
     (!text.trim().is_empty()).then_some(text)
 }
 
-/// No valid table or goal needs the signs that structure an address.
+/// Encodes a text for an address. No valid table or goal needs the signs that structure an address.
 fn encoded(text: &str) -> String {
     text.trim().replace([' ', '\n', '&', '#', '%'], "+")
 }

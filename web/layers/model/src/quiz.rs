@@ -19,9 +19,9 @@ pub struct QuizQuestion {
 /// Which questions a quiz asks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum QuizKind {
-    /// Those that were answered wrongly on an earlier day.
+    /// The questions that were answered wrongly on an earlier day.
     Again,
-    /// Some of all that the student has seen.
+    /// A selection from all questions that the student has seen.
     Test,
 }
 
@@ -30,7 +30,7 @@ pub enum QuizKind {
 pub struct QuizAnswer {
     pub question: QuizQuestion,
     pub is_right: bool,
-    /// The sentence to remember of its lesson.
+    /// The sentence to remember from the question's lesson.
     pub remember: Option<Text>,
 }
 
@@ -41,7 +41,7 @@ pub struct Quiz {
     pub questions: Vec<QuizQuestion>,
     /// The index of the question that is shown; `None` once the quiz is over.
     pub present: Option<usize>,
-    /// One for each of the first questions.
+    /// The answers so far, in the order of the questions.
     pub answers: Vec<QuizAnswer>,
 }
 

@@ -29,21 +29,21 @@ pub struct SavedAt(pub u64);
 /// A saved session in a list. Its field names are stored in the database, so they must not change.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SessionSummary {
-    /// Its key in the database.
+    /// The session's key in the database.
     pub id: String,
     /// The name that the user gave it; `None` if it was saved automatically.
     pub name: Option<String>,
-    /// When it was saved.
+    /// When the session was saved.
     pub saved_at: SavedAt,
-    /// The number of nodes at the start of its run.
+    /// The number of nodes at the start of the session's run.
     pub nodes: u64,
-    /// The number of events in its active branch.
+    /// The number of events in the session's active branch.
     pub events: u64,
     /// The number of branches.
     pub branches: u64,
-    /// The number of user actions in its active branch.
+    /// The number of user actions in the session's active branch.
     pub actions: u64,
-    /// How many of them the page has taken itself, before the user did anything.
+    /// How many of the actions the app has taken itself, before the user did anything.
     #[serde(default)]
     pub prepared: u64,
     /// The fragment of the page's address.
@@ -51,7 +51,7 @@ pub struct SessionSummary {
     /// Whose run it is, if the fragment names a task.
     #[serde(default)]
     pub task_owner: TaskOwner,
-    /// Whether it was playing.
+    /// Whether the run was playing.
     pub playing: bool,
     /// The playback speed, by its name.
     pub speed: String,
@@ -91,7 +91,7 @@ impl SessionSummary {
 /// All saved sessions.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SessionList {
-    /// Newest first.
+    /// The summaries of the sessions, newest first.
     pub sessions: Vec<SessionSummary>,
     /// The number of entries that cannot be read. They stay in the database.
     pub damaged: usize,
@@ -100,15 +100,15 @@ pub struct SessionList {
 /// A saved session that is to be opened.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SessionToOpen {
-    /// Its content.
+    /// The content of the saved session.
     pub session: glassraft_share::Session,
-    /// The id under which it is saved from now on; `None` for a new one.
+    /// The id under which the session is saved from now on; `None` for a new id.
     pub id: Option<String>,
-    /// Whether it plays.
+    /// Whether the run plays once it is open.
     pub playing: bool,
     /// The playback speed; `None` for the current one.
     pub speed: Option<Speed>,
-    /// How many of its first actions are the page's own.
+    /// How many of the first actions the app has taken itself.
     pub prepared: u64,
     pub task: Option<TaskToOpen>,
 }

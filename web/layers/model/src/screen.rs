@@ -58,13 +58,13 @@ pub enum Screen {
     Trace,
     /// The chart of many runs.
     Experiment(Rc<Experiment>),
-    /// One of those runs.
+    /// One of the runs of an experiment.
     Trial(Rc<WatchedTrial>),
 }
 
 impl Screen {
-    /// Whether it is a lesson that leads back to a table, a changed rule, a search or a generated question, or a trial
-    /// that leads back to its chart.
+    /// Whether the screen is a lesson that leads back to a table, a changed rule, a search or a generated question, or a trial that leads
+    /// back to its chart.
     pub fn is_lesson(&self) -> bool {
         matches!(
             self,

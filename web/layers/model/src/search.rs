@@ -5,7 +5,8 @@ use percent_encoding::percent_decode_str;
 /// The length of what can be typed into the search.
 pub const MAX_SEARCH_CHARS: usize = 600;
 
-/// Unlike other addresses, these name nothing that stays on the screen, so the app carries them out once.
+/// What an address asks of the search. Unlike other addresses, these name nothing that stays on the screen, so the app carries them out
+/// once.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SearchRequest {
     /// `#search=WORDS` opens the search.
@@ -48,7 +49,7 @@ pub enum Unavailable {
     NoManual,
     /// No action or question has this name.
     Unknown,
-    /// It would do the student's work.
+    /// Opening the result would do the student's work in a task.
     InTask,
     NotHere,
     OtherSystem,

@@ -3,23 +3,23 @@
 /// How long a message flies while the run plays. Time passes faster while nothing happens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Speed {
-    /// 8 s: slow enough to talk while a message is under way.
+    /// A message flies for 8 s, which is slow enough to talk about it meanwhile.
     Slowest,
-    /// 4 s.
+    /// A message flies for 4 s.
     Slow,
-    /// 2 s.
+    /// A message flies for 2 s.
     #[default]
     Middle,
-    /// 0.8 s.
+    /// A message flies for 0.8 s.
     Fast,
-    /// 0.3 s.
+    /// A message flies for 0.3 s.
     Fastest,
     /// As fast as the machine allows.
     Max,
 }
 
 impl Speed {
-    /// From slow to fast.
+    /// All speeds, from slow to fast.
     pub const ALL: [Self; 6] = [
         Self::Slowest,
         Self::Slow,
@@ -53,7 +53,7 @@ impl Speed {
         }
     }
 
-    /// Its place in [`Self::ALL`].
+    /// The position of this speed in [`Self::ALL`].
     pub fn place(self) -> usize {
         let place = Self::ALL.iter().position(|speed| *speed == self);
         place.unwrap_or(0)
@@ -72,14 +72,12 @@ pub enum Theme {
     /// The system's preference.
     #[default]
     Auto,
-    /// Light.
     Light,
-    /// Dark.
     Dark,
 }
 
 impl Theme {
-    /// In the order of the page.
+    /// All themes, in the order in which the app offers them.
     pub const ALL: [Self; 3] = [Self::Auto, Self::Light, Self::Dark];
 
     /// The name in the document and in local storage.

@@ -24,7 +24,7 @@ pub struct TableDraft {
     pub refusal: Option<TableError>,
     /// How ambiguous input was read.
     pub remarks: Vec<Wording>,
-    /// The readings of such input in the plain notation, beginning with the one that is answered.
+    /// The readings of ambiguous input in the plain notation, beginning with the one that is answered.
     pub choices: Vec<String>,
     /// What the text calls each node.
     pub labels: Vec<Option<String>>,

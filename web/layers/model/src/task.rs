@@ -44,7 +44,7 @@ impl TaskToOpen {
             .unwrap_or(written))
     }
 
-    /// `None` if the task is too long for a link.
+    /// The fragment of an address that opens the task; `None` if the task is too long for a link.
     pub fn to_fragment(&self) -> Option<String> {
         let written = self.source.to_fragment()?;
         Some(

@@ -89,7 +89,7 @@ impl Undoable {
         }
     }
 
-    /// The name of its variant in the texts.
+    /// The name of the variant that stands for this action in the texts.
     pub fn name(self) -> &'static str {
         match self {
             Self::Crash => "crash",

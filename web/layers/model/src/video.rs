@@ -16,7 +16,7 @@ pub enum VideoSubject {
 }
 
 impl VideoSubject {
-    /// In the order of the page.
+    /// All subjects, in the order in which the app offers them.
     pub const ALL: [Self; 4] = [Self::Write, Self::Election, Self::Recent, Self::Lesson];
 
     /// The name in files, and for tests.
@@ -35,14 +35,14 @@ impl VideoSubject {
 pub enum StepName {
     /// The leader has the write.
     Logged,
-    /// This many nodes have it, and no majority.
+    /// This many nodes have the write, but they are not a majority.
     Copies(usize),
-    /// This many nodes have it, and they are a majority.
+    /// This many nodes have the write, and they are a majority.
     Majority(usize),
     Committed,
-    /// This many catalogs have its result.
+    /// This many nodes have applied the write to their catalogs.
     Applied(usize),
-    /// Its client has heard no OK.
+    /// The write's client has received no OK.
     Failed,
     /// What leads to an election, or interrupts a write.
     Fault,
@@ -71,7 +71,7 @@ pub enum VideoFormat {
 }
 
 impl VideoFormat {
-    /// In the order of the page.
+    /// All formats, in the order in which the app offers them.
     pub const ALL: [Self; 4] = [Self::Gif, Self::Mp4, Self::WebM, Self::Pictures];
 
     /// The end of the file's name.

@@ -10,9 +10,9 @@ use super::phrase::{Phrase, Piece};
 /// An argument of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Argument {
-    /// Decides over plurals.
+    /// A number, which also selects the plural form.
     Number(u64),
-    /// Chooses a variant, and is never shown.
+    /// A name that selects a variant, and is never shown.
     Choice(&'static str),
     Phrase(Phrase),
 }

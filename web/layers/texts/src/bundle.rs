@@ -12,7 +12,8 @@ const SHARED: &str = include_str!("../../../texts/en/shared.ftl");
 pub(super) struct Bundle(FluentBundle<FluentResource>);
 
 impl Bundle {
-    /// `shared` are the language's own words for all files. English ones stand in for those that it lacks.
+    /// Parses the messages of a file. `shared` has the language's own words for all files, and English ones stand in for those that it
+    /// lacks.
     pub(super) fn new(tag: &str, shared: &str, source: &str) -> Self {
         let mut fluent = FluentBundle::new(vec![tag.parse().unwrap_or_default()]);
         // Marks around arguments are needed only between languages of different directions.

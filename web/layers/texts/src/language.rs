@@ -17,7 +17,7 @@ use super::phrase::{Phrase, Piece};
 
 /// A Fluent file.
 pub(super) struct File {
-    /// Its path in the folder of a language, without the ending.
+    /// The file's path in the folder of a language, without the extension.
     pub(super) name: &'static str,
     pub(super) english: &'static str,
 }
@@ -29,7 +29,7 @@ type FileKey = (&'static str, &'static str);
 thread_local! {
     static CHOSEN: Cell<&'static str> = const { Cell::new(ENGLISH) };
     static LOADED: RefCell<Vec<&'static Language>> = RefCell::default();
-    /// A file is parsed when the page first needs it.
+    /// The parsed files. Each is parsed when the app first needs it.
     static BUNDLES: RefCell<HashMap<FileKey, Rc<Bundle>>> = RefCell::default();
     /// The messages without arguments.
     static FIXED: RefCell<HashMap<(FileKey, &'static str), &'static str>> = RefCell::default();

@@ -14,7 +14,7 @@ pub fn translation_at(path: Option<&str>) -> Translation {
     Translation::new(pairs, |words| list(words.iter().copied()).text())
 }
 
-/// The translation of one text of that file.
+/// The translation of one text of the file at `path`.
 pub fn translated(path: &str, written: &str) -> String {
     let translated = po_texts(path).and_then(|texts| texts.get(written));
     translated.map_or(written, String::as_str).to_owned()

@@ -11,7 +11,7 @@ pub enum Voice {
 }
 
 impl Voice {
-    /// In the order of the page.
+    /// All voices, in the order in which the app offers them.
     pub const ALL: [Self; 2] = [Self::Technical, Self::Library];
 
     /// The name in local storage.

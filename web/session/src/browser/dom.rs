@@ -44,7 +44,7 @@ pub fn focus_in_place(element: &HtmlElement) {
     let _never_fails = element.focus_with_options(&options);
 }
 
-/// The same for the element with this name.
+/// Focuses the element with this test id without scrolling to it.
 pub fn focus_named_in_place(test_id: &str) {
     if let Some(element) = named(test_id).and_then(|found| found.dyn_into().ok()) {
         focus_in_place(&element);
@@ -57,7 +57,7 @@ pub fn scroll_to_named_once_drawn(test_id: &'static str) {
     Timeout::new(0, scroll).forget();
 }
 
-/// Scrolls no further than necessary.
+/// Scrolls an element into view, and no further than necessary.
 pub fn bring_into_view(element: &Element) -> Option<JsValue> {
     let scroll = Function::from(Reflect::get(element, &"scrollIntoView".into()).ok()?);
     let options = JSON::parse(r#"{"block": "nearest"}"#).ok()?;

@@ -32,7 +32,8 @@ pub fn read_chosen_bytes(
     }
 }
 
-/// The same for a text. The browser's own function for texts silently replaces what is not UTF-8.
+/// Reads the text of the file that the user chose in a file input. The browser's own function for texts is not used, because it silently
+/// replaces what is not UTF-8.
 pub fn read_chosen_text(
     event: &Event,
     reader: &RefCell<Option<FileReader>>,

@@ -14,12 +14,12 @@ use super::environment::{fragment, has_mark, store_in_tab, stored_in_tab, with_o
 /// The key of the token in the storage of the tab, so that it survives a reload.
 const TOKEN_KEY: &str = "glassraft.token";
 
-/// Whether a process serves the page that runs a cluster.
+/// Whether the page is served by a process that runs a cluster.
 pub fn is_served_live() -> bool {
     has_mark("meta[name=\"glassraft-live\"]")
 }
 
-/// Whether that process shows a run that has ended, which users cannot change.
+/// Whether the process that serves the page shows a run that has ended, which users cannot change.
 pub fn is_saved_run() -> bool {
     has_mark("meta[name=\"glassraft-live\"][data-saved]")
 }
@@ -31,7 +31,7 @@ pub fn live_program() -> Option<String> {
     (program != "live").then_some(program)
 }
 
-/// Whether a process serves the page that lets phones vote.
+/// Whether the page is served by a process that lets phones vote.
 pub(crate) fn is_served_for_class() -> bool {
     has_mark("meta[name=\"glassraft-class\"]")
 }
@@ -131,7 +131,7 @@ pub async fn get_live(path: &str) -> Option<String> {
     text_of(&get_live_file(path).await?).await
 }
 
-/// The same as a file, which takes up none of the program's memory.
+/// Reads a response from the process as a blob, which takes up none of the app's memory.
 pub(crate) async fn get_live_file(path: &str) -> Option<Blob> {
     let fetched = JsFuture::from(window().fetch_with_str(path)).await;
     let response: Response = fetched.ok()?.dyn_into().ok()?;

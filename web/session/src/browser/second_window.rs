@@ -15,7 +15,7 @@ use super::undo_key::undo_key;
 /// A window, which closes when this is dropped or the page ends.
 pub struct SecondWindow {
     window: Window,
-    /// What its content is drawn into.
+    /// The element into which the window's content is drawn.
     pub root: Element,
     _listeners: [EventListener; 4],
 }

@@ -5,7 +5,8 @@ use web_sys::{Element, HtmlInputElement, KeyboardEvent};
 
 const TEXT_FIELDS: &str = "textarea, input:not([type=range], [type=checkbox], [type=radio])";
 
-/// `Undo` or `Redo`, which are also the names of such keys. A field that has text keeps them for itself.
+/// `Undo` or `Redo` if the event is one of their shortcuts. These are also the names of such keys. A field that has text keeps the
+/// shortcuts for itself.
 pub fn undo_key(event: &KeyboardEvent) -> Option<&'static str> {
     let has_command = (event.ctrl_key() || event.meta_key()) && !event.alt_key();
     let name = match (has_command, event.shift_key(), event.key().as_str()) {

@@ -71,9 +71,9 @@ pub enum SessionCommand {
     StartRunWith(Rc<Setup>),
     /// Start a run with the default settings and a new seed. The present one is kept.
     StartFresh,
-    /// The same with this many nodes.
+    /// Start a fresh run with this many nodes. The present run is kept.
     StartFreshWith(u8),
-    /// The same with this system.
+    /// Start a fresh run of this system. The present run is kept.
     StartFreshOn(SystemKind),
     /// Start a new cluster of this system, and ask it a question.
     AskOf(SystemKind, WhatIf),
@@ -119,7 +119,7 @@ pub enum SessionCommand {
     /// A command about the class that votes.
     Class(ClassCommand),
 
-    /// A command of the one who stands in front.
+    /// A command of the lecturer.
     Lecture(LectureCommand),
     /// Shows something of a test of programs in place of the view, or the view again.
     Inspect(Inspection),
@@ -153,9 +153,9 @@ pub enum SessionCommand {
     // The console.
     /// Run a line at the prompt of a node.
     SubmitLine(NodeId, String),
-    /// The same, and close the form that has made the line.
+    /// Run a line at the prompt of a node, and close the form that has made the line.
     RunLine(NodeId, String),
-    /// The same, but pause, and show the step that it causes with its rules.
+    /// Run a line at the prompt of a node, pause, and show the step that it causes with its rules.
     ExplainLine(NodeId, String),
     /// Pause, send this write, and show its first step.
     StepThrough(NodeId, String),
@@ -221,7 +221,7 @@ pub enum AssignmentCommand {
 /// A command about the trace of a lab.
 #[derive(Clone, Debug, PartialEq)]
 pub enum TraceCommand {
-    /// Read it, and show its first finding.
+    /// Read this trace, and show its first finding.
     Open(Rc<TraceSource>),
     /// Show this line.
     GoTo(u32),
@@ -232,7 +232,7 @@ pub enum TraceCommand {
 /// A command about an experiment.
 #[derive(Clone, Debug, PartialEq)]
 pub enum ExperimentCommand {
-    /// Show its page.
+    /// Show the page of this experiment.
     Show(Rc<Experiment>),
     /// Open the run of one trial.
     Watch(Rc<Experiment>, TrialId),

@@ -7,13 +7,13 @@ use super::teach::lecture::LectureCommand;
 
 #[derive(Clone, Copy)]
 pub(super) struct Properties {
-    /// Whether it opens what the address already names, and so adds no entry to the browser's history.
+    /// Whether the command opens what the address already names, and so adds no entry to the browser's history.
     pub(super) follows_address: bool,
-    /// Whether it is about the run that the user sees, and not about the page or another run.
+    /// Whether the command is about the run that the user sees, and not about the page or another run.
     pub(super) needs_run: bool,
-    /// Whether it pauses the run, also if it fails then.
+    /// Whether the command pauses the run, even if it then fails.
     pub(super) pauses: bool,
-    /// Whether it takes back or replaces the last action.
+    /// Whether the command takes back or replaces the last action.
     replaces_action: bool,
     is_search: bool,
 }

@@ -51,7 +51,7 @@ pub struct View {
     /// Who wants to see which view.
     pub picture_choice: PictureChoice,
     pub screen: Screen,
-    /// Where closing that screen leads.
+    /// The screen to which closing the current one leads.
     pub(super) came_from: Screen,
     pub lecture: LectureState,
     pub class: ClassState,
@@ -158,7 +158,7 @@ pub struct ThrottledView {
     pub explanation: Option<Rc<Explanation>>,
     /// What one node knows, if nothing else is to be shown.
     pub knowledge: Option<Rc<Knowledge>>,
-    /// The caption about that.
+    /// The caption about what that one node knows, in the view that shows only its `knowledge`.
     pub perception: Option<Phrase>,
     /// What explains the shown moment.
     pub insight: Rc<Insight>,
@@ -182,7 +182,7 @@ pub struct ThrottledView {
 /// The cluster of a process, as the page follows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FollowedCluster {
-    /// Whether the user may act on it.
+    /// Whether the user may act on the cluster.
     pub may_act: bool,
     /// The number of events up to which the page is known to have the same run.
     pub confirmed: u64,
@@ -335,7 +335,7 @@ impl View {
         self.quiz.as_ref()?.question()
     }
 
-    /// How far that question has come.
+    /// How far the question of the quiz has come.
     pub fn question_state(&self) -> Option<QuestionState> {
         let (question, scene) = (self.question()?, self.throttled.lesson.as_ref()?);
         let pause = scene.pauses[scene.current];
@@ -406,14 +406,14 @@ pub struct JudgedOperations {
     pub count: u64,
     /// Reads whose clients have allowed an old value.
     pub may_be_old: u64,
-    /// Whether the search for their order was too long.
+    /// Whether the search for an order of the operations was too long.
     pub is_undecided: bool,
 }
 
 /// The violation of a promise.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The first event that violates it.
+    /// The first event that violates the promise.
     pub at: EventId,
     pub time: Micros,
     pub evidence: String,
@@ -433,7 +433,7 @@ pub struct EventRow {
     pub sentence: Sentence,
     /// The type that a student's program has given the message of the event.
     pub own_type: Option<Cow<'static, str>>,
-    /// The promise that it violates first.
+    /// The promise that this event is the first to violate.
     pub violated: Option<Promise>,
 }
 
@@ -454,7 +454,7 @@ pub struct EventDetail {
     pub kind: &'static str,
     pub fields: Vec<EventField>,
     pub causes: Option<CauseChain>,
-    /// The events that it caused directly.
+    /// The events that this event caused directly.
     pub effects: Vec<EventRow>,
     pub has_more_effects: bool,
 }
@@ -462,7 +462,7 @@ pub struct EventDetail {
 /// Why an event happened.
 #[derive(Clone, Debug, PartialEq)]
 pub struct CauseChain {
-    /// From the event back to its first cause.
+    /// The events from this one back to its first cause.
     pub chain: Vec<EventRow>,
     /// Where the chain ends.
     pub end: ChainEnd,

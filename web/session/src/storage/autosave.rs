@@ -54,7 +54,7 @@ struct Inner {
     is_saving: Cell<bool>,
     /// The earliest time of the next save, in ms of the browser's clock.
     next_save_ms: Cell<f64>,
-    /// Starts the next save.
+    /// The timer that starts the next save.
     timer: RefCell<Option<Timeout>>,
     /// Whether the last save failed. Only the first of several failures is reported.
     failed: Cell<bool>,

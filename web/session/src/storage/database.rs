@@ -16,7 +16,7 @@ use crate::model::{SessionList, SessionSummary, StorageError};
 const NAME: &str = "glassraft";
 const VERSION: u32 = 1;
 
-/// The store of summaries. Its name is older than theirs.
+/// The name of the store of summaries, which were once called cards.
 const SUMMARIES: &str = "cards";
 const TEXTS: &str = "texts";
 
@@ -104,7 +104,6 @@ impl Database {
         self.with_connection(write).await
     }
 
-    /// Deletes sessions.
     pub(super) async fn delete(&self, ids: &[String]) -> Result<(), StorageError> {
         let write = async |connection: &Connection| {
             let transaction = begin_write(connection)?;

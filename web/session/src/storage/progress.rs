@@ -7,17 +7,18 @@ use glassraft_assignments::Work;
 use crate::browser;
 use crate::model::{Advance, Progress};
 
-/// Its value has one line for each finished lesson.
+/// The key in local storage whose value has one line for each finished lesson.
 const FINISHED_KEY: &str = "glassraft.seen";
 
-/// Its value is the record of practice, in JSON. As a part of the rest, it would be lost whenever a tab with an earlier
-/// release stores that.
+/// The key in local storage for the record of practice, in JSON. As a part of the remaining progress, the record would be lost whenever a
+/// tab with an earlier release stores that.
 const PRACTICE_KEY: &str = "glassraft.practice";
 
-/// Its value is the work on assignments, in JSON. It has a key of its own for the same reason.
+/// The key in local storage for the work on assignments, in JSON. It is separate so that a tab with an earlier release cannot erase the
+/// work.
 const WORKS_KEY: &str = "glassraft.assignments";
 
-/// Its value is the rest of a [`Progress`], in JSON.
+/// The key in local storage for the parts of a [`Progress`] that have no key of their own, in JSON.
 const PROGRESS_KEY: &str = "glassraft.progress";
 
 /// What is stored; `None` if nothing is, or the browser stores nothing for this page.

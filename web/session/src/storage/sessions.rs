@@ -16,7 +16,7 @@ pub struct SessionStorage(Rc<Inner>);
 
 #[derive(Default)]
 struct Inner {
-    /// `None` until it is open, and if the browser has none.
+    /// The database; `None` until it is open, and if the browser has none.
     database: RefCell<Option<Rc<Database>>>,
     lock: SessionLock,
 }

@@ -163,7 +163,7 @@ struct StartupContext {
 struct SelectedSession<'a> {
     summary: &'a SessionSummary,
     show_notice: bool,
-    /// Whether it is saved under the same id from now on. If not, another tab may have it.
+    /// Whether the session is saved under the same id from now on. If not, another tab may have that id.
     keep_id: bool,
 }
 

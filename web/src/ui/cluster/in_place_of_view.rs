@@ -41,7 +41,7 @@ pub(crate) fn use_inspection() -> Inspection {
         .unwrap_or(Inspection::Views)
 }
 
-/// `None` for the view itself.
+/// What is shown in place of the view; `None` for the view itself.
 pub(crate) fn inspected(store: &Store, inspection: Inspection) -> Option<Html> {
     let content = match inspection {
         Inspection::Views => return None,

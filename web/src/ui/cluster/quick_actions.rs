@@ -22,7 +22,8 @@ use crate::ui::shared::widgets::{Button, terms_html};
 
 const FIRST_NUMBER: u64 = 10_000_000;
 
-/// In a narrower row, the client's form opens on request. It needs more for each button that always stands beside it.
+/// The width that a row needs for the client's form, which otherwise opens on request. Each button that always stands beside the form adds
+/// to it.
 const WIDTH_FOR_FORM_PX: f64 = 850.0;
 const BUTTON_PX: f64 = 85.0;
 

@@ -12,7 +12,7 @@ use crate::words;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct StartHereProps {
-    /// Whether it is the panel's main button, rather than a line below another one.
+    /// Whether this is the panel's main button, rather than a line below another one.
     pub(crate) is_primary: bool,
 }
 

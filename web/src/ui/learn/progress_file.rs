@@ -16,8 +16,8 @@ pub(super) fn save_button(store: &Store, test_id: &'static str) -> Html {
     html! { <Button {test_id} label={texts::learn::save_progress()} {onclick} /> }
 }
 
-/// Unlike a notice, it stays for as long as it is true, and covers nothing. A projector or a frame in another page shows
-/// nobody's progress, so neither has it.
+/// The warning that the browser does not store the progress. Unlike a notice, it stays for as long as it is true, and covers nothing. A
+/// projector or a frame in another page shows nobody's progress, so neither has it.
 #[component]
 pub(crate) fn StorageWarning() -> Html {
     let store = use_store();

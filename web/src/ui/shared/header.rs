@@ -160,9 +160,9 @@ fn destinations(store: &Store, current: Destination) -> Html {
 #[derive(Clone, PartialEq)]
 struct Subject {
     title: String,
-    /// How far it has come.
+    /// How far the user has come in the subject.
     place: Option<String>,
-    /// The button that ends it.
+    /// The test id of the button that ends the subject.
     test_id: &'static str,
     label: &'static str,
     leave: SessionCommand,

@@ -19,7 +19,7 @@ pub(crate) struct LanguageFieldProps {
     pub(crate) focused: &'static str,
 }
 
-/// Each language has its own name, so that users find theirs in a page that they cannot read.
+/// The menu of languages. Each has its own name, so that users find theirs in a page that they cannot read.
 #[component]
 pub(crate) fn LanguageField(props: &LanguageFieldProps) -> Html {
     let (store, shown) = (use_store(), use_view(|view| view.language));

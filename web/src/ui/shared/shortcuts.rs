@@ -132,7 +132,7 @@ fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
         || view.search.is_none() && is_in("dialog.search")
 }
 
-/// Only a run that is in sight is changed.
+/// The command for *Undo* or *Redo*, which change only a run that is in sight.
 fn undo_command(key: &str, view: &View) -> Option<SessionCommand> {
     let is_hidden = view.is_covered() || view.shows_slide() || view.side_by_side().is_some();
     match key {
@@ -172,7 +172,7 @@ fn write_key(key: &str, store: &Store) -> Option<SessionCommand> {
     }
 }
 
-/// Letters are shortcuts while the page shows no console.
+/// The command for a key in the presenter mode, where letters are shortcuts because the page shows no console.
 fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page != PageView::Presenting {
         return None;
@@ -264,7 +264,7 @@ fn letters_type(view: &View) -> bool {
     view.page == PageView::Full && !view.throttled.lesson.as_ref().is_some_and(asks)
 }
 
-/// In a lesson, arrows and a slide remote move between its pauses.
+/// The command for a key in a lesson, where the arrows and a slide remote move between the pauses.
 fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     let scene = view.throttled.lesson.as_ref()?;
     Some(match key {
@@ -295,7 +295,7 @@ fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
     })
 }
 
-/// The run waits behind the other screens, so no key acts on it.
+/// The command for a key while another screen covers the run. The run waits, so no key acts on it.
 fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     match (key, view.page) {
         _ if matches!(view.screen, Screen::Learn | Screen::Exam | Screen::Teach) => None,
@@ -335,7 +335,7 @@ fn plan_key(key: &str, view: &View) -> Option<KeyAction> {
     }
 }
 
-/// No key acts on a run that the class cannot see.
+/// The command for a key while a slide is shown. No key acts on a run that the class cannot see.
 fn slide_key(key: &str, view: &View) -> Option<SessionCommand> {
     let asked = view.asks_without_picture() && !view.shows_slide();
     let guess = asked.then(|| lesson_key(key, view)).flatten();

@@ -48,7 +48,7 @@ fn use_is_asked() -> bool {
     *is_asked
 }
 
-/// The keys fade, unless they are asked for or the lecturer needs one to begin or to get back.
+/// The line with the presenter's keys. They fade, unless they are asked for or the lecturer needs one to begin or to get back.
 #[component]
 pub(crate) fn KeyLine() -> Html {
     let store = use_store();
@@ -165,7 +165,7 @@ fn bare_key(key: &str, name: &str, label: String) -> Html {
     }
 }
 
-/// They stand first, so that no changing label moves them from under the pointer.
+/// The arrow keys. They stand first, so that no changing label moves them from under the pointer.
 fn arrows(turns_pages: bool) -> Html {
     html! {
         <span class="arrows">

@@ -20,7 +20,7 @@ pub(crate) struct SlideTexts {
 }
 
 impl SlideTexts {
-    /// `None` unless a slide is shown.
+    /// The texts of the slide that is shown, if there is one.
     pub(crate) fn shown(view: &View) -> Option<Self> {
         if view.lecture.talk().shows_takeaway {
             let scene = view.throttled.lesson.as_ref()?;
@@ -79,7 +79,7 @@ pub(crate) fn Slide() -> Html {
     }
 }
 
-/// A full slide gets smaller letters.
+/// Makes the letters of a full slide smaller.
 fn fit(slide: &HtmlElement) {
     shrink_until(slide, &["1", "0.85", "0.72", "0.6", "0.5"], fits_height);
 }

@@ -15,27 +15,28 @@ pub struct Overview {
     pub duration_us: u64,
     /// For each slice, the last line up to its end.
     pub ends: Vec<u32>,
-    /// One for each node, from 0.
+    /// The lane of each node, beginning with node 0.
     pub lanes: Vec<Lane>,
 }
 
 /// What one node has done. All lists are in the order of time.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Lane {
-    /// Each role lasts from its slice until the next. A candidacy or a leadership fills its slice, however brief it was.
+    /// The node's roles, each of which lasts from its slice until the next. A candidacy or a leadership fills its slice, however brief it
+    /// was.
     pub roles: Vec<(usize, Role)>,
-    /// The terms that it enters.
+    /// The terms that the node enters.
     pub terms: Vec<Mark>,
     pub crashes: Vec<Mark>,
-    /// Where it sends a higher leaderCommit than any node before.
+    /// Where the node sends a higher leaderCommit than any node before.
     pub commits: Vec<Mark>,
-    /// The indexes that it applies.
+    /// The indexes that the node applies.
     pub applies: Vec<Mark>,
-    /// Where it refuses a vote or rejects entries.
+    /// Where the node refuses a vote or rejects entries.
     pub rejections: Vec<Mark>,
-    /// When no request to or from it arrives.
+    /// The periods in which no request to or from the node arrives.
     pub unreachable: Vec<Period>,
-    /// When one of its handlers stays open for unusually long.
+    /// The periods in which one of the node's handlers stays open for unusually long.
     pub open_handlers: Vec<Period>,
     /// The event that best stands for each slice in which it has any.
     pub(super) targets: Vec<Target>,
@@ -53,7 +54,7 @@ pub struct Mark {
 /// A stretch of time, or several that touch.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Period {
-    /// Its first and its last slice.
+    /// The first and the last slice of the period.
     pub slices: (usize, usize),
     /// The line at which the longest of the stretches begins, and its length.
     pub line: u32,
@@ -70,7 +71,7 @@ pub(super) struct Target {
 /// How much an event tells.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) enum Weight {
-    /// Stepping skips it.
+    /// Stepping skips the event.
     Skipped,
     Step,
     /// A commit, an apply or a rejection.
@@ -116,7 +117,7 @@ impl Overview {
         self.nearest(line, is_forward, &|it| it.slice.abs_diff(from) >= tenth)
     }
 
-    /// At most so many round times for the axis, after 0.
+    /// Round times for the axis after 0, of which there are at most `most`.
     #[must_use]
     pub fn ticks_us(&self, most: u64) -> Vec<u64> {
         let mut steps = (0..19).flat_map(|power| [1, 2, 5].map(|it| it * 10_u64.pow(power)));

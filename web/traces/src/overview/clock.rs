@@ -6,7 +6,7 @@ use glassraft_diagnosis::Test;
 const MAX_TIME_US: u64 = 1 << 50;
 
 pub(super) struct Clock {
-    /// Never falling, even if the times in the trace do.
+    /// The time of each event. These times never fall, even if those in the trace do.
     times_us: Vec<u64>,
     slices: usize,
 }

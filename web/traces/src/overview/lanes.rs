@@ -90,7 +90,7 @@ impl Draft {
         is_new_role || entered.is_some()
     }
 
-    /// If a higher role has begun in the same slice, it keeps that slice.
+    /// Records that the node takes a role. If a higher role has begun in the same slice, that one keeps the slice.
     fn enter(&mut self, role: Role, slice: usize) {
         let rank = |of: Role| (of == Role::Leader, of == Role::Candidate);
         let roles = &mut self.lane.roles;

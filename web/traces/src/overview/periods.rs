@@ -54,9 +54,9 @@ pub(super) fn open_handlers(test: &Test, clock: &Clock) -> Vec<Vec<Period>> {
 #[derive(Clone, Default)]
 struct Traffic {
     is_up: bool,
-    /// Where one arrives, or is sent and will arrive, and where the node crashes.
+    /// The events at which a request arrives, or is sent and will arrive, and those at which the node crashes.
     breaks: Vec<usize>,
-    /// Those that never arrive while it runs, each with the node at the other end.
+    /// The requests that never arrive while the node runs, each with the node at the other end.
     losses: Vec<(usize, usize)>,
 }
 

@@ -73,7 +73,7 @@ pub(super) fn read(whole: &str, fragment: &str) -> Result<Viewer, Refusal> {
     opening.finish()
 }
 
-/// The same lines at a time.
+/// Copies of these events with a time of `ms` milliseconds.
 pub(super) fn at(ms: u64, events: &[Value]) -> Vec<Value> {
     let mut timed = events.to_vec();
     for event in &mut timed {

@@ -22,7 +22,7 @@ pub fn latest(known: &Knowledge) -> Option<&Observation> {
     })
 }
 
-/// `None` if its events are no longer recorded.
+/// The words for what a node has noticed; `None` if those events are no longer recorded.
 pub fn observation(run: &Run, noticed: &Observation) -> Option<Phrase> {
     Some(match noticed.source {
         Source::Step(events) => plain_sentence(&run.raft_step_at(events)?, run.setup()),

@@ -14,7 +14,7 @@ pub fn fact(value: &[u8]) -> Option<String> {
     Some(known_fact(value).unwrap_or(name))
 }
 
-/// The same only for the kinds that have such a fact.
+/// What people ask about an object, such as `5 replicas`; `None` for the kinds that have no such fact.
 pub fn known_fact(value: &[u8]) -> Option<String> {
     kubernetes::fact(value).as_ref().map(told)
 }

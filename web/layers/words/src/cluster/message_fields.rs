@@ -11,20 +11,20 @@ use crate::texts::{logs_view, raft_rules, whole_paper};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fields {
     pub name: &'static str,
-    /// In the paper's order, followed by those that only the raft crate has. Sender and receiver are not among them.
+    /// The message's fields in the paper's order, followed by those that only the raft crate has. Sender and receiver are not among them.
     pub fields: Vec<Field>,
-    /// Whether it is a reply that says no.
+    /// Whether the message is a reply that says no.
     pub is_refusal: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Field {
-    /// The same in every language.
+    /// The field's name, which is the same in every language.
     pub name: &'static str,
     pub value: String,
 }
 
-/// `None` for a message that is not Raft's, such as Consul's gossip or a call about a lease. Only for systems with a
+/// The fields of a message; `None` if it is not Raft's, such as Consul's gossip or a call about a lease. This is only for systems with a
 /// Raft log, since the others use the kinds of messages for their own.
 pub fn of(system: SystemKind, message: &RaftMessage) -> Option<Fields> {
     let packet = &message.packet;
@@ -42,7 +42,7 @@ pub fn of(system: SystemKind, message: &RaftMessage) -> Option<Fields> {
     })
 }
 
-/// `None` for the kinds that are not Raft's.
+/// The paper's name for a kind of message; `None` for the kinds that are not Raft's.
 pub fn name(kind: MessageKind) -> Option<&'static str> {
     Some(match kind {
         MessageKind::Append => "AppendEntries",

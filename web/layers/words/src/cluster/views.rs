@@ -39,7 +39,7 @@ pub fn short_term(term: u64) -> String {
     format!("t{term}")
 }
 
-/// That mark in the terms of a system. ZooKeeper has epochs, and the servers of Redis have neither.
+/// The short mark for a term in a system's own words. ZooKeeper has epochs, and the servers of Redis have neither terms nor epochs.
 pub fn short_term_in(system: SystemKind, term: u64) -> Option<String> {
     match system {
         SystemKind::Redis => None,
@@ -75,7 +75,7 @@ pub fn spoken_value(key: &[u8], value: &str, is_absent: bool) -> String {
     }
 }
 
-/// The same of a whole catalog. A crashed node can have lost it, and then has to apply its log again.
+/// What a screen reader says of a whole catalog. A crashed node can have lost its catalog, and then has to apply its log again.
 pub fn spoken_catalog(values: &[String], is_lost: bool) -> String {
     if values.is_empty() {
         return String::new();
@@ -137,7 +137,7 @@ pub fn term(voice: Voice, system: SystemKind, term: u64) -> String {
     phrase!(nodes::Term, voice = told(voice, system), term, system).text()
 }
 
-/// Only etcd is told as the story of a library.
+/// The voice to use for a system. Only etcd is told as the story of a library.
 fn told(voice: Voice, system: SystemKind) -> Voice {
     match system {
         SystemKind::Etcd => voice,
@@ -204,7 +204,7 @@ pub fn client(voice: Voice, status: &ClientStatus) -> &'static str {
     }
 }
 
-/// The next line: what the client has heard, or what it uses.
+/// The line below a client's name: what the client has heard, or what it uses.
 pub fn client_status(status: &ClientStatus) -> String {
     let status = match status {
         ClientStatus::Waiting(1) => views::waits_for_answer(),
@@ -225,7 +225,7 @@ pub fn client_status(status: &ClientStatus) -> String {
     status.to_owned()
 }
 
-/// The same in one line.
+/// The status of a client in one line, which also says what the client does with a stream.
 pub fn client_title(status: &ClientStatus) -> String {
     let name = || client_status(status);
     match status {
@@ -456,7 +456,7 @@ pub fn no_such_receiver(receiver: &str, letters: usize) -> String {
     }
 }
 
-/// What has happened to such a message.
+/// What has happened to a message whose receiver does not exist.
 pub fn to_nobody(own_type: &str, receiver: &str) -> String {
     let own_type = readable(own_type.as_bytes(), MAX_TYPE_CHARS);
     let receiver = beginning(receiver.as_bytes(), MAX_RECEIVER_CHARS);

@@ -6,7 +6,7 @@ use crate::shared::search;
 use crate::shared::sessions::error as storage_error;
 use crate::texts::{self, Phrase, phrase};
 
-/// `when` formats a date, which only the browser can do.
+/// The words of a notice. `when` formats a date, which only the browser can do.
 pub fn notice(notice: &Notice, when: fn(SavedAt) -> String) -> Phrase {
     match notice {
         Notice::BadLink(error) => texts::notice::bad_link(error.to_string()),

@@ -9,7 +9,7 @@ use crate::texts::{self, Phrase, Piece, numbers::seconds, phrase, video};
 
 use super::names::named;
 
-/// What can be chosen.
+/// The name of a subject that the user can choose for a video.
 pub fn subject(subject: VideoSubject) -> &'static str {
     match subject {
         VideoSubject::Write => video::this_write(),
@@ -19,7 +19,7 @@ pub fn subject(subject: VideoSubject) -> &'static str {
     }
 }
 
-/// Why it cannot be chosen.
+/// Why a subject cannot be chosen for a video.
 pub fn missing(subject: VideoSubject) -> &'static str {
     match subject {
         VideoSubject::Lesson => video::none_open(),

@@ -60,7 +60,7 @@ pub struct Staging {
 }
 
 impl Staging {
-    /// `None` for a slide.
+    /// The staging of a part; `None` for a slide.
     pub fn of(part: &Part) -> Result<Option<Self>, SceneError> {
         Ok(Some(match &part.content {
             Content::Lesson(source) => Self {

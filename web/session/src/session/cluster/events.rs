@@ -149,7 +149,7 @@ impl Session {
         Some((newest.node, history))
     }
 
-    /// The same in the systems that have no revisions, the newest first, as far as the trace has them.
+    /// The values that a key has had in a system without revisions, newest first, as far as the trace has them.
     pub fn value_history(&self, key: &str) -> Option<(NodeId, Vec<FormerValue>)> {
         let (frame, trace) = (self.playback.frame(), self.run().trace());
         let newest = frame.newest_catalog()?.node;
@@ -192,7 +192,7 @@ impl Session {
 /// A value that a key has had, or its deletion.
 pub struct FormerValue {
     pub value: Option<String>,
-    /// The index of the entry that has written it.
+    /// The index of the entry that has written the value.
     pub index: Option<u64>,
     pub event: EventId,
     pub at: Micros,

@@ -15,7 +15,8 @@ use super::captions::stop_and_story::Insight;
 use super::futures_state::{Example, FuturesState, Opening, pass_time};
 
 impl Session {
-    /// In a task, futures would do the student's work, and a live cluster does not wait for them.
+    /// The commands about futures that are offered now. In a task, futures would do the student's work, and a live cluster does not wait
+    /// for them.
     pub(crate) fn futures_offered(&self, insight: &Insight) -> Vec<FuturesCommand> {
         if self.coursework.task().is_some() || self.follows() && self.playback.is_live() {
             return Vec::new();

@@ -25,7 +25,7 @@ pub(crate) struct FuturesState(Option<Sampling>);
 
 struct Sampling {
     question: FuturesQuestion,
-    /// Where it was asked.
+    /// The moment at which the user asked about the futures.
     moment: Moment,
     /// With [`pass_time`], this takes a replay to exactly the state that the futures start from.
     target: ReplayTarget,
@@ -40,7 +40,7 @@ struct Sampling {
 
 /// How one of the futures can be shown.
 pub(crate) enum Opening {
-    /// It has a branch already.
+    /// The future already has a branch.
     Known(Example),
     /// A branch has to fork at `target`, let the time pass until `at`, and take these actions.
     New {
@@ -56,7 +56,7 @@ pub(crate) enum Opening {
 pub(crate) struct Example {
     pub(crate) number: u32,
     pub(crate) branch: BranchId,
-    /// The numbers of events and of actions with which it begins.
+    /// The numbers of events and of actions with which the future begins.
     pub(crate) events: u64,
     pub(crate) actions: usize,
 }
@@ -159,7 +159,7 @@ impl FuturesState {
         });
     }
 
-    /// `None` unless the future with this number has been counted, and was asked about on the branch `active`.
+    /// How to show the future with this number; `None` unless it has been counted, and was asked about on the branch `active`.
     pub(crate) fn opening(
         &self,
         number: u32,

@@ -24,7 +24,7 @@ pub struct ClientReply {
     pub unknown: bool,
     /// Whether the client belongs to the workload, and not to the user.
     pub workload: bool,
-    /// What it has read, if that was one key.
+    /// What the request has read, if it asked for one key.
     pub read: Option<ReadResult>,
 }
 

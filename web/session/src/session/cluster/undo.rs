@@ -29,8 +29,8 @@ impl Session {
         });
     }
 
-    /// The same for a command that acts on the shown moment. It replaces the rest of a question's script, which needs no
-    /// branch because the user has not been there.
+    /// Remembers the state before a command that acts on the shown moment. The command replaces the rest of a question's script, which
+    /// needs no branch because the user has not been there.
     pub(crate) fn begin_undo_step(&mut self, kind: Option<Undoable>) -> Result<(), CommandError> {
         self.remember(kind);
         let shown = self.playback.frame().events;

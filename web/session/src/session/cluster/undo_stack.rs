@@ -42,9 +42,9 @@ pub(crate) struct Checkpoint {
 /// A command that may not have acted yet: a line can wait, and so can a new branch.
 pub(crate) struct Begun {
     pub(crate) before: Checkpoint,
-    /// `None` if its action is to name it.
+    /// The kind of command that followed the checkpoint; `None` if its action is to name it.
     pub(crate) kind: Option<Undoable>,
-    /// The newest branch, and the numbers of actions and of rewrites, before it.
+    /// The newest branch, and the numbers of actions and of rewrites, before the command.
     pub(crate) counts: (Option<BranchId>, usize, u64),
 }
 
@@ -90,12 +90,12 @@ pub struct Ending {
 pub(crate) struct UndoStack {
     /// What the last *Undo* has taken back.
     pub(crate) undone: Option<Ending>,
-    /// That ending with its state, once another action has taken its place. The action after that drops it.
+    /// The ending that *Undo* has taken back, with its state, once another action has taken its place. The action after that drops it.
     pub(crate) other: Option<(Ending, Checkpoint)>,
     pub(crate) earlier: States,
     pub(crate) later: States,
     pub(crate) begun: Option<Begun>,
-    /// That of the latest question.
+    /// The script of the latest question.
     pub(crate) script: Option<Script>,
     /// How often branches have lost or regained actions while keeping their ids.
     pub(crate) rewrites: u64,

@@ -30,7 +30,7 @@ const UNEVENTFUL_US: Micros = 2_000_000;
 
 #[derive(Clone, Default)]
 pub(super) struct TableEditor {
-    /// `None` until it is needed, because answering the questions about a table takes time.
+    /// The table that is being edited; `None` until it is needed, because answering the questions about a table takes time.
     draft: Option<Rc<TableDraft>>,
 }
 

@@ -29,7 +29,7 @@ pub(super) fn execute(command: PracticeCommand, context: &ExamContext) -> Vec<Ex
     }
 }
 
-/// `None` unless the fragment asks for practice.
+/// Opens the practice that the fragment of an address asks for; `None` if it asks for something else.
 pub(super) fn open_address(fragment: &str, context: &ExamContext) -> Option<Vec<ExamEffect>> {
     let played = shown_exercise(context).filter(|open| open.lesson.is_some());
     Some(match PracticeLink::read(fragment)? {

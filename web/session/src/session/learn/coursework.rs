@@ -16,7 +16,7 @@ use crate::{texts, words};
 use super::lesson_progress::LessonProgress;
 use super::task_progress::{EarlierAttempt, TaskProgress, TaskView};
 
-/// For so long after an action, a student waits for what follows, in µs. A failover of Redis takes a minute.
+/// How long a student waits for the effects of an action, in µs. A failover of Redis takes a minute.
 const WAITED_FOR_US: Micros = 120_000_000;
 
 /// What is taught on a run. Others can read the lesson and the task, but only the methods here change them, so no

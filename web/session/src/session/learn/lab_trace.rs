@@ -10,7 +10,7 @@ use crate::browser::{TraceError, TraceViewer};
 #[derive(Debug, PartialEq)]
 pub struct TraceSource {
     pub file: Blob,
-    /// Empty if the file is served.
+    /// The name of the file; empty if the file is served.
     pub name: String,
     /// The fragment under which `glassraft` serves the file, with the names of fields that the user has given there.
     pub served_as: Option<String>,
@@ -27,6 +27,6 @@ pub enum TraceState {
     /// This part of the file has been read, from 0 to 1.
     Reading(f64),
     Failed(TraceError),
-    /// It is shown at this line.
+    /// The trace is shown at this line.
     Shown(Rc<TraceViewer>, u32),
 }

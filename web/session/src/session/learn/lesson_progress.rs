@@ -43,7 +43,7 @@ pub(crate) struct LessonProgress {
 }
 
 impl LessonProgress {
-    /// `None` for a lesson of the user.
+    /// The built-in lesson that plays; `None` for a user's own lesson.
     pub(crate) fn lesson(&self) -> Option<&'static BuiltInScene> {
         match self.source {
             SceneSource::BuiltIn(lesson) => Some(lesson),

@@ -11,7 +11,7 @@ use crate::model::Item;
 /// The lesson as the page shows it.
 #[derive(Clone, Debug)]
 pub struct LessonView {
-    /// `None` for a lesson of the user.
+    /// The built-in lesson that plays; `None` for a user's own lesson.
     pub lesson: Option<&'static BuiltInScene>,
     pub played: Rc<PlayedScene>,
     pub pauses: Rc<[Pause]>,
@@ -21,7 +21,7 @@ pub struct LessonView {
     pub charts: Rc<[Option<Rc<Experiment>>]>,
     /// The pause that is shown, or that the run plays to.
     pub current: usize,
-    /// Whether the run has come to this pause.
+    /// Whether the run has come to the current pause.
     pub arrived: bool,
     /// Whether the user has left the script: by an action, or by moving to another moment.
     pub left: bool,

@@ -38,10 +38,10 @@ pub struct LaneStep {
     pub has_key: bool,
     /// What clients did.
     pub entries: Vec<Rc<ConsoleEntry>>,
-    /// The moments of its first action and of its pause.
+    /// The moments of the step's first action and of its pause.
     pub begun: Position,
     pub shown: Position,
-    /// The number of actions up to its pause.
+    /// The number of actions up to the step's pause.
     actions: usize,
     /// How long the step took.
     pub duration: Micros,
@@ -55,7 +55,7 @@ pub struct LaneNode {
     pub value: Option<String>,
     /// Whether the node has the value only in its log.
     pub is_logged: bool,
-    /// Whether the node before it reaches it.
+    /// Whether the previous node in the row can reach this one.
     pub is_linked: bool,
 }
 

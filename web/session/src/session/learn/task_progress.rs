@@ -18,7 +18,7 @@ pub(crate) struct TaskProgress {
     /// The fragment of a URL that opens the task; `None` if it is too long for a link.
     pub(crate) fragment: Option<String>,
     pub(crate) prepared: Rc<PreparedTask>,
-    /// For the texts that the judge makes later.
+    /// The translation of the texts that the judge makes later.
     pub(crate) translation: Translation,
     pub(crate) owner: TaskOwner,
     pub(crate) judge: Judge,
@@ -67,7 +67,7 @@ pub struct TaskView {
     pub deeds: Vec<Deed>,
     /// Whether the run is too long to be judged.
     pub is_too_long: bool,
-    /// Newest first.
+    /// The student's earlier attempts, newest first.
     pub attempts: Rc<[EarlierAttempt]>,
 }
 

@@ -38,7 +38,7 @@ pub(crate) struct Caches {
     stories: RefCell<Option<(BranchId, Stories)>>,
     witness: RefCell<Option<Witnessed>>,
     insight: RefCell<Option<Rc<Insight>>>,
-    /// Without the heartbeats that change nothing, and with them.
+    /// The recorders of the sequence diagram: one without the heartbeats that change nothing, and one with them.
     charts: [RefCell<Option<Recorder>>; 2],
 }
 
@@ -130,7 +130,7 @@ impl Caches {
         stories
     }
 
-    /// Their outcomes.
+    /// The outcomes of a branch's stories, which have seen at least its first `events` events.
     pub(crate) fn outcomes(&mut self, branch: BranchId, run: &Run, events: u64) -> &Outcomes {
         self.read_stories(branch, run, events).outcomes()
     }

@@ -12,11 +12,11 @@ pub(crate) struct Origin {
     start: RunStart,
     /// How many of the first actions are the page's own.
     prepared: usize,
-    /// False while a saved session is being restored, and if that failed.
+    /// Whether the run is complete. It is not while a saved session is being restored, or if that has failed.
     is_complete: bool,
     /// The backup with which the run has begun.
     backup: Option<Rc<Backup>>,
-    /// True if there is a `backup`, or if the console has got one as a file. It never becomes false again.
+    /// Whether there is a `backup`, or the console has received one as a file. This never becomes false again.
     has_real_data: bool,
 }
 

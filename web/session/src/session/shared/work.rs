@@ -69,13 +69,13 @@ pub(crate) struct LessonWork {
 /// Where a lesson opens.
 #[derive(Clone, Copy)]
 pub(crate) enum LessonOpening {
-    /// It plays to its first pause.
+    /// The lesson plays to its first pause.
     Start,
-    /// At its first pause, from which it plays on to the second.
+    /// The lesson opens at its first pause, and plays on to the second.
     SecondPause,
-    /// It waits at the pause with this index, or at a moment in its place.
+    /// The lesson waits at the pause with this index, or at a moment in its place.
     Pause(usize, Option<Position>),
-    /// It plays the step with this index, for a quiz that asks its question. `order` is the seed that shuffles the answers.
+    /// The lesson plays the step with this index, for a quiz that asks its question. `order` is the seed that shuffles the answers.
     Question { step: usize, order: u64 },
 }
 
@@ -83,7 +83,7 @@ pub(crate) enum LessonOpening {
 pub(crate) struct ComparisonWork {
     pub(crate) pair: [BranchId; 2],
     pub(crate) comparison: RunComparison,
-    /// The first difference, once it is found. What remains is to run both to their ends.
+    /// The first difference, once it is found. What remains then is to run both branches to their ends.
     pub(crate) difference: Option<Box<Divergence>>,
 }
 

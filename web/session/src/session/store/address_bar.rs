@@ -26,12 +26,12 @@ struct Inner {
     state: RefCell<String>,
     /// The earliest time of the next change, in ms of the browser's clock.
     next_change_ms: Cell<f64>,
-    /// Starts the next change.
+    /// The timer that starts the next change of the address.
     timer: RefCell<Option<Timeout>>,
 }
 
 impl AddressBar {
-    /// `fragment` is that with which the page was opened.
+    /// The address bar of a page that was opened with this fragment.
     pub(super) fn new(fragment: String) -> Self {
         Self(Rc::new(Inner {
             newest: RefCell::new(fragment.clone()),

@@ -22,7 +22,7 @@ use super::previous_runs::OWN_TASK;
 pub(super) struct Opened {
     pub(super) session: Session,
     pub(super) notice: Option<Notice>,
-    /// The id under which it is saved; `None` for a new one.
+    /// The id under which the session is saved; `None` for a new one.
     pub(super) id: Option<String>,
     pub(super) playing: bool,
     pub(super) speed: Option<Speed>,

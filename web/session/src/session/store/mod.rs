@@ -80,7 +80,7 @@ struct Inner {
     next_listener: Cell<u64>,
     /// The requested animation frame. Dropping it cancels the request.
     next_frame: RefCell<Option<AnimationFrame>>,
-    /// The wait before that request, while the cluster is idle.
+    /// The wait before the next animation frame is requested, while the cluster is idle.
     rest: RefCell<Option<Timeout>>,
     /// The time of the last frame; `None` after a pause.
     last_frame_ms: Cell<Option<f64>>,
@@ -107,7 +107,7 @@ struct RunLink {
     branch: BranchId,
     actions: usize,
     rewrites: u64,
-    /// `None` if there are too many actions for a link.
+    /// The fragment of the link; `None` if the run has too many actions for one.
     fragment: Option<String>,
 }
 

@@ -48,7 +48,7 @@ impl Store {
         }
     }
 
-    /// `None` unless the fragment is a link to a lecture.
+    /// Opens the lecture that a fragment links to; `None` if the fragment is no such link.
     pub(super) fn open_linked_plan(
         &self,
         fragment: &str,

@@ -12,7 +12,7 @@ pub(super) type RunKey = u64;
 pub(super) struct KeptRun {
     pub(super) key: RunKey,
     pub(super) session: Session,
-    /// The id under which it is saved, if the user has changed it.
+    /// The id under which the run is saved, if the user has changed the run.
     pub(super) id: Option<String>,
     pub(super) playing: bool,
     pub(super) picture_choice: PictureChoice,
@@ -22,7 +22,7 @@ pub(super) struct KeptRun {
 
 #[derive(Default)]
 pub(super) struct Shelf {
-    /// At most five: `own`, `former`, `covered`, the latest task and the latest run.
+    /// The runs that are set aside. There are at most five: `own`, `former`, `covered`, the latest task and the latest run.
     runs: Vec<KeptRun>,
     /// The run that is open, and therefore not on the shelf.
     pub(super) current: RunKey,

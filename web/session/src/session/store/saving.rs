@@ -214,8 +214,8 @@ impl Store {
         });
     }
 
-    /// `None` during work in the background, when the session cannot be saved, for a lesson, which its address
-    /// opens again, and for a run that is not kept.
+    /// What identifies the session's state for saving. It is `None` during work in the background, when the session cannot be saved, for a
+    /// lesson, which its address opens again, and for a run that is not kept.
     fn fingerprint(&self) -> Option<Fingerprint> {
         let view = self.view();
         let session = self.0.session.borrow();

@@ -76,7 +76,7 @@ impl Store {
         view.picture_choice.forget_lesson();
     }
 
-    /// The same for a new session, after which *Previous run* brings the current one back.
+    /// Sets the current session aside and shows a new one, after which *Previous run* brings the current one back.
     pub(super) fn keep_and_replace(&self, session: Session, view: &mut View) {
         let key = self.shelf().current;
         self.shelf().former = Some(key);

@@ -87,7 +87,7 @@ impl Store {
         self.show(|session| session.advance(passed_ms, speed, f64::INFINITY));
     }
 
-    /// Sets the speed at which it plays.
+    /// Sets the speed at which the run plays.
     pub fn set_still_speed(&self, speed: Speed) {
         self.adjust(|view| view.speed = speed);
     }

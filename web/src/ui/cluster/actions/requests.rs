@@ -53,7 +53,7 @@ impl Proposal {
         }
     }
 
-    /// The same with whatever the user has typed instead.
+    /// This proposal, with whatever the user has typed in place of its key and value.
     pub(crate) fn amended(&self, draft: &Draft) -> Self {
         Self {
             read_key: draft.key.as_ref().unwrap_or(&self.read_key).clone(),
@@ -127,7 +127,7 @@ pub(crate) fn write_value(store: &Store) -> Option<SessionCommand> {
     proposed_write(store).map(|(node, line)| SessionCommand::RunLine(node, line))
 }
 
-/// The same, one step at a time.
+/// Sends the proposed write, and shows it one step at a time.
 pub(crate) fn step_through_write(store: &Store) -> Option<SessionCommand> {
     proposed_write(store).map(|(node, line)| SessionCommand::StepThrough(node, line))
 }

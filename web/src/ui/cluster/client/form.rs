@@ -24,7 +24,7 @@ const MAX_CHARS: usize = 200;
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ClientFormProps {
-    /// Whether it has been opened in place of the caption, and closes after one request.
+    /// Whether the form has been opened in place of the caption, and closes after one request.
     #[prop_or_default]
     pub(crate) is_prompt: bool,
 }
@@ -34,7 +34,7 @@ struct Offer {
     request: Request,
     label: String,
     hint: Option<&'static str>,
-    /// `None` if the request cannot be sent.
+    /// The line for the console; `None` if the request cannot be sent.
     line: Option<String>,
 }
 

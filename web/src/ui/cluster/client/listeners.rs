@@ -79,7 +79,7 @@ fn choose_node(store: &Store, _: &Event, target: &Element) {
     }
 }
 
-/// Typing replaces what a field holds.
+/// Selects what a field holds, so that typing replaces it.
 fn select_text(_: &Store, _: &Event, target: &Element) {
     if let Some(field) = as_field(target) {
         field.select();

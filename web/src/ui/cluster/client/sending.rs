@@ -22,7 +22,7 @@ impl Request {
         Self::OfKey(KeyRequest::Delete),
     ];
 
-    /// The name of its button.
+    /// The name of the request's button.
     pub(super) fn name(self) -> &'static str {
         match self {
             Self::Write => "try-put",
@@ -33,7 +33,7 @@ impl Request {
         }
     }
 
-    /// Its line for the console; `None` if it cannot be sent now.
+    /// The request's line for the console; `None` if it cannot be sent now.
     pub(super) fn line(self, node: Asked<'_>, filled: &Proposal) -> Option<String> {
         node.node.role()?;
         match self {

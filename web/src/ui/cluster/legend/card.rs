@@ -36,7 +36,7 @@ pub(super) enum Trigger {
 #[derive(Clone, PartialEq)]
 pub(super) struct Explained {
     pub(super) mark: Mark,
-    /// `None` if the mark is not on the screen.
+    /// The element that shows the mark; `None` if the mark is not on the screen.
     pub(super) element: Option<Element>,
     pub(super) trigger: Trigger,
 }

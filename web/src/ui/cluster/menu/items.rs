@@ -33,7 +33,7 @@ pub(crate) enum MenuChoice {
 pub(crate) struct MenuItem {
     pub(crate) action: MenuAction,
     pub(crate) choice: MenuChoice,
-    /// Whether a line above it separates it from the items before.
+    /// Whether a line separates this item from those above it.
     pub(crate) starts_group: bool,
 }
 

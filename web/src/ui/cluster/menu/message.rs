@@ -9,7 +9,7 @@ use crate::session::{Store, View};
 use crate::texts::Voice;
 use crate::words;
 
-/// `own_type` is the type that a student's program has given the message.
+/// The card about a message. `own_type` is the type that a student's program has given the message.
 pub(crate) fn message_card(
     view: &View,
     packet: &Packet,

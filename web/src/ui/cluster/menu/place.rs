@@ -5,7 +5,7 @@ use yew::NodeRef;
 
 use crate::browser::set_style;
 
-/// A menu that needs more columns than this scrolls.
+/// The most columns of a menu. One that needs more scrolls.
 const MAX_COLUMNS: u8 = 4;
 
 /// Puts the menu as near to a point of the picture as the window allows.

@@ -17,7 +17,7 @@ pub(super) struct MomentScale {
     pub(super) width: f64,
 }
 
-/// `to_x` converts times to CSS pixels.
+/// Draws the moments. `to_x` converts times to CSS pixels.
 pub(super) fn moments(
     scene: &LessonView,
     scale: MomentScale,

@@ -14,7 +14,7 @@ use crate::session::{
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
-/// With more nodes, the chart would leave no room for the view.
+/// The most nodes that get a lane. With more, the chart would leave no room for the view.
 const MAX_LANES: usize = 15;
 
 /// The room for names on the left, in CSS pixels.

@@ -23,7 +23,7 @@ struct Choice {
     /// The mistake of the page, or else those that the nodes make.
     marked: Vec<Mistake>,
     shown: Option<Mistake>,
-    /// Another change would lead out of a lesson or a task.
+    /// Whether other changes are offered. In a lesson or a task they are not, because they would lead out of it.
     offers: bool,
     language: &'static str,
 }
@@ -106,7 +106,7 @@ struct Lists {
     is_unfolded: bool,
     /// Whether every change is listed, even if the system lacks its rule.
     is_complete: bool,
-    /// Whether only the mistakes of real projects are.
+    /// Whether only the mistakes of real projects are listed.
     is_filtered: bool,
 }
 

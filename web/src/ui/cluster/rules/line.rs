@@ -24,12 +24,12 @@ pub(crate) struct DecidingRule {
     has_variables: bool,
     /// The values that the node has compared.
     pub(crate) values: String,
-    /// Whether the node has deliberately broken it.
+    /// Whether the node has deliberately broken the rule.
     pub(crate) is_broken: bool,
 }
 
 impl DecidingRule {
-    /// `None` while a question is open, and in views that have no line for it.
+    /// The deciding rule of the shown moment; `None` while a question is open, and in views that have no line for it.
     pub(crate) fn of(view: &View) -> Option<Self> {
         let insight = &view.throttled.insight;
         // What survives a crash would jar below a caption about what the crash has lost.
@@ -98,7 +98,7 @@ pub(crate) fn has_rule_line(view: &View) -> bool {
         && (view.picture == Picture::Logs || view.throttled.insight.has_stepped)
 }
 
-/// The line keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.
+/// The line with the deciding rule. It keeps its room when it is empty, so that the picture does not jump. Only a question takes that room.
 #[component]
 pub(crate) fn RuleLine() -> Html {
     let (store, line) = (use_store(), use_node_ref());

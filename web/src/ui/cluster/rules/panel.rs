@@ -11,7 +11,7 @@ use crate::words::rules::{Check, Group, Note, Reasoning, Rule, on_disk, uncommit
 use super::catalogue::{Catalogue, InForce};
 use super::shown::{Explained, is_question_open, reasoning};
 
-/// For lessons, tasks, frames and the speaker, which have no panel *Explain*.
+/// The rules for lessons, tasks, embedded pages and the speaker, which have no Explain panel.
 #[component]
 pub(crate) fn RulesPanel() -> Html {
     let store = use_store();
@@ -51,7 +51,7 @@ pub(crate) fn plain_rule(view: &View, insight: &Insight) -> Html {
     }
 }
 
-/// The other checks are folded away, unless `is_open`.
+/// The deciding rule of the shown step with the node's other checks, which are folded away unless `is_open`.
 pub(crate) fn deciding_rule(view: &View, insight: &Insight, is_open: bool) -> Html {
     let reasoning = reasoning(view, insight);
     let deciding = reasoning.as_ref().and_then(|known| known.deciding);

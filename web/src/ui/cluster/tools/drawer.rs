@@ -15,7 +15,7 @@ use crate::ui::cluster::tools::watches::Streams;
 use crate::ui::shared::widgets::manual_link;
 use crate::{texts, words};
 
-/// It is only hidden while it is closed, so that the console keeps an unfinished line.
+/// The drawer with the tools. While it is closed it is only hidden, so that the console keeps an unfinished line.
 #[component]
 pub(crate) fn Drawer() -> Html {
     let is_open = use_view(|view| view.drawer.is_some());

@@ -25,10 +25,10 @@ const MAX_KEY_CHARS: usize = 48;
 /// A lease as the leader, the catalogs and the clients see it.
 #[derive(Clone, Debug, Default, PartialEq)]
 struct Lease {
-    /// `None` without a leader, which counts the time.
+    /// The lease's timer; `None` without a leader, because the leader counts the time.
     timer: Option<LeaseTimer>,
     keys: Vec<String>,
-    /// The nodes through which clients keep it alive.
+    /// The nodes through which clients keep the lease alive.
     kept_alive_at: Vec<String>,
 }
 

@@ -16,7 +16,8 @@ use crate::{browser, words};
 /// A heading, and questions with their keys.
 type Group = (fn() -> &'static str, &'static [(WhatIf, &'static str)]);
 
-/// A question keeps its key whatever else is offered. `I` closes the list, and the speaker view keeps `O` and `S` for itself.
+/// The groups of questions. A question keeps its key whatever else is offered. `I` closes the list, and the speaker view keeps `O` and `S`
+/// for itself.
 const GROUPS: [Group; 3] = [
     (
         what_happens_if::crashes,
@@ -61,7 +62,7 @@ const GROUPS: [Group; 3] = [
     ),
 ];
 
-/// Programs in a network need not know a leader or a write.
+/// The questions that are offered. Programs in a network need not know a leader or a write.
 pub(crate) fn offers(view: &View) -> &[WhatIf] {
     if is_mesh(view) {
         &[]
@@ -87,7 +88,7 @@ pub(crate) fn ask_by_key(key: &str, view: &View) -> Option<SessionCommand> {
         .then_some(SessionCommand::Arrange(Arrangement::Question(*question)))
 }
 
-/// Each button presses its key, so it also works in the speaker view.
+/// The questions with their keys. Each button presses its key, so it also works in the speaker view.
 #[component]
 pub(crate) fn KeyedQuestions() -> Html {
     let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));

@@ -70,7 +70,7 @@ impl Fields<'_> {
         }
     }
 
-    /// An empty field shows the bound that the search would choose.
+    /// The fields for the bounds of the search. An empty field shows the bound that the search would choose.
     pub(super) fn bounds(&self) -> Html {
         let Query {
             table,

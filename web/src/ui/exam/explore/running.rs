@@ -18,7 +18,7 @@ const MAX_BYTES: u64 = 500_000_000;
 /// How long the search runs before it lets the page respond, in ms.
 const SLICE_MS: f64 = 25.0;
 
-/// The same in a hidden tab, whose timers fire at most once a second.
+/// How long the search runs at a time in a hidden tab, in ms. The timers of such a tab fire at most once a second.
 const HIDDEN_SLICE_MS: f64 = 400.0;
 
 /// How often the progress is renewed, in ms.
@@ -49,7 +49,7 @@ pub(super) fn Running(props: &RunningProps) -> Html {
     html! { <p data-testid="explore-progress">{ progress.as_str() }</p> }
 }
 
-/// `None` if it is cancelled.
+/// Runs the search; `None` if it is cancelled.
 async fn search(
     question: SearchProblem,
     is_cancelled: &Cell<bool>,

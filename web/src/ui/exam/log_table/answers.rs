@@ -67,7 +67,7 @@ pub(crate) fn AnswersPanel() -> Html {
     }
 }
 
-/// In a single column or below a large table, the storyboard is out of sight.
+/// A handler that shows an example and scrolls to its storyboard, which is out of sight in a single column or below a large table.
 fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
     let store = store.clone();
     Callback::from(move |_| {
@@ -76,7 +76,7 @@ fn show_example(store: &Store, asked: Asked) -> Callback<MouseEvent> {
     })
 }
 
-/// `shown` is the question of the storyboard.
+/// Draws the card of one answer. `shown` is the question of the storyboard.
 fn draw_card(store: &Store, draft: &TableDraft, card: &Card, shown: Option<Asked>) -> Html {
     let example = |(number, (label, asked)): (usize, &(String, Asked))| {
         html! {

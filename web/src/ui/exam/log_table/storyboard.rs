@@ -19,7 +19,7 @@ pub(crate) struct StoryboardProps {
     pub(crate) marked: Option<usize>,
 }
 
-/// All tables have the same columns, so that the eye can compare them.
+/// The panels of a storyboard. All their tables have the same columns, so that the eye can compare them.
 #[component]
 pub(crate) fn Storyboard(props: &StoryboardProps) -> Html {
     let columns = props

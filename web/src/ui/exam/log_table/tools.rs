@@ -186,7 +186,7 @@ impl Tools<'_> {
         }
     }
 
-    /// The first choice leaves the vote open.
+    /// The menu for a node's vote. Its first choice leaves the vote open.
     fn vote(&self, row: &Row) -> Html {
         let candidates = self.table.nodes().map(|node| Some(Some(node)));
         let votes: Vec<_> = [None, Some(None)].into_iter().chain(candidates).collect();

@@ -9,7 +9,7 @@ use crate::texts::{self, practice, told};
 use crate::ui::cluster::views::figure_svg;
 use crate::words;
 
-/// `enter` gets the index of a part and its new value.
+/// The inputs for the parts of a question. `enter` gets the index of a part and its new value.
 pub(crate) fn parts(exercise: &Exercise, enter: &Callback<(usize, Option<Value>)>) -> Html {
     let question = &exercise.question;
     let part = |(number, part): (usize, &Part)| {
@@ -43,7 +43,7 @@ struct Controls<'a> {
     /// The index of the part.
     number: usize,
     given: Option<&'a Value>,
-    /// `None` until the answer has been checked.
+    /// The right value; `None` until the answer has been checked.
     right: Option<&'a Value>,
     enter: Callback<Option<Value>>,
 }

@@ -25,7 +25,7 @@ struct Form {
     seed: String,
     questions: String,
     variants: String,
-    /// In the order of [`Kind::ALL`].
+    /// The chosen kinds of question, in the order of [`Kind::ALL`].
     kinds: Vec<Kind>,
     has_key: bool,
 }
@@ -176,7 +176,7 @@ pub(crate) fn SheetMaker() -> Html {
 #[derive(PartialEq, Properties)]
 struct PrinterProps {
     order: Order,
-    /// The browser's dialog opens again when this changes.
+    /// A counter whose every change opens the browser's print dialog again.
     times: u32,
 }
 

@@ -17,7 +17,7 @@ const MARGIN_PX: f64 = 56.0;
 const MAX_PITCH_PX: f64 = 220.0;
 
 struct Columns {
-    /// The first event and the time of each.
+    /// The first event and the time of each column.
     starts: Vec<(u64, Micros)>,
     pitch: f64,
 }

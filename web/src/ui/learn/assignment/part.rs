@@ -14,7 +14,7 @@ pub(super) struct PartProps {
     pub(super) assignment: Rc<Assignment>,
     pub(super) work: Rc<Work>,
     pub(super) index: usize,
-    /// False for work that came as a link, and cannot be changed.
+    /// Whether the work is the user's own. Work that came as a link is not, and cannot be changed.
     pub(super) is_own: bool,
 }
 

@@ -62,7 +62,7 @@ pub(super) struct ChartProps {
     pub(super) size: Size,
 }
 
-/// To a screen reader it is a slider that moves over the trials.
+/// The chart of an experiment. To a screen reader it is a slider that moves over the trials.
 #[component]
 pub(super) fn Chart(props: &ChartProps) -> Html {
     let ChartProps { results, size } = props;

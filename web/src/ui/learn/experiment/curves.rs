@@ -11,7 +11,7 @@ use super::drawing::{Anchor, Area, Drawing, Place, ROW, distance, toned, width_o
 use super::labels::Labels;
 use super::scale::Scale;
 
-/// In a narrower chart, the numbers of the paper's figures would cover the curves. In em.
+/// The width, in em, below which the numbers of the paper's figures would cover the curves.
 const NARROW: f64 = 36.0;
 
 struct Axes {

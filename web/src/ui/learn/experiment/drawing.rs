@@ -42,7 +42,7 @@ impl Area {
         }
     }
 
-    /// The place at these shares of its width and height, from the bottom left.
+    /// The place at these shares of the area's width and height, from the bottom left.
     pub(super) fn at(self, across: f64, up: f64) -> Place {
         (
             self.left + across * self.width(),

@@ -22,7 +22,7 @@ use super::table::numbers;
 #[derive(PartialEq, Properties)]
 pub(crate) struct ExperimentPageProps {
     pub(crate) shown: Rc<Experiment>,
-    /// Whether it stands below the header, rather than on a projector or in a frame.
+    /// Whether the experiment stands below the header, rather than on a projector or in a frame.
     pub(crate) is_full: bool,
 }
 

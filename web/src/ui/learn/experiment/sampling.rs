@@ -13,7 +13,7 @@ use crate::model::{Measured, Results};
 /// How long trials run before the page may respond, in ms.
 const SLICE_MS: f64 = 10.0;
 
-/// Ends a slice where the clock is coarse or stands still.
+/// The most trials in a slice, which ends it where the clock is coarse or stands still.
 const MAX_SLICE_TRIALS: usize = 200;
 
 /// How often a growing chart is drawn, in ms.

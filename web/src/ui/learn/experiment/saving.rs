@@ -33,7 +33,7 @@ fn save(results: &Results, ending: &str, media_type: &str, text: &str) {
     browser::download(&name, media_type, text.as_bytes());
 }
 
-/// They wait for the last trial, so that the same address always gives the same numbers.
+/// The buttons that save the results. They wait for the last trial, so that the same address always gives the same numbers.
 pub(super) fn save_buttons(results: &Rc<Results>) -> Html {
     let svg = callback(results, |saved, _| {
         if let Some(file) = chart_file(&saved.experiment) {

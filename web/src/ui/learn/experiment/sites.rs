@@ -8,7 +8,7 @@ use crate::words::experiment::{failure, rounded_time, sites};
 
 use super::drawing::{Anchor, Area, Drawing, Place, ROW, toned, width_of};
 
-/// In a narrower chart, only the pictures tell the layouts apart. In em.
+/// The width, in em, below which only the pictures tell the layouts apart.
 const WIDE: f64 = 42.0;
 
 fn failed_site(series: &Series) -> Option<u8> {

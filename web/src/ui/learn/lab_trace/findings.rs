@@ -75,7 +75,7 @@ fn test_label(test: &ListedTest) -> String {
     label.text()
 }
 
-/// Nothing if the trace has only one test without a name.
+/// The menu of a trace's tests; nothing if the trace has only one test without a name.
 fn test_choice(store: &Store, moment: &Moment) -> Html {
     if let [only] = &moment.tests[..] {
         return english(&only.name);

@@ -11,7 +11,7 @@ const USUAL: [&str; 4] = ["1", "0.96", "0.92", "0.88"];
 /// The factors that are tried next, in a panel that takes more of a phone's screen from the picture.
 const TALL: [&str; 3] = ["0.92", "0.88", "0.84"];
 
-/// The reference is for the body of a lesson's panel.
+/// Fits a lesson's text to its panel. The returned reference is for the panel's body.
 #[hook]
 pub(crate) fn use_fitted_text() -> NodeRef {
     use_fit(fit)

@@ -35,8 +35,8 @@ pub(crate) fn LessonQuestion(props: &LessonQuestionProps) -> Html {
     })
 }
 
-/// `guess` is the chosen answer, and `answered` whether the run has shown the right one. Then only these two are
-/// left, with the reason why the guess is wrong.
+/// A question with its answers. `guess` is the chosen answer, and `answered` whether the run has shown the right one. Then only these two
+/// are left, with the reason why the guess is wrong.
 pub(crate) fn question_html(
     store: &Store,
     question: &PlayedQuestion,

@@ -25,7 +25,7 @@ const MAX_LINE_CHARS: usize = 80;
 #[derive(PartialEq, Properties)]
 pub(crate) struct LessonPanelProps {
     pub(crate) scene: LessonView,
-    /// Without the buttons, which an embedded page has below.
+    /// Whether to leave out the buttons, which an embedded page has below.
     #[prop_or_default]
     pub(crate) embedded: bool,
 }
@@ -169,7 +169,7 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
     (label.to_owned(), SessionCommand::LeaveLesson)
 }
 
-/// `next` is what follows on the path, once the lesson has ended.
+/// The buttons below a step. `next` is what follows on the path, once the lesson has ended.
 fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();

@@ -21,7 +21,7 @@ const SPACING: f64 = 84.0;
 const RADIUS: f64 = 22.0;
 const MIDDLE: f64 = 47.0;
 
-/// The size of its letters. The style sheet keeps the picture wide enough for them to be read.
+/// The size of the letters in a step's picture. The style sheet keeps the picture wide enough for them to be read.
 const FONT: f64 = 17.0;
 
 /// The longest value below a node.

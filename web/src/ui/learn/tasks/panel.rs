@@ -143,7 +143,7 @@ fn hint(text: &Text) -> Html {
     html! { <p class="task-hint" data-testid="hint"><strong>{ texts::tasks::hint() }</strong>{ " " }{ text_html(text) }</p> }
 }
 
-/// After the last hint it keeps the focus, and offers the solution if the student may watch it.
+/// The button for the next hint. After the last hint it keeps the focus, and offers the solution if the student may watch it.
 fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> Html {
     let (test_id, command) = if shown == all && has_solution {
         ("watch-solution", Some(LearnCommand::WatchSolution))

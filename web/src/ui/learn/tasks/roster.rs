@@ -44,13 +44,13 @@ pub(super) struct RosterInputProps {
 #[derive(Default)]
 struct State {
     text: String,
-    /// If there are any, they are read instead of the text.
+    /// The chosen files. If there are any, they are read instead of the text.
     files: Rc<Vec<ChosenFile>>,
     overrides: Overrides,
     encoding: Option<&'static str>,
     /// Counts the readings, so that a slow one cannot replace the result of a later one.
     readings: usize,
-    /// `None` before the first reading and during each one.
+    /// The result of the last reading; `None` before the first reading and during each one.
     outcome: Option<Result<Rc<Roster>, String>>,
     on_roster: Callback<Option<Rc<Roster>>>,
 }

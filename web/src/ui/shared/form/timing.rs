@@ -6,7 +6,7 @@ use glassraft_world::DurationRange;
 
 const MILLION: u64 = 1_000_000;
 
-/// With these, the longest timeout stays below the simulation's limit of an hour. The hints of the fields repeat them.
+/// The limits of the fields, which keep the longest timeout below the simulation's limit of an hour. The fields' hints repeat them.
 const MAX_TIME_US: Micros = 60_000_000;
 const MAX_SPREAD_PPM: u64 = 10 * MILLION;
 

@@ -30,7 +30,7 @@ use crate::words::legend::Mark;
 #[derive(Debug, PartialEq)]
 pub(super) enum Effect {
     Send(SessionCommand),
-    /// The same for what cannot be presented.
+    /// Send a command whose result cannot be presented, and therefore needs the full page.
     SendInFullPage(SessionCommand),
     /// A question that does not fit the present cluster.
     AskNewCluster(WhatIf),
@@ -264,7 +264,7 @@ pub(crate) fn add_node(view: &View) -> Planned<SessionCommand> {
     )))
 }
 
-/// Prefers a member that is down, as an operator would.
+/// The command that removes a member. It prefers one that is down, as an operator would.
 fn remove_node(view: &View) -> Planned<SessionCommand> {
     let leader = view.frame.leader().ok_or(NoLeader)?;
     let members = leader

@@ -103,7 +103,7 @@ struct List {
 #[derive(Clone)]
 struct Handlers {
     store: Store,
-    /// Rendering never sets its value, which would interrupt an input method.
+    /// The search field. Rendering never sets its value, which would interrupt an input method.
     input: NodeRef,
     list: Rc<RefCell<List>>,
     loaded: Loaded,

@@ -31,7 +31,7 @@ impl Target {
             .map_or_else(|| Self::Screen(fragment.to_owned()), Self::Request)
     }
 
-    /// Why it cannot be opened. That is not yet known if the user's own run has to be brought back first.
+    /// Why the target cannot be opened. That is not yet known if the user's own run has to be brought back first.
     pub(super) fn obstacle(&self, store: &Store) -> Option<Unavailable> {
         let view = store.view();
         let is_guided = view.throttled.lesson.is_some()
@@ -74,7 +74,7 @@ impl Target {
         }
     }
 
-    /// Whether it is about the cluster, while something else is on the screen.
+    /// Whether the target is about the cluster, while something else is on the screen.
     fn lacks_run(&self, view: &View) -> bool {
         let needs_run = match self {
             Self::Request(SearchRequest::Action(name)) => actions::of_page(name, view).is_none(),
@@ -104,7 +104,7 @@ impl Target {
     }
 }
 
-/// Unlike the header's *Cluster*, this goes on presenting.
+/// Shows the user's own run. Unlike the header's *Cluster*, this goes on presenting.
 fn show_own_run(store: &Store) {
     let page = store.view().page;
     store.send(SessionCommand::Go(Destination::Cluster));

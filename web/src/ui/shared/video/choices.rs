@@ -5,10 +5,10 @@ use yew::prelude::*;
 /// One of the things to choose from.
 pub(super) struct Choice<T> {
     pub(super) value: T,
-    /// Its name for tests, after that of the group.
+    /// The choice's name for tests, which follows that of the group.
     pub(super) id: String,
     pub(super) label: String,
-    /// What stands beside it.
+    /// The text beside the choice.
     pub(super) detail: Option<String>,
     pub(super) is_possible: bool,
 }
@@ -25,7 +25,7 @@ impl<T> Choice<T> {
     }
 }
 
-/// `name` is that of the group for tests. Choices with details stand one below the other, and others side by side.
+/// A group of choices. `name` is that of the group for tests. Choices with details stand one below the other, and others side by side.
 pub(super) fn choices<T: Copy + PartialEq + 'static>(
     (name, title): (&'static str, &'static str),
     all: Vec<Choice<T>>,

@@ -42,7 +42,7 @@ impl Order {
 pub(super) struct Drawing {
     /// The number of pictures to draw.
     pub(super) total: usize,
-    /// Those that are drawn, each with its index in the video.
+    /// The pictures that have been drawn, each with its index in the video.
     pub(super) pictures: RefCell<Vec<(usize, Rc<Picture>)>>,
     /// The file, or why there is none.
     pub(super) result: RefCell<Option<Result<Vec<u8>, String>>>,

@@ -14,7 +14,7 @@ use super::print_form::PrintForm;
 use super::sheet::Sheet;
 use super::studio::{StudioProps, use_studio, video_of};
 
-/// In the order of their choice.
+/// The subjects of a handout, in the order in which they are offered.
 const SUBJECTS: [VideoSubject; 2] = [VideoSubject::Lesson, VideoSubject::Write];
 
 #[component]

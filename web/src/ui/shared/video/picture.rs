@@ -57,7 +57,7 @@ pub(super) struct Picture {
     look: Look,
     pub(super) text: Phrase,
     pub(super) rule: Option<DecidingRule>,
-    /// `None` for a chart.
+    /// The view that the picture shows; `None` for a chart.
     pub(super) view: Option<scene::Picture>,
     pub(super) system: SystemKind,
 }

@@ -22,7 +22,7 @@ pub(super) struct PreviewProps {
     pub(super) video: PtrEq<Video>,
     pub(super) system: SystemKind,
     pub(super) drawing: PtrEq<Drawing>,
-    /// The number of its pictures so far.
+    /// The number of the video's pictures that have been drawn so far.
     pub(super) drawn: usize,
 }
 
@@ -96,9 +96,9 @@ pub(super) fn Preview(props: &PreviewProps) -> Html {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ImageProps {
-    /// `None` until it is drawn.
+    /// The picture to show; `None` until it is drawn.
     pub(super) picture: Option<PtrEq<Picture>>,
-    /// Whether nothing beside it says what it shows.
+    /// Whether the picture needs a description, because nothing beside it says what it shows.
     #[prop_or_default]
     pub(super) is_described: bool,
 }

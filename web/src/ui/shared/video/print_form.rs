@@ -22,7 +22,7 @@ fn page_address(typed: &str) -> Option<String> {
 pub(super) struct PrintFormProps {
     /// Makes the handout, given the address at which students find the app.
     pub(super) paper: Callback<Option<String>, Html>,
-    /// Whether all its pictures are drawn.
+    /// Whether all pictures of the handout are drawn.
     pub(super) is_ready: bool,
     pub(super) failure: Option<String>,
     /// What stands at the top of the form.

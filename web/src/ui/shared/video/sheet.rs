@@ -32,11 +32,11 @@ struct Content {
 
 struct Step {
     number: usize,
-    /// The index of its picture in the video.
+    /// The index of the step's picture in the video.
     picture: usize,
     /// Whether the sheet asks about its moment, so that the deciding rule could give the answer away.
     is_asked: bool,
-    /// Whether it is the chart that answers the question of its step.
+    /// Whether the picture is the chart that answers the question of its step.
     is_answer: bool,
     heading: Html,
     text: Html,
@@ -178,7 +178,7 @@ pub(super) struct SheetProps {
     pub(super) studio: PtrEq<Studio>,
     pub(super) video: PtrEq<Video>,
     pub(super) drawing: PtrEq<Drawing>,
-    /// The number of its pictures so far.
+    /// The number of the handout's pictures that have been drawn so far.
     pub(super) drawn: usize,
     /// Where students find the page, if that is known.
     pub(super) page: Option<String>,

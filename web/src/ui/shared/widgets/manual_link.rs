@@ -11,7 +11,7 @@ pub(crate) fn manual_link(page: ManualPage) -> Html {
     labelled_manual_link(page, search::manual())
 }
 
-/// It opens a new tab, so that the run stays. An app without the manual has no link.
+/// A link to the manual with its own label. It opens a new tab, so that the run stays. An app without the manual has no link.
 pub(crate) fn labelled_manual_link(page: ManualPage, label: &'static str) -> Html {
     html! {
         if browser::has_manual() {

@@ -50,7 +50,7 @@ pub(crate) fn words_html(command: &str) -> Html {
     words.collect()
 }
 
-/// In a tab of its own: a lesson would replace what is shown.
+/// A link to the lesson about a term. It opens a new tab, because the lesson would replace what is shown.
 fn lesson_link(term: &str, name: &str) -> Html {
     let scene = SceneSource::built_in(name).and_then(|scene| scene.to_fragment());
     let Some(fragment) = scene else {

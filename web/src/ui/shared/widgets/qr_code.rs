@@ -41,7 +41,7 @@ pub(crate) fn fits_qr_code(text: &str) -> bool {
     encode(text).is_some()
 }
 
-/// `None` if the text is too long.
+/// The QR code of a text; `None` if the text is too long.
 fn encode(text: &str) -> Option<Code> {
     let segments = QrSegment::make_segments(text);
     let (smallest, largest) = (Version::new(1), Version::new(MAX_VERSION));

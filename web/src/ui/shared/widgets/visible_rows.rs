@@ -25,12 +25,12 @@ pub(crate) struct VisibleRows {
 }
 
 impl VisibleRows {
-    /// An empty row of the height of those above.
+    /// An empty row that is as high as all rows above the drawn ones.
     pub(crate) fn above(&self) -> Html {
         spacer("above", self.row_px * self.drawn.start as f64)
     }
 
-    /// An empty row of the height of those below.
+    /// An empty row that is as high as all rows below the drawn ones.
     pub(crate) fn below(&self, total: usize) -> Html {
         let rows = total.saturating_sub(self.drawn.end);
         spacer("below", self.row_px * rows as f64)

@@ -98,7 +98,7 @@ async fn picture(store: &Store, place: &NodeRef) -> Option<String> {
     browser::draw_at_once(&root, content, read).await
 }
 
-/// `None` without a lesson.
+/// What the phones show; `None` without a lesson.
 fn screen(store: &Store, picture: String) -> Option<PhoneScreen> {
     let view = store.view();
     let scene = view.throttled.lesson.as_ref()?;

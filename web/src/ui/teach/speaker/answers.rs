@@ -7,7 +7,7 @@ use crate::texts::{self, Phrase, phrase, speaker};
 use crate::ui::learn::lessons::letter;
 use crate::ui::shared::widgets::phrase_html;
 
-/// What the button stands for that shows answers and votes. No key does.
+/// The pseudo-key of the button that shows the answers and the votes, which has no key on the keyboard.
 pub(super) const UNCOVER: &str = "uncover";
 
 /// An answer, with what speaks for or against it.
@@ -88,7 +88,7 @@ impl Next {
         }
     }
 
-    /// While the projector shows the code for the phones.
+    /// What *Next* does while the projector shows the code for the phones.
     pub(super) fn of_code(class: &ClassReport, shows_code: bool) -> Option<Self> {
         let label = match (class.has_started, shows_code) {
             (false, _) => texts::class::start(),
@@ -101,7 +101,7 @@ impl Next {
         })
     }
 
-    /// At a question that has no answer yet.
+    /// What *Next* does at a question that has no answer yet.
     pub(super) fn of_question(class: Option<(&ClassReport, &str)>, is_covered: bool) -> Self {
         let voting = class.filter(|(class, name)| class.phase_of(name) == Some(VotePhase::First));
         let Some((class, _)) = voting else {

@@ -19,7 +19,7 @@ use super::notes::{FreeNotes, LessonNotes};
 use super::plan::SlideNotes;
 use super::systems::SystemsNotes;
 
-/// What the button of the clock stands for. No key does.
+/// The pseudo-key of the clock's button, which has no key on the keyboard.
 pub(super) const CLOCK: &str = "clock";
 
 /// What the speaker has chosen.
@@ -92,7 +92,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
     }
 }
 
-/// While a question is open, `C` can be an answer.
+/// The hints for the lecturer's keys. While a question is open, `C` can be an answer.
 fn lecture_keys(letters_answer: bool) -> Html {
     html! {
         <>

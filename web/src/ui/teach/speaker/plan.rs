@@ -81,7 +81,7 @@ pub(super) fn OwnNotes() -> Html {
     }
 }
 
-/// What the button of a part stands for, followed by its index. No key does.
+/// The prefix of the pseudo-key of a part's button, which the part's index follows. These buttons have no keys on the keyboard.
 pub(super) const JUMP: &str = "part-";
 
 #[component]

@@ -96,7 +96,7 @@ fn timeouts(TimeoutRange { node, range }: TimeoutRange) -> Phrase {
     }
 }
 
-/// Rounding would make a narrow range look like equal timeouts.
+/// A duration without rounding, which would make a narrow range look like equal timeouts.
 fn exact(us: Micros) -> String {
     let number = (us as f64 / 1_000.0).to_string();
     common::milliseconds(number.replace('.', common::decimal_point())).text()
@@ -193,7 +193,7 @@ fn span(min_us: Micros, max_us: Micros) -> Phrase {
     }
 }
 
-/// The same change in several places of a cluster with this many nodes. `single` has the sentence about one of them.
+/// The sentence about one change that is made in several places of a cluster of `nodes` nodes. `single` gives the sentence about one place.
 pub(crate) fn several(
     all: &[Rc<Action>],
     nodes: usize,

@@ -8,16 +8,16 @@ use glassraft_run::StreamUse;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct EntryCopies {
     pub index: u64,
-    /// The voters that have it on disk.
+    /// The voters that have the entry on disk.
     pub copies: Tally,
-    /// The same of the outgoing configuration, during joint consensus.
+    /// The voters of the outgoing configuration that have the entry on disk, during joint consensus.
     pub outgoing: Option<Tally>,
     pub is_committed: bool,
     /// Whether a student's program does not say what is committed.
     pub lacks_commit: bool,
-    /// The voters without it to which the leader has no link.
+    /// The voters that lack the entry, and to which the leader has no link.
     pub cut: Vec<NodeId>,
-    /// The other voters without it that are down.
+    /// The voters that lack the entry and are down, apart from those in `cut`.
     pub down: Vec<NodeId>,
     /// The crashed nodes that have it, but no longer know that it is committed.
     pub forgotten_by: Vec<NodeId>,
@@ -45,7 +45,7 @@ pub enum ClientStatus {
 /// The log of a node for screen readers.
 #[derive(Clone, Copy, Debug)]
 pub struct NodeFacts {
-    /// How many entries its log has, and how many of them are committed.
+    /// How many entries the node's log has, and how many of them are committed.
     pub entries: u64,
     pub committed: u64,
 }

@@ -35,7 +35,7 @@ pub fn writes(mut phrase: Phrase, subjects: &[Subject]) -> Phrase {
     phrase
 }
 
-/// The same for the write that one of the narrator's sentences is about.
+/// Puts the key before the value of the write that one of the narrator's sentences is about.
 pub fn sentence(phrase: Phrase, about: &Sentence) -> Phrase {
     match about {
         Sentence::Requested { subject, .. }
@@ -48,7 +48,7 @@ pub fn sentence(phrase: Phrase, about: &Sentence) -> Phrase {
     }
 }
 
-/// The same for the entries of a step of Raft.
+/// Puts the key before each value of the entries in a step of Raft.
 pub fn step(phrase: Phrase, about: &RaftStep) -> Phrase {
     let entries = [&about.before, &about.after]
         .into_iter()
@@ -70,7 +70,7 @@ pub fn held(mut phrase: Phrase, key: &[u8], values: &[&[u8]]) -> Phrase {
     phrase
 }
 
-/// The same for the stale value in a sentence about the situation, which is that of the key that was written last.
+/// Puts the key before the stale value in a sentence about the situation. The value belongs to the key that was written last.
 pub fn situation(phrase: Phrase, about: &Situation, frame: &Frame) -> Phrase {
     if let Situation::Behind {
         nodes,

@@ -12,10 +12,10 @@ use crate::texts::{
     whole_paper,
 };
 
-/// The library is a story about etcd.
+/// The paper's Raft always uses the technical voice, because the library is a story about etcd.
 const VOICE: Voice = Voice::Technical;
 
-/// `None` if the sentence about etcd holds.
+/// The words for a sentence in the paper's Raft; `None` if those for etcd are true of it too.
 pub(crate) fn sentence(sentence: &Sentence) -> Option<Phrase> {
     match sentence {
         Sentence::Acted { action } => match &**action {

@@ -27,7 +27,7 @@ pub fn caption(voice: Voice, setup: &Setup, stop: &Stop) -> Phrase {
     sentences.reduce(Phrase::then).unwrap_or_default()
 }
 
-/// One part of that caption.
+/// One part of the caption of a stop.
 #[expect(
     clippy::too_many_lines,
     reason = "it is a table with a row for each highlight"

@@ -121,7 +121,7 @@ pub fn go_to(decisive: Option<&Moment>) -> Phrase {
     }
 }
 
-/// A client has the name that its messages have.
+/// The name of a client, as its messages give it.
 fn client(client: Client) -> Piece {
     Piece::Strong(match client.id {
         Some(id) => format!("c{}", id.0),

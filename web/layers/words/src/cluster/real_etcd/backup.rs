@@ -22,7 +22,7 @@ pub fn title(shown: &Backup) -> Phrase {
     )
 }
 
-/// Its sizes, and how the simulated cluster differs from it.
+/// The notes on a backup: its sizes, and how the simulated cluster differs from it.
 pub fn notes(shown: &Backup) -> String {
     let (outline, fit) = (&shown.outline, shown.fit);
     let compaction = match outline.compacted {

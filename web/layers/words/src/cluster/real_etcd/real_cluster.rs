@@ -21,7 +21,7 @@ const SLOW_COMMIT_US: Micros = 25_000;
 #[derive(Default)]
 pub struct Fact {
     pub text: String,
-    /// Whether it is a reason to worry.
+    /// Whether the fact is a reason to worry.
     pub is_bad: bool,
 }
 
@@ -204,7 +204,7 @@ fn duration(seconds: u64) -> String {
     .text()
 }
 
-/// Rounded up, because it can be a bound.
+/// A latency in words. It is rounded up, because it can be a bound.
 fn latency(us: Micros) -> String {
     real_cluster::milliseconds(us.div_ceil(1_000)).text()
 }

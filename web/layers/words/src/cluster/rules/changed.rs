@@ -13,7 +13,7 @@ use crate::texts::{Phrase, phrase, raft_rules, rule_changes, told};
 use super::reasoning::{Check, Note, Reasoning, change, entries, vote_of};
 use super::rule::Rule;
 
-/// `None` if no change has had a say in the step.
+/// The explanation of a step under changed rules; `None` if no change has affected the step.
 pub(super) fn explain(step: &RaftStep, title: &Phrase) -> Option<Reasoning> {
     let changed = step.reached;
     let rule = changed.iter().find_map(Rule::of_change)?;

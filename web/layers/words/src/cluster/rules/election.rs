@@ -108,7 +108,7 @@ fn compare_logs(walk: &mut Walk<'_>, packet: &Packet, refuses: Phrase) -> Phrase
     phrase!(raft_rules::RefusesShorter, refuses, term, own = last, index)
 }
 
-/// Only runs that were recorded before votes lost their commit index do this.
+/// Explains a commit that a vote's message has caused. This happens only in runs that were recorded while votes carried a commit index.
 fn commit_by_vote(walk: &mut Walk<'_>) {
     if walk.after.commit > walk.before.commit
         && walk.after.role() != Some(Role::Leader)
@@ -165,7 +165,8 @@ pub(super) fn count(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     })
 }
 
-/// No number is shown: a node can ask again in the same term, and a frame does not tell those rounds apart.
+/// Explains the response to a pre-vote. No number is shown: a node can ask again in the same term, and a frame does not tell those rounds
+/// apart.
 fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
     let (node, from, term) = (walk.node, packet.from, walk.after.term);
     walk.decide(Rule::AskFirst, [format!("voteGranted {}", !packet.reject)]);
@@ -181,7 +182,7 @@ fn count_pre_vote(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
     }
 }
 
-/// Returns whether the votes are a majority.
+/// Counts the votes, and returns whether they are a majority.
 fn tally(walk: &mut Walk<'_>, votes: &[NodeId]) -> bool {
     both_majorities(walk);
     let mut has_majority = true;
@@ -224,7 +225,7 @@ fn campaign(walk: &mut Walk<'_>) {
     walk.decide(Rule::Campaign, term.into_iter().chain([vote]));
 }
 
-/// The leader has sent `TimeoutNow`.
+/// Explains what a node does when the leader has sent it `TimeoutNow`.
 pub(super) fn take_over(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let (node, from, term) = (walk.node, packet.from, walk.after.term);
     (term > u64::from(packet.term)).then_some(())?;

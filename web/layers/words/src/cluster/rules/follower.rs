@@ -86,7 +86,7 @@ fn reject(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
     sentence
 }
 
-/// `last_new` is the index of the last entry of the request.
+/// Explains how a follower accepts a request whose last entry has the index `last_new`.
 fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     let (node, from) = (walk.node, packet.from);
     let (index, term) = (u64::from(packet.index), packet.log_term);

@@ -113,7 +113,7 @@ fn held_back(walk: &Walk<'_>, to: NodeId) -> Option<Phrase> {
     is_held.then(|| phrase!(raft_rules::HoldsBack, node, to))
 }
 
-/// Which of its three cases applies. `term` is XTerm, or 0 if the follower's log is too short.
+/// Which of the three cases of the fast back-up applies. `term` is XTerm, or 0 if the follower's log is too short.
 fn fast_back_up(walk: &Walk<'_>, from: NodeId, term: u64) -> Phrase {
     let node = walk.node;
     let mut entries = walk.before.newest_entries();
@@ -229,7 +229,7 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
         .or_else(|| probe_again(walk))
 }
 
-/// The leader's own matchIndex is what its disk has.
+/// Explains a disk write of the leader, whose own matchIndex is what its disk has.
 fn store(walk: &mut Walk<'_>) -> Option<Phrase> {
     let node = walk.node;
     let (before, after) = walk.step.progress(node);

@@ -23,7 +23,7 @@ const MAX_VALUES_WIDTH: usize = 22;
 pub struct Reasoning {
     /// What the step begins with. It does not tell the outcome.
     pub title: Phrase,
-    /// In the order in which the node made them. Each rule occurs at most once.
+    /// The checks in the order in which the node made them. Each rule occurs at most once.
     pub checks: Vec<Check>,
     /// The rule of the check that settled the outcome; `None` if the node made no check.
     pub deciding: Option<Rule>,

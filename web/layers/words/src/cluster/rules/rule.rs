@@ -21,7 +21,7 @@ macro_rules! rules {
                 match self { $(Self::$group => raft_rules::$heading()),+ }
             }
 
-            /// In the order in which a node checks them.
+            /// The rules of this group, in the order in which a node checks them.
             pub fn rules(self) -> &'static [Rule] {
                 match self { $(Self::$group => &[$(Rule::$rule),+]),+ }
             }
@@ -32,7 +32,7 @@ macro_rules! rules {
                 match self { $($(Self::$rule)|+ => Group::$group),+ }
             }
 
-            /// The same in every language.
+            /// The rule's identifier, which is the same in every language.
             pub fn id(self) -> &'static str {
                 match self { $($(Self::$rule => stringify!($text)),+),+ }
             }
@@ -41,7 +41,7 @@ macro_rules! rules {
                 match self { $($(Self::$rule => raft_rules::$text()),+),+ }
             }
 
-            /// For one line on a projector.
+            /// The rule's text, shortened to one line for a projector.
             pub fn short_text(self) -> &'static str {
                 match self { $($(Self::$rule => raft_rules::$short()),+),+ }
             }
@@ -129,7 +129,7 @@ rules! {
 }
 
 impl Group {
-    /// Those of its rules that a system has.
+    /// The rules of this group that a system has.
     pub fn rules_of(self, system: SystemKind) -> impl Iterator<Item = Rule> {
         let all = self.rules().iter().copied();
         all.filter(move |rule| rule.is_of(system))
@@ -177,7 +177,7 @@ impl Rule {
         }
     }
 
-    /// The same for one line on a projector.
+    /// The rule without the variables of Figure 2, shortened to one line for a projector.
     pub fn plain_short_text(self) -> &'static str {
         match self {
             Self::LogMatch | Self::FollowCommit | Self::Send | Self::BackUp => self.plain_text(),
@@ -202,7 +202,7 @@ impl Rule {
         })
     }
 
-    /// `None` for a rule about clients, which Figure 2 lacks.
+    /// The rule that corresponds to one of the paper's; `None` for a rule about clients, which Figure 2 lacks.
     pub fn of_paper(rule: PaperRule) -> Option<Self> {
         Some(match rule {
             PaperRule::AppendTerm => Self::AppendTerm,
@@ -258,7 +258,7 @@ impl Rule {
         }
     }
 
-    /// Whether it is one of the rules that the paper gives for its group, and not an addition of the raft crate.
+    /// Whether this is one of the rules that the paper gives for its group, and not an addition of the raft crate.
     pub fn is_basic(self) -> bool {
         !matches!(
             self,

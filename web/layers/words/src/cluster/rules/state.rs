@@ -18,7 +18,7 @@ pub fn on_disk(node: &NodeFrame) -> [String; 3] {
     ]
 }
 
-/// `None` if the node runs before and after the step.
+/// Explains a step in which the node stops or starts; `None` if it runs before and after the step.
 pub(super) fn stop_or_start(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (node, before, after) = (walk.node, walk.before, walk.after);
     let (term, last) = (after.term, after.last_index());
@@ -102,7 +102,7 @@ pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
     Some(phrase!(raft_rules::Compacts, node, index, first))
 }
 
-/// `None` if the configuration is the same, or the step has applied several changes.
+/// Explains a change of the configuration; `None` if there is none, or the step has applied several.
 fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (old, new) = (&walk.before.configuration, &walk.after.configuration);
     if walk.is_paper() || old == new || new.voters.is_empty() {

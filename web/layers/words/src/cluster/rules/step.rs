@@ -106,7 +106,7 @@ fn the_message(packet: &Packet) -> Phrase {
     phrase!(raft_rules::TheMessage, kind, name)
 }
 
-/// `None`, here and in all functions for a role, if the node has not acted on the message.
+/// Explains what a node does with a message. This and all functions for a role return `None` if the node has not acted on it.
 fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
     let (node, from) = (walk.node, packet.from);

@@ -94,7 +94,7 @@ pub fn plain_sentence(step: &RaftStep, setup: &Setup) -> Phrase {
     without_variables(step, &reasoning).unwrap_or(reasoning.sentence)
 }
 
-/// `None` if the usual sentence has none.
+/// The sentence about a step without the paper's variables; `None` if the usual sentence has no variables.
 fn without_variables(step: &RaftStep, reasoning: &Reasoning) -> Option<Phrase> {
     let (node, rule) = (
         step.node,

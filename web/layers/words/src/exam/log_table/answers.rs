@@ -48,7 +48,7 @@ impl Card {
         card.with_existing_examples(answered)
     }
 
-    /// With unknown logs, a yes may have no example.
+    /// Keeps only the examples that exist. With unknown logs, a yes may have none.
     fn with_existing_examples(mut self, answered: &Answered) -> Self {
         self.examples
             .retain(|(_, asked)| answered.example(*asked).is_some());
@@ -127,7 +127,7 @@ impl Card {
         self.examples.extend(answered.last_safe().map(example));
     }
 
-    /// `None` unless the table names a leader, and all logs or its matchIndex.
+    /// The card about what the leader can commit; `None` unless the table names a leader, and all logs or its matchIndex.
     fn of_commit(answered: &Answered) -> Option<Self> {
         let found = answered.report.commit.as_ref()?;
         Some(Self {

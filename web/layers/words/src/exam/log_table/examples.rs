@@ -3,7 +3,7 @@
 use crate::model::FIRST_TABLE;
 use crate::texts::log_table;
 
-/// Each table with its name. The first three are from Ongaro and Ousterhout, "In Search of an Understandable Consensus
+/// The example tables with their names. The first three are from Ongaro and Ousterhout, "In Search of an Understandable Consensus
 /// Algorithm" (2014).
 pub fn examples() -> [(String, &'static str); 11] {
     let paper = |figure: &str| log_table::from_paper(figure).text();

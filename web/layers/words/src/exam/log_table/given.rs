@@ -8,7 +8,7 @@ use glassraft_logs::{Cell, Row, Table};
 use crate::model::Answered;
 use crate::texts::{Phrase, copies, given, list, phrase, whole_paper};
 
-/// `None` if the table has nothing but logs.
+/// What a table states besides the logs; `None` if it has nothing else.
 pub(super) fn given_facts(answered: &Answered) -> Option<Phrase> {
     let table = &answered.table;
     let snapshots = grouped(table, |row| Some(row.snapshot()).filter(|index| *index > 0))

@@ -88,7 +88,7 @@ pub(super) fn sentence(said: &Sentence) -> Phrase {
     }
 }
 
-/// As in the Logs view, the entries that conflict with the leader's log are struck. `named` is an index and a term.
+/// The figure of a panel. As in the Logs view, the entries that conflict with the leader's log are struck. `named` is an index and a term.
 fn figure(
     example: &Example,
     passage: &Passage,

@@ -43,7 +43,7 @@ pub fn harm_lesson(change: RuleChange) -> Option<String> {
     Some(lesson.finish())
 }
 
-/// The same, after a question about the verdict.
+/// The lesson that shows the harm of a change after asking the class for its verdict.
 pub fn vote_lesson(change: RuleChange) -> String {
     let (harm, mistake) = (Harm::of(change), change.into());
     let result = qualified_verdict(change);

@@ -28,9 +28,9 @@ const MAX_COLUMNS: usize = 4;
 /// A harmful run, and the correct one beside it.
 pub struct HarmStory {
     pub runs: Comparison,
-    /// The table at the start, and then one for each step.
+    /// The panels of the storyboard: the table at the start, and then one for each step.
     pub panels: Rc<[StoryPanel]>,
-    /// With the change, and without it.
+    /// The outcomes with the change and without it.
     pub outcomes: [Outcome; 2],
 }
 
@@ -40,7 +40,7 @@ pub struct Outcome {
     pub rule: Option<String>,
     /// What happens in the decisive step. It is empty if that is the client's write.
     pub decision: Phrase,
-    /// What the node has compared or changed there.
+    /// What the node has compared or changed in the decisive step.
     pub values: Vec<String>,
     pub ending: Phrase,
     /// The index of the last step of the script that the decision tells.
@@ -48,7 +48,7 @@ pub struct Outcome {
 }
 
 impl HarmStory {
-    /// `None` if no harm was found.
+    /// The story of the harm that a change does; `None` if no harm was found.
     pub fn of(change: RuleChange) -> Option<Self> {
         let runs = Comparison::of(change)?;
         let start = StoryPanel {
@@ -334,7 +334,7 @@ impl Told<'_> {
         })
     }
 
-    /// `None` if the node has won, which is told among the results.
+    /// The words for a node's candidacy; `None` if the node has won, which is told among the results.
     fn election(&self, node: NodeId, term: u64) -> Option<Phrase> {
         let own = self.after.node(node)?;
         match own.role()? {

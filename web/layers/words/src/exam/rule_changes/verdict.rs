@@ -39,7 +39,7 @@ pub fn description(mistake: Mistake) -> String {
     }
 }
 
-/// The same for each of these names, line by line.
+/// The descriptions of the mistakes with these names, one on each line.
 pub fn about(names: &[&str], system: SystemKind) -> String {
     let named = Mistake::all().filter(|mistake| names.contains(&mistake.name()));
     let lines =
@@ -52,7 +52,7 @@ pub fn about(names: &[&str], system: SystemKind) -> String {
     lines.collect::<Vec<_>>().join("\n")
 }
 
-/// `None` if it is about clients, for which Figure 2 has no rules.
+/// The rule that a mistake breaks; `None` if the mistake is about clients, for which Figure 2 has no rules.
 pub fn rule_of(mistake: Mistake) -> Option<Rule> {
     match mistake {
         Mistake::Paper(change) => Rule::of_change(change),

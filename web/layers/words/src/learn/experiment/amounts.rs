@@ -37,7 +37,7 @@ pub fn rounded_time(us: Micros) -> String {
     exact_time((us + unit_us / 2) / unit_us * unit_us)
 }
 
-/// Both ends, even if they are equal, as the paper writes its timeouts.
+/// A range with both ends, even if they are equal, as the paper writes its timeouts.
 pub(super) fn range(span: Span) -> String {
     common::milliseconds(format!("{}–{}", number(span.min_us), number(span.max_us))).text()
 }

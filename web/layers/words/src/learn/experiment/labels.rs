@@ -19,7 +19,7 @@ pub fn title(kind: Kind) -> &'static str {
     }
 }
 
-/// What its chart shows.
+/// What the chart of an experiment shows.
 pub fn description(shown: &Experiment) -> String {
     let sentence = match shown.kind() {
         Kind::Failover => experiment::about_failover(),

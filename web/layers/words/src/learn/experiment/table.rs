@@ -10,10 +10,10 @@ use super::amounts::{percent, rounded_time, time_limit};
 use super::labels::{failure, line_name, operation, published, sites};
 
 pub struct Table {
-    /// The first one stands above the names of the rows.
+    /// The headers of the columns. The first stands above the names of the rows.
     pub columns: Vec<String>,
     pub rows: Vec<(String, Vec<Cell>)>,
-    /// How to read it.
+    /// How to read the table.
     pub legend: &'static str,
 }
 
@@ -59,7 +59,7 @@ fn unfinished(measured: &Measured) -> String {
     phrase!(experiment::PartOf, part, all).text()
 }
 
-/// With unfinished trials, the mean of the others is only a lower bound.
+/// The cell with the mean. With unfinished trials, the mean of the others is only a lower bound.
 fn mean(measured: &Measured) -> Cell {
     let limit = || time_limit(measured.series.limit_us());
     let time = measured.summary.mean_us().map_or_else(limit, rounded_time);

@@ -54,9 +54,9 @@ fn is_setting(action: &Action) -> bool {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Caption {
     pub sentence: Sentence,
-    /// Its virtual time.
+    /// The virtual time of the sentence.
     pub at: Micros,
-    /// The number of events at that moment. The sentence is about the last of them.
+    /// The number of events at the sentence's moment. The sentence is about the last of them.
     pub events: u64,
 }
 

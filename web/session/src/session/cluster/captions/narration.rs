@@ -10,8 +10,7 @@ use super::latest_sentence::Caption;
 /// The number of events to search for the last sentence before a moment.
 const NEAR_EVENTS: u64 = 400;
 
-/// The same if none of the near events has a sentence: an idle cluster has about two hundred
-/// events a second.
+/// The number of events to search for a sentence if none of the near events has one. An idle cluster has about two hundred events a second.
 pub(crate) const MAX_EVENTS: u64 = 4_800;
 
 /// Calls `on_sentence` for the events from `first` to before `end`, as far as they are

@@ -18,7 +18,7 @@ use crate::session::state::Session;
 enum Next {
     Stop(EventId),
     Outcome(Rc<Outcome>),
-    /// The episode has ended without either.
+    /// The episode has ended without a further stop or an outcome.
     Nothing,
 }
 

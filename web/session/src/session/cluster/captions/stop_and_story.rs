@@ -18,7 +18,7 @@ use super::told_phase::ToldPhase;
 #[derive(Debug, Default)]
 pub struct Insight {
     pub story: Option<Story>,
-    /// The recent stories that it has interrupted or followed.
+    /// The recent stories that `story` has interrupted or followed.
     pub others: Vec<Story>,
     /// What the caption, the meter, the message and the rule are about: the stop at the shown moment, or else the one with
     /// the event of the phase or of the narrator's sentence.
@@ -29,7 +29,7 @@ pub struct Insight {
     pub phase: Option<Rc<ToldPhase>>,
     /// The outcome, once the story has come to it. There is no subject then.
     pub outcome: Option<Rc<Outcome>>,
-    /// Whether there is one to skip to.
+    /// Whether there is an outcome to skip to.
     pub awaits_outcome: bool,
     /// How each node has come to its role, the latest first.
     pub transitions: Vec<Transition>,
@@ -43,7 +43,8 @@ pub struct Insight {
 }
 
 impl Insight {
-    /// A lesson chooses its own moments and asks about them, so it has no stops. `previous` is the last insight in this branch.
+    /// Explains the shown moment. A lesson chooses its own moments and asks about them, so it has no stops. `previous` is the last insight
+    /// in this branch.
     pub(crate) fn new(
         run: &Run,
         playback: &Playback,

@@ -17,16 +17,16 @@ use super::narration::narrate;
 #[derive(Debug)]
 pub struct ToldPhase {
     pub phase: Phase,
-    /// The stop of its event.
+    /// The stop of the phase's event.
     pub stop: Option<Rc<Stop>>,
     /// The narrator's sentence, if that is the caption.
     pub sentence: Option<Sentence>,
-    /// The state at its beginning.
+    /// The state of the cluster at the beginning of the phase.
     frame: Frame,
 }
 
 impl ToldPhase {
-    /// `None` if its events are no longer recorded.
+    /// Gathers what the caption of a phase needs; `None` if the phase's events are no longer recorded.
     pub(crate) fn new(run: &Run, phase: Phase) -> Option<Self> {
         let stop = match phase.event {
             Some(event) => Some(Rc::new(Stop::around(run, event)?)),

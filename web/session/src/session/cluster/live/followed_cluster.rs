@@ -16,7 +16,7 @@ use crate::browser;
 /// The maximum number of lines of the process that are shown. The oldest are dropped.
 const MAX_ENTRIES: usize = 200;
 
-/// A page that is further behind, in µs, first catches up.
+/// The lag, in µs, beyond which the page first catches up with the cluster.
 const CATCHING_UP_US: Micros = 2_000_000;
 
 /// A request of the user to the process that runs the cluster.

@@ -20,7 +20,7 @@ const MAX_FINAL_US: Micros = 15_000_000;
 /// The requests of a client, newest first.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ClientRow {
-    /// `None` for all lines that users have typed.
+    /// The client whose requests these are; `None` for all lines that users have typed.
     pub client: Option<RequestId>,
     pub requests: Vec<ClientRequest>,
 }
@@ -30,7 +30,7 @@ pub struct ClientRequest {
     pub event: EventId,
     pub at: Micros,
     pub words: Rc<[String]>,
-    /// `None` while the client waits.
+    /// The time and the output of the response; `None` while the client waits.
     pub answer: Option<(Micros, Rc<Output>)>,
 }
 

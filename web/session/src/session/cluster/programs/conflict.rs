@@ -12,7 +12,7 @@ use crate::session::state::Session;
 /// Operations that cannot be ordered, and the faults around them.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Conflict {
-    /// In the order of their starts.
+    /// The operations, in the order in which they started.
     pub operations: Vec<ClientOperation>,
     /// Faults and elections in the same time.
     pub marks: Vec<ShownMark>,

@@ -11,7 +11,7 @@ use crate::session::state::Session;
 /// How much of the run is shown around a moment.
 const AROUND_US: Micros = 300_000;
 
-/// A longer time without a moment is cut out.
+/// The longest time without a moment that the chart shows. Longer gaps are cut out.
 const LONGEST_GAP_US: Micros = 1_500_000;
 
 /// The maximum number of messages, and of client operations.
@@ -41,7 +41,7 @@ pub struct ChartMessage {
     pub sent_at: Micros,
     pub ended_at: Micros,
     pub is_lost: bool,
-    /// Its type, if its receiver had heard it just before one of the moments.
+    /// The message's type, if its receiver had heard it just before one of the moments.
     pub kind: Option<String>,
 }
 

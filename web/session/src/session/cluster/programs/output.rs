@@ -18,10 +18,10 @@ const MAX_SEARCHED: u64 = 20_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramLine {
     pub node: NodeId,
-    /// The last time.
+    /// The time at which the line was last written.
     pub at: Micros,
     pub event: EventId,
-    /// The first time in the row.
+    /// The event that first wrote the line, if it was repeated.
     pub first: EventId,
     pub text: String,
     pub count: usize,
@@ -35,7 +35,7 @@ pub const STRAY_SHOWN_US: Micros = 2_000_000;
 pub struct StrayMessage {
     pub at: Micros,
     pub receiver: String,
-    /// Its type, in the words of the program.
+    /// The message's type, in the words of the program.
     pub kind: String,
 }
 

@@ -31,7 +31,7 @@ pub struct BranchComparison {
     pub pair: [BranchId; 2],
     /// The number of events at the start that are the same.
     pub common_events: u64,
-    /// `None` if one branch is a part of the other.
+    /// The first difference; `None` if one branch is a part of the other.
     pub difference: Option<BranchDivergence>,
 }
 
@@ -64,7 +64,7 @@ pub struct DifferentLane {
 }
 
 impl BranchTimelines {
-    /// `at` is the time of the first difference.
+    /// Compares the timelines of two runs that first differ at the time `at`.
     pub(crate) fn of(at: Micros, runs: [&Run; 2]) -> Self {
         let to = runs[0].now().max(runs[1].now());
         let from = at.saturating_sub((to - at) / 8);

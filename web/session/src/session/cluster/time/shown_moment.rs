@@ -20,9 +20,9 @@ use crate::session::cluster::replies::{ClientReply, MAX_REPLIES, REPLY_SHOWN_US}
 #[derive(Default)]
 pub(crate) struct Told {
     pub(crate) phase: Option<Rc<ToldPhase>>,
-    /// A later phase that has the same words, and therefore only prolongs it.
+    /// A later phase that has the same words as `phase`, and therefore only prolongs it.
     pub(crate) prolonged_by: Option<Phase>,
-    /// It is the caption unless there is a phase as well.
+    /// The outcome of the story, which is the caption unless there is a phase as well.
     pub(crate) outcome: Option<Rc<Outcome>>,
     /// Whether an outcome is still to come.
     pub(crate) awaits_outcome: bool,
@@ -30,7 +30,7 @@ pub(crate) struct Told {
     pub(crate) unread_ms: f64,
     /// Whether the run has played to this moment, which then counts as no stop even if an event has just happened.
     pub(crate) was_played: bool,
-    /// The moment for which all this holds.
+    /// The moment to which the phase and the outcome belong.
     pub(crate) moment: Option<Position>,
 }
 

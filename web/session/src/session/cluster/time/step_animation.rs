@@ -12,9 +12,9 @@ const GLIDE_MS: f64 = 600.0;
 
 /// A step that is under way.
 pub(crate) struct Glide {
-    /// The moment at which it began.
+    /// The moment at which the step began.
     origin: (Frame, Micros),
-    /// The time at which it ends.
+    /// The virtual time at which the step ends.
     to: Micros,
     target: GlideTarget,
     passed_ms: f64,

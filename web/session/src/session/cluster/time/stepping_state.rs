@@ -43,7 +43,7 @@ pub(crate) enum Effect {
     Start(Work),
     /// Show the moment after this many events.
     GoTo(u64),
-    /// The same, and name the step that has ended there.
+    /// Show the moment after this many events, and name the step that has ended there.
     GoBackTo(u64, StepBy),
 }
 

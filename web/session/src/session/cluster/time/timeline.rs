@@ -30,7 +30,7 @@ pub struct ShownMark {
     pub mark: TimelineMark,
     /// The beginning of the value that a committed put has written.
     pub value: Option<Rc<[u8]>>,
-    /// The end of its key, if the run has several.
+    /// The end of the put's key, if the run has several keys.
     pub key: Option<Rc<[u8]>>,
 }
 

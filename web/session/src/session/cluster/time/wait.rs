@@ -27,7 +27,7 @@ pub enum WaitStatus {
     Command {
         node: NodeId,
         line: Rc<str>,
-        /// Whether time passes for it though the run is paused.
+        /// Whether time passes for the command although the run is paused.
         advances_time: bool,
     },
 }

@@ -14,7 +14,7 @@ use crate::session::cluster::time::pace::is_notable;
 /// The search for a sentence goes back by this many events at a time.
 const PART_EVENTS: u64 = 1_000;
 
-/// It reads at most this many parts in which anything but heartbeats happens.
+/// The search for a sentence reads at most this many parts in which anything but heartbeats happens.
 const MAX_PARTS: usize = 40;
 
 /// A sentence with the moment after its event.

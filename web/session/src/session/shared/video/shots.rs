@@ -29,15 +29,15 @@ const MAX_CAUSES_MS: u32 = 30_000;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shot {
     pub(super) moment: Position,
-    /// In a lesson, the pause at which it is taken, or to which it leads.
+    /// In a lesson, the pause at which the picture is taken, or to which it leads.
     pub pause: Option<usize>,
     /// What is written above the view in place of the sentence about the moment.
     pub text: Option<Phrase>,
-    /// How long it is shown.
+    /// How long the picture is shown.
     pub ms: u32,
-    /// Its name, if it is a step.
+    /// The name of the step, if the picture shows one.
     pub step: Option<StepName>,
-    /// Whether it shows a fault or a repair between two steps, which explains the pictures after it.
+    /// Whether the picture shows a fault or a repair between two steps, which explains the pictures after it.
     pub(super) is_cause: bool,
 }
 
@@ -91,7 +91,7 @@ impl Video {
         }
     }
 
-    /// How long it plays, in ms.
+    /// How long the video plays, in ms.
     pub fn duration_ms(&self) -> u32 {
         self.shots.iter().map(|shot| shot.ms).sum()
     }

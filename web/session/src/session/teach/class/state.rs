@@ -10,9 +10,9 @@ use crate::session::learn::lesson_view::LessonView;
 pub enum ClassCommand {
     /// Let phones connect, and show the code for them.
     Open,
-    /// Go on from that code.
+    /// Go on from the screen with the code for the phones.
     Start,
-    /// Show the code again, or hide it.
+    /// Show the code for the phones again, or hide it.
     ToggleCode,
     /// Ask the present question anew.
     AskAgain,

@@ -31,9 +31,9 @@ pub(crate) enum LectureEffect {
 /// A part of the plan or a lesson of the course that the lecture moves to.
 pub(crate) struct Stop {
     pub(crate) stage: Stage,
-    /// Its index in the plan; `None` in the course.
+    /// The index of the part in the plan; `None` for a lesson of the course.
     part: Option<usize>,
-    /// The lessons of the course to which *Back* leads from there.
+    /// The lessons of the course to which *Back* leads from this stop.
     earlier: Vec<&'static BuiltInScene>,
 }
 
@@ -101,7 +101,7 @@ impl LectureState {
         self.blank
     }
 
-    /// `scene` is the one that is open, and `now_ms` counts from the Unix epoch.
+    /// Executes a command. `scene` is the lesson that is open, and `now_ms` counts from the Unix epoch.
     pub(crate) fn execute(
         &mut self,
         command: LectureCommand,

@@ -122,7 +122,7 @@ fn fit(input: &HtmlTextAreaElement) {
 /// The line of the history that the input shows.
 #[derive(Default)]
 struct Recalled {
-    /// Its place, counted from the end; 0 is the new line.
+    /// The line's place in the history, counted from the end; 0 is the new line.
     back: usize,
     /// What was typed of the new line.
     draft: String,

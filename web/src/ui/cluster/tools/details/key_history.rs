@@ -33,7 +33,7 @@ struct VersionsProps {
     on_leave: Callback<()>,
 }
 
-/// The table. It follows the shown moment.
+/// The table of a key's versions, which follows the shown moment.
 #[component]
 fn Versions(VersionsProps { of, on_leave }: &VersionsProps) -> Html {
     let store = use_store();

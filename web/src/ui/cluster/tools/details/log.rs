@@ -77,7 +77,7 @@ struct Entries {
     first: u64,
     /// The number of indices at which all nodes have the same entry or none.
     same: usize,
-    /// The entries after them.
+    /// The entries after the indexes at which all nodes agree.
     different: Vec<EntryId>,
 }
 

@@ -94,7 +94,7 @@ pub(super) fn filters(
     }
 }
 
-/// Only messages and faults have a type of message.
+/// Whether the events of a class can be filtered by the type of message, which only messages and faults have.
 fn has_types(class: Option<EventClass>) -> bool {
     matches!(class, None | Some(EventClass::Message | EventClass::Fault))
 }

@@ -8,7 +8,7 @@ use crate::session::{SessionCommand, use_store};
 use crate::texts;
 use crate::ui::shared::widgets::DialogContentProps;
 
-/// The user types an event number or a time.
+/// The dialog in which the user types an event number or a time to go to.
 #[component]
 pub(crate) fn GoTo(props: &DialogContentProps) -> Html {
     let store = use_store();

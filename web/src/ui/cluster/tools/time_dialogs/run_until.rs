@@ -79,7 +79,7 @@ fn default_number(preset: ConditionPreset, view: &View) -> u64 {
     }
 }
 
-/// The user selects a condition, or types one.
+/// The dialog in which the user selects or types a condition to run until.
 #[component]
 pub(crate) fn RunUntil(props: &DialogContentProps) -> Html {
     let store = use_store();

@@ -36,15 +36,15 @@ pub struct DurableState {
 /// The state of a node after an entry: in a leader's snapshot, or on its own disk.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RestoredState {
-    /// The index of that entry.
+    /// The index of the last entry that the state includes.
     pub index: u64,
-    /// The term of that entry.
+    /// The term of the last entry that the state includes.
     pub term: u64,
-    /// The revision of the catalog after that entry.
+    /// The revision of the catalog in this state.
     pub revision: i64,
     /// The versions of all keys that this catalog keeps, deletions included, by ascending revision.
     pub versions: Vector<Arc<Version>>,
-    /// The configuration after that entry.
+    /// The configuration in this state.
     pub configuration: Configuration,
 }
 

@@ -10,7 +10,7 @@ use super::{Message as _, MessageKind, Note, Packet, RaftMessage};
 /// The type of a message that forwards a call about a lease to the leader.
 pub const LEASE_REQUEST: MessageType = MessageType::MsgUnreachable;
 
-/// The type of a message with the leader's response to such a call.
+/// The type of a message with the leader's response to a forwarded call about a lease.
 pub const LEASE_RESPONSE: MessageType = MessageType::MsgSnapStatus;
 
 /// The numbers of a packet are narrower than those of the raft crate; no run grows beyond them.

@@ -55,6 +55,6 @@ pub trait Simulation {
     /// Since when two nodes can reach each other; `None` if they cannot.
     fn connected_since(&self, one: NodeId, other: NodeId) -> Option<Micros>;
 
-    /// Returns what was measured since the last call. The first call only begins it.
+    /// Returns what was measured since the last call. The first call only starts the measuring.
     fn take_measurements(&mut self) -> Measurements;
 }

@@ -57,7 +57,7 @@ pub struct Latency {
     pub min_us: Micros,
     /// The longest latency, in µs.
     pub max_us: Micros,
-    /// The distribution between the two.
+    /// The distribution between the shortest and the longest latency.
     #[serde(default, deserialize_with = "name_or_object")]
     pub shape: LatencyShape,
 }

@@ -27,7 +27,7 @@ pub struct RunObserver {
     verdicts: Verdicts,
     checker: Box<dyn Checker>,
     programs: ProgramOperations,
-    /// What conditions count.
+    /// The crashes, elections, reads and writes that conditions count.
     #[doc(hidden)]
     pub chronicle: Chronicle,
     /// The faults that the guarantees do not cover.

@@ -153,9 +153,9 @@ struct Search<'a> {
     sent: BTreeMap<EventId, (Micros, Rc<str>, bool)>,
     /// The nodes whose last message belonged to the request.
     busy: BTreeSet<NodeId>,
-    /// The sender and the number of each such message that wants a reply.
+    /// The sender and the number of each of the request's messages that wants a reply.
     asked: BTreeSet<(NodeId, String)>,
-    /// The sender and the body of each, without its number.
+    /// The sender and the body of each of the request's messages, without the message's number.
     bodies: BTreeSet<(NodeId, String)>,
 }
 

@@ -16,7 +16,7 @@ impl NodeFrame {
         self.raft_contents().is_some()
     }
 
-    /// The state machine and the snapshot of such a node.
+    /// The state machine and the snapshot of a node of the paper's Raft.
     #[doc(hidden)]
     #[must_use]
     pub fn raft_contents(&self) -> Option<&RaftContents> {
@@ -69,7 +69,7 @@ impl Frame {
         self.loaded_at
     }
 
-    /// The rows of that table.
+    /// The rows of the table of logs that the nodes started from.
     #[doc(hidden)]
     #[must_use]
     pub fn loaded_rows(&self) -> &[LoadedNode] {

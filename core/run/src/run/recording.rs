@@ -17,12 +17,12 @@ pub struct RecordedAction {
     pub action: Action,
 }
 
-/// What an action has set off at once.
+/// What an action has caused immediately.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Receipt {
     /// The numbers of the action's events. Not every action has an event.
     pub events: Range<u64>,
-    /// The request, stream or client program that it has started.
+    /// The request, stream or client program that the action has started.
     pub started: Option<RequestId>,
 }
 

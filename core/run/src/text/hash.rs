@@ -107,7 +107,7 @@ impl fmt::Display for TraceHash {
 mod tests {
     use super::TraceHash;
 
-    /// The values of RFC 9923, appendix B.
+    /// Compares with the test vectors of RFC 9923, appendix B.
     #[test]
     fn it_is_fnv_1a() {
         let hash = |text: &str| {

@@ -157,7 +157,7 @@ impl Topology {
         nodes.saturating_sub(1).isqrt() + 1
     }
 
-    /// Whether two of so many nodes are neighbours.
+    /// Whether two nodes are neighbours in a cluster of this size.
     #[must_use]
     pub fn links(self, one: NodeId, other: NodeId, nodes: u8) -> bool {
         let (low, high) = (one.min(other).index(), one.max(other).index());

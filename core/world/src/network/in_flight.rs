@@ -153,7 +153,7 @@ impl<M: Message> Network<M> {
         free.unwrap_or_else(|| u32::try_from(self.slots.len()).unwrap_or(u32::MAX))
     }
 
-    /// Whether [`MAX_MESSAGES`] are in flight.
+    /// Whether [`MAX_MESSAGES`] messages are in flight.
     pub(crate) fn is_full(&self) -> bool {
         self.next_slot() as usize >= MAX_MESSAGES
     }

@@ -63,7 +63,7 @@ pub struct SyncResult {
 pub struct CrashRollback {
     /// The first index at which the durable log differs from the log before the crash.
     pub from: u64,
-    /// The durable entries from there on.
+    /// The durable entries from the first differing index on.
     pub entries: Entries,
 }
 

@@ -11,7 +11,7 @@ use super::{Entries, LogEntry, LogSnapshot};
 pub(crate) struct LogState<S> {
     /// The last index that is compacted, 0 if none is.
     compacted_index: u64,
-    /// The term of that entry, for the consistency check of an append.
+    /// The term of the last compacted entry, for the consistency check of an append.
     compacted_term: u64,
     /// The entry at place `i` has the index `compacted_index + 1 + i`.
     entries: Vec<LogEntry>,

@@ -199,7 +199,7 @@ fn returned(system: SystemKind, reading: &ReadIntent, text: &str) -> Option<Vec<
     })
 }
 
-/// The HTTP API capitalises the names of the fields, and `kv export` does not.
+/// The item in a JSON object of Consul. The HTTP API capitalises the names of the fields, and `kv export` does not.
 fn item_in(object: &Value) -> Option<Item> {
     let field = |name: &str| {
         object

@@ -12,7 +12,7 @@ pub(crate) struct InitialCluster {
     pub(crate) members: Vec<NodeId>,
     /// etcd's `--initial-cluster-token`.
     pub(crate) token: String,
-    /// The identifiers kept from the earlier cluster, if the only member has forced this cluster out of an earlier one.
+    /// The identifiers of an earlier cluster, if the only member has forced this cluster out of it.
     pub(crate) kept: Option<KeptIds>,
 }
 

@@ -39,7 +39,7 @@ struct ObservedLease {
     renewed_after: Micros,
     /// The last renewal was not after this time.
     renewed_before: Micros,
-    /// When the client sent the oldest request to renew it that has no response.
+    /// When the client sent the oldest request to renew the lease that has no response.
     asked_at: Option<Micros>,
     /// Whether a client has asked to revoke the lease.
     is_given_up: bool,
@@ -69,7 +69,7 @@ pub(super) struct LeaseChecker {
     leases: BTreeMap<i64, ObservedLease>,
     /// No lease can be overdue before this time.
     next_check: Micros,
-    /// Whether there have been more than [`MAX_LEASES`].
+    /// Whether there have been more than [`MAX_LEASES`] leases, so that their checks are off.
     pub(super) is_off: bool,
 }
 

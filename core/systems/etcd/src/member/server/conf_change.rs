@@ -416,7 +416,7 @@ impl Server {
     }
 }
 
-/// How many of this number of voters decide.
+/// The number of votes that form a majority of this many voters.
 fn majority(voters: usize) -> usize {
     voters / 2 + 1
 }

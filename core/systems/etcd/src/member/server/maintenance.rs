@@ -13,7 +13,7 @@ use super::Server;
 /// The size of etcd's database file without any keys, in bytes.
 const EMPTY_DB_BYTES: u64 = 20_480;
 
-/// The size of a page of that file, in bytes.
+/// The size of a page of etcd's database file, in bytes.
 const PAGE_BYTES: u64 = 4_096;
 
 /// The maximum number of hashes of compacted revisions that a member keeps (`hashStorageMaxSize`).

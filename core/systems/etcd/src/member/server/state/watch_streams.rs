@@ -81,7 +81,7 @@ impl WatchStreams {
         })
     }
 
-    /// Returns whether the stream was open.
+    /// Closes a stream. Returns whether it was open.
     pub(crate) fn close(&mut self, id: RequestId) -> bool {
         self.by_id.remove(&id).is_some()
     }

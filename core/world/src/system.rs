@@ -19,8 +19,7 @@
 //! 6. Add its texts: `web/texts/en/systems.ftl` has what differs between the systems, and
 //!    `web/layers/words/src/cluster/systems.rs` chooses from it.
 //! 7. Record the real one, and compare: `tests/native/systems/redis/` and `tests/native/systems/zookeeper/` repeat sessions line
-//!    by line, and
-//!    failovers in the recorded order.
+//!    by line, and failovers in the recorded order.
 //!
 //! The nodes of etcd's alternatives talk over TCP (`KEEPS_CONNECTIONS`): a cut or lossy link delays their messages
 //! and never reorders them.

@@ -144,7 +144,7 @@ fn filled(text: &str) -> Option<&str> {
     (!text.trim().is_empty()).then_some(text)
 }
 
-/// Encodes a text for an address. No valid table or goal needs the signs that structure an address.
+/// Replaces blanks and the signs that structure an address with `+`. No valid table or goal needs those signs.
 fn encoded(text: &str) -> String {
     text.trim().replace([' ', '\n', '&', '#', '%'], "+")
 }

@@ -158,7 +158,7 @@ pub struct ThrottledView {
     pub explanation: Option<Rc<Explanation>>,
     /// What one node knows, if nothing else is to be shown.
     pub knowledge: Option<Rc<Knowledge>>,
-    /// The caption about what that one node knows, in the view that shows only its `knowledge`.
+    /// The caption of the view that shows only one node's knowledge.
     pub perception: Option<Phrase>,
     /// What explains the shown moment.
     pub insight: Rc<Insight>,

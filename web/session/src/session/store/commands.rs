@@ -69,7 +69,7 @@ impl Store {
         Ok(true)
     }
 
-    /// Lets a vote, a quiz or a lecture take *Back* before the lesson does. Returns whether one has.
+    /// Lets a quiz or a lecture take *Back* before the lesson does. Returns whether one has.
     fn lead_backwards(&self, view: &mut View) -> Result<bool, CommandError> {
         if view.question().is_some() {
             self.0.session.borrow_mut().return_to_question()?;

@@ -3,7 +3,7 @@
 //! They hold no state of the cluster and call no function of the browser, so every layer may use
 //! them.
 
-mod asking;
+mod typed_question;
 mod assignment;
 mod class;
 mod condition;
@@ -42,7 +42,7 @@ mod task;
 mod undoable;
 mod video;
 
-pub use asking::reads_like_question;
+pub use typed_question::reads_like_question;
 pub use assignment::{Author, OpenAssignment};
 pub use class::{
     ClassOrder, ClassReport, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation,

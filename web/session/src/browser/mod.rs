@@ -4,7 +4,7 @@
 //! has a sensible result, so that callers need not handle errors.
 
 mod canvas;
-mod detached;
+mod detached_rendering;
 mod documents;
 mod dom;
 mod encoder;
@@ -25,7 +25,7 @@ mod trace;
 mod undo_key;
 
 pub use canvas::{Canvas, svg_address};
-pub use detached::{draw_at_once, xml};
+pub use detached_rendering::{draw_at_once, xml};
 pub use documents::{OpenError, open_documents, open_with_bytes};
 pub use dom::{
     blur, bring_into_view, clicked_key, focus_in_place, focus_named, focus_named_in_place,

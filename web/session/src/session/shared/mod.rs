@@ -4,6 +4,6 @@ mod background;
 pub(crate) mod caches;
 pub(crate) mod origin;
 mod run_visibility;
-mod saved;
+mod save_and_restore;
 pub(crate) mod video;
 pub(crate) mod work;

@@ -18,7 +18,7 @@ use crate::session::view::{QuestionState, View};
 use crate::texts::Voice;
 
 use super::Store;
-use super::initial::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
+use super::initial_state::{DRAWER_KEY, THEME_KEY, VOICE_KEY};
 
 impl Store {
     /// Executes a command. If it fails, a notice says why.

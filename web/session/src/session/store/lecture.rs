@@ -12,7 +12,7 @@ use crate::session::teach::lecture::{LectureCommand, LectureEffect, Stage, Stop}
 use crate::session::view::View;
 
 use super::Store;
-use super::initial::fresh_session;
+use super::initial_state::fresh_session;
 
 impl Store {
     pub(super) fn lecture(

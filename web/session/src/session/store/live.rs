@@ -13,7 +13,7 @@ use crate::session::state::Session;
 use crate::storage::SessionStorage;
 
 use super::Store;
-use super::initial::{Opened, new_session};
+use super::initial_state::{Opened, new_session};
 
 impl Store {
     /// Whether the page follows the cluster of the process that serves it. An address with a run opens that

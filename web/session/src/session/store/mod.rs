@@ -9,7 +9,7 @@ mod experiment;
 mod frames;
 mod handlers;
 mod hooks;
-mod initial;
+mod initial_state;
 mod language;
 mod learning;
 mod lecture;
@@ -55,7 +55,7 @@ use super::teach::class::ClassState;
 use super::teach::lecture::LectureState;
 use super::view::{ThrottledView, View};
 use address_bar::AddressBar;
-use initial::{Opened, initial_session};
+use initial_state::{Opened, initial_session};
 use previous_runs::{Shelf, key_in_history};
 
 /// How often the [`ThrottledView`] is renewed at most, in ms.
@@ -135,12 +135,12 @@ impl Store {
         session.tell(initial.playing.then(|| initial.speed.unwrap_or_default()));
         let mut view = View {
             page: PageView::split(&browser::fragment()).1,
-            drawer: initial::first_drawer(&session),
+            drawer: initial_state::first_drawer(&session),
             playing: initial.playing,
             speed: initial.speed.unwrap_or_default(),
             notice: initial.notice.map(Rc::new),
-            voice: initial::stored_voice(session.origin.start().system),
-            theme: initial::stored_theme(),
+            voice: initial_state::stored_voice(session.origin.start().system),
+            theme: initial_state::stored_theme(),
             reduced_motion: browser::prefers_reduced_motion(),
             progress: Rc::new(stored_progress().unwrap_or_default()),
             today: browser::today(),

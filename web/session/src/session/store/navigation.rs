@@ -8,7 +8,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 
 use super::Store;
-use super::initial::fresh_session;
+use super::initial_state::fresh_session;
 use super::previous_runs::RunKey;
 
 /// What has an entry of its own in the history.

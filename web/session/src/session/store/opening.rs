@@ -26,7 +26,7 @@ use crate::session::teach::lecture::{LectureCommand, PlanCommand};
 use crate::session::view::View;
 
 use super::Store;
-use super::initial::{Opened, empty_recording, open_fragment, served_file, setup_of};
+use super::initial_state::{Opened, empty_recording, open_fragment, served_file, setup_of};
 use super::navigation::reconnect;
 use super::previous_runs::key_in_history;
 use super::progress::record;

@@ -11,7 +11,7 @@ use crate::session::state::Session;
 use crate::session::view::View;
 
 use super::Store;
-use super::initial::{first_drawer, open_fragment, stored_voice};
+use super::initial_state::{first_drawer, open_fragment, stored_voice};
 use super::previous_runs::{KeptRun, RunKey, Shelf};
 
 /// Where the tab notes how to find the user's run, so that it survives a reload during a lesson.

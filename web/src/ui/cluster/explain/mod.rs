@@ -1,9 +1,9 @@
 //! The panel beside the cluster: the story so far and the rule that has decided, and on request the message and the variables.
 
-mod noticed;
+mod node_observations;
 mod story;
 
-pub(crate) use noticed::Noticed;
+pub(crate) use node_observations::Noticed;
 
 use std::rc::Rc;
 

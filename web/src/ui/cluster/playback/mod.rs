@@ -7,10 +7,10 @@ mod no_return;
 mod requests;
 mod ribbon;
 mod story;
-mod thin;
+mod thin_timeline;
 mod timeline;
 
-pub(crate) use thin::ThinTimeline;
+pub(crate) use thin_timeline::ThinTimeline;
 
 use glassraft_run::{BranchId, StepKind};
 use glassraft_world::SystemKind;

@@ -11,7 +11,7 @@ use crate::texts::{raft_rules, width};
 use crate::ui::shared::widgets::PtrEq;
 use crate::words::rules::{Check, Note, Rule};
 
-use super::shown::{is_question_open, present_step, reasoning};
+use super::explained_step::{is_question_open, present_step, reasoning};
 
 /// The number of characters that fit on a line in large letters. Further values are left out.
 const MAX_CHARS: usize = 84;

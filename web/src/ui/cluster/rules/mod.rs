@@ -3,9 +3,9 @@
 mod catalogue;
 mod line;
 mod panel;
-mod shown;
+mod explained_step;
 
 pub(crate) use catalogue::{Catalogue, InForce};
 pub(crate) use line::{DecidingRule, RuleLine, has_rule_line};
 pub(crate) use panel::{RulesPanel, deciding_rule, plain_rule};
-pub(crate) use shown::{Explained, rule_caption};
+pub(crate) use explained_step::{Explained, rule_caption};

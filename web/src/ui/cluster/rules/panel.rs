@@ -9,7 +9,7 @@ use crate::ui::shared::widgets::{PtrEq, phrase_html};
 use crate::words::rules::{Check, Group, Note, Reasoning, Rule, on_disk, uncommitted};
 
 use super::catalogue::{Catalogue, InForce};
-use super::shown::{Explained, is_question_open, reasoning};
+use super::explained_step::{Explained, is_question_open, reasoning};
 
 /// The rules for lessons, tasks, embedded pages and the speaker, which have no Explain panel.
 #[component]

@@ -1,10 +1,10 @@
 //! "What happens if …": a few questions on the first screen, and all of them in a dialog.
 
-mod all;
-mod elsewhere;
+mod question_list;
+mod other_systems;
 
-pub(crate) use all::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
-pub(crate) use elsewhere::AskElsewhere;
+pub(crate) use question_list::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
+pub(crate) use other_systems::AskElsewhere;
 
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use yew::prelude::*;

@@ -11,7 +11,7 @@ use crate::session::{ExploreCommand, Store};
 use crate::texts::{explore, told};
 use crate::ui::shared::widgets::readings;
 
-use super::offers::Offers;
+use super::rule_choices::Offers;
 
 pub(super) struct Fields<'a> {
     pub(super) store: &'a Store,

@@ -15,7 +15,7 @@ use crate::ui::shared::widgets::{Button, Hub};
 use crate::words::explore::ToldAnswer;
 
 use super::fields::Fields;
-use super::running::Running;
+use super::search_progress::Running;
 
 /// What has become of the latest click on the button, unless it has led to an answer.
 #[derive(Clone)]

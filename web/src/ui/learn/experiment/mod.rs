@@ -12,7 +12,7 @@ mod chart;
 mod costs;
 mod curves;
 mod drawing;
-mod finishing;
+mod remaining_trials;
 mod labels;
 mod page;
 mod sampling;
@@ -27,7 +27,7 @@ mod tile;
 mod trial;
 
 pub(crate) use chart::ExperimentChart;
-pub(crate) use finishing::finish_trials;
+pub(crate) use remaining_trials::finish_trials;
 pub(crate) use page::ExperimentPage;
 pub(crate) use saving::chart_file;
 pub(crate) use tile::experiments_tile;

@@ -8,7 +8,7 @@ mod homework;
 mod marks;
 mod panel;
 mod roster;
-mod solved;
+mod solved_task;
 mod verdicts;
 
 pub(crate) use hand_in::link_to_hand_in;

@@ -17,7 +17,7 @@ use crate::{browser, words};
 
 use super::goals::goals;
 use super::hand_in::{TaskProps, deeds};
-use super::solved::{SolvedButtons, why};
+use super::solved_task::{SolvedButtons, why};
 
 #[component]
 pub(crate) fn TaskPanel(props: &TaskProps) -> Html {

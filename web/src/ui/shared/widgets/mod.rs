@@ -1,6 +1,6 @@
 //! Elements and hooks that several panels use.
 
-mod alone;
+mod headerless_layout;
 mod button;
 mod callback;
 mod column_headers;
@@ -10,7 +10,7 @@ mod dialog;
 mod dropdown;
 mod file_button;
 mod fit;
-mod hub;
+mod destination_layout;
 mod inspection_head;
 mod key;
 mod lost_focus;
@@ -26,7 +26,7 @@ mod select;
 mod text_em;
 mod visible_rows;
 
-pub(crate) use alone::Alone;
+pub(crate) use headerless_layout::Alone;
 pub(crate) use button::Button;
 pub(crate) use callback::callback;
 pub(crate) use column_headers::column_headers;
@@ -36,7 +36,7 @@ pub(crate) use dialog::{Dialog, DialogButton, DialogContentProps};
 pub(crate) use dropdown::Dropdown;
 pub(crate) use file_button::{FileButton, OnFile};
 pub(crate) use fit::{fits_height, set_fit, shrink_until, use_fit};
-pub(crate) use hub::{Hub, Tile};
+pub(crate) use destination_layout::{Hub, Tile};
 pub(crate) use inspection_head::inspection_head;
 pub(crate) use key::{key_button, key_hint};
 pub(crate) use lost_focus::use_lost_focus;

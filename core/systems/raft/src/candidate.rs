@@ -1,4 +1,4 @@
-//! How a candidate asks for votes.
+//! How a candidate asks for votes. Its requests and the replies to them arrive in [`Server::deliver`].
 
 use glassraft_base::{NodeId, Role};
 
@@ -7,12 +7,8 @@ use crate::rpc::{Body, Rpc};
 use crate::server::{Host, Server};
 
 impl Server {
-    /// Starts an election. The network loses the requests to the nodes that it does not `reach`.
-    pub(crate) fn stand(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        self.campaign(false, reaches, host);
-    }
-
-    /// Starts an election after a timeout, or because the user says so.
+    /// Starts an election: the node moves to the next term, votes for itself, restarts its timer and asks for votes (§5.2). `reaches` is
+    /// true for all nodes, unless the user wants some requests to be lost.
     pub(crate) fn campaign(
         &mut self,
         follows_timeout: bool,
@@ -20,7 +16,7 @@ impl Server {
         host: &mut Host<'_>,
     ) {
         let request = changes::start_election(&mut self.raft, self.machine.settings);
-        self.settle(host);
+        self.persist_and_apply(host);
         self.reset_timer(host);
         if let Some(mut rpc) = request {
             rpc.follows_timeout = follows_timeout;
@@ -28,19 +24,8 @@ impl Server {
         }
     }
 
-    /// Lets a candidate send the requests of its present election, for the first time if it comes from a table.
-    pub(crate) fn ask_again(&mut self, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
-        let last_log_index = self.raft.last_index();
-        let last_log_term = self.raft.log().term_at(last_log_index).unwrap_or(0);
-        let body = Body::RequestVote {
-            last_log_index,
-            last_log_term,
-        };
-        self.ask_voters(&Rpc::new(self.raft.term(), body), reaches, host);
-        self.count_own_vote(host);
-    }
-
-    fn ask_voters(&mut self, request: &Rpc, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
+    /// Sends RequestVote to the other voters, once the candidate's term and vote are on its disk.
+    pub(crate) fn ask_voters(&mut self, request: &Rpc, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
         for peer in self.machine.peers() {
             if self.raft.configuration().is_voter(peer) {
                 self.send_when_synced(peer, request.clone(), !reaches(peer), host);
@@ -48,7 +33,7 @@ impl Server {
         }
     }
 
-    /// In a configuration of one, a candidate's own vote is a majority.
+    /// Lets a candidate win without any reply if its own vote is a majority, as in a configuration of one.
     pub(crate) fn count_own_vote(&mut self, host: &mut Host<'_>) {
         if self.raft.role() == Role::Candidate
             && (self.raft.is_alone() || changes::may_win_alone(&self.machine))

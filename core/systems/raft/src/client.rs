@@ -27,7 +27,7 @@ const INTERRUPTED: i32 = 130;
 pub(crate) struct ClientRequest {
     pub(crate) program: RequestId,
     pub(crate) proposal: Proposal,
-    /// Whether it is a read of the node's own copy.
+    /// Whether the request is a read of the node's own copy.
     pub(crate) is_local: bool,
 }
 
@@ -55,11 +55,11 @@ pub(crate) struct Timer {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Kind {
-    /// It reads one line after another.
+    /// The client reads one line after another.
     Session,
-    /// It ends after the command that it was started with.
+    /// The client ends after the command that it was started with.
     Single,
-    /// It sends one command for this client of the workload.
+    /// The client sends one command for this client of the workload.
     Workload(u32),
 }
 
@@ -87,7 +87,7 @@ pub(crate) struct Client {
     serial: u64,
     call: Option<Call>,
     typed: VecDeque<Vec<String>>,
-    /// The number of its newest timer.
+    /// The number of the client's newest timer.
     timer: u64,
 }
 

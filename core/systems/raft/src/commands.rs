@@ -11,7 +11,7 @@ pub(crate) const REDIRECTED: &str = "-> redirected to ";
 
 const USAGE: &str = "the commands are `put KEY VALUE', `get KEY', `append KEY VALUE' and `del KEY'";
 
-/// After `get KEY`, it asks for the node's own copy, which may be stale.
+/// The flag after `get KEY` that asks for the node's own copy, which may be stale.
 const LOCAL: &str = "--local";
 
 /// What `get` prints for a key that does not exist. Values are printed in quotes.

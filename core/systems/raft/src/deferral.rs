@@ -5,13 +5,13 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Deferral {
-    /// It applies nothing beyond this index.
+    /// The node applies nothing beyond this index.
     Applying(u64),
-    /// As a leader, it does not raise its commitIndex.
+    /// As a leader, the node does not raise its commitIndex.
     Committing,
-    /// As a leader, it leaves a joint configuration only when it is told to.
+    /// As a leader, the node leaves a joint configuration only when it is told to.
     Finishing,
-    /// From its next step on, it puts off nothing.
+    /// From its next step on, the node puts off nothing.
     Nothing,
 }
 

@@ -6,14 +6,16 @@
 //!
 //! - `rpc.rs`: the six messages;
 //! - `adjusted/`: the raft crate with its adjustments;
-//! - `server.rs`, `timers.rs`, `log.rs`, `machine.rs`: a running node, its timers, its disk, and what it runs on;
+//! - `server.rs`: a running node. Start here, with the course of an election and of an entry;
+//! - `timers.rs`, `log.rs`, `machine.rs`: a node's timers, its disk, and what it runs on;
+//! - `lifecycle.rs`, `reporting.rs`: how a node starts and crashes, and the events that show its state;
 //! - `membership.rs`, `configuration.rs`: changes of the membership (§6);
 //! - `snapshots.rs`, `queries.rs`: snapshots (§7) and read-only queries (§8);
 //! - `candidate.rs`, `replication.rs`: whom a candidate asks, and when a leader sends what;
 //! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
 //! - `settings.rs`, `order.rs`, `words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
-//! - `row.rs`, `hand_made.rs`: the rows of tables, and hand-made messages;
+//! - `row.rs`, `hand_made.rs`, `manual_mode.rs`: the rows of tables, hand-made messages, and what a node does only when told to;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
@@ -31,8 +33,10 @@ mod commands;
 mod configuration;
 mod deferral;
 mod hand_made;
+mod lifecycle;
 mod log;
 mod machine;
+mod manual_mode;
 mod membership;
 mod name;
 mod node;
@@ -40,6 +44,7 @@ mod operator;
 mod order;
 mod queries;
 mod replication;
+mod reporting;
 mod row;
 mod rpc;
 mod server;

@@ -104,7 +104,7 @@ impl LogSnapshot for Snapshot {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Shortening {
     Nothing,
-    /// Those that the snapshot covers.
+    /// The entries that the snapshot covers.
     Prefix,
     All,
 }
@@ -179,7 +179,7 @@ pub(crate) fn empty_log(nodes: u8) -> Log {
     Log::new(all_voters(nodes))
 }
 
-/// A disk on which all of this is durable.
+/// A disk on which this term, vote and log are already durable.
 pub(crate) fn durable_log(
     nodes: u8,
     state: HardState,

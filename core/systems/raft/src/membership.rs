@@ -18,7 +18,7 @@ use crate::server::{Host, Server};
 /// What a leader is asked to do with its configuration.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum MemberChange {
-    /// It goes over to these members by joint consensus.
+    /// The leader goes over to these members by joint consensus.
     Joint(Vec<NodeId>),
     Add(NodeId),
     Remove(NodeId),
@@ -98,7 +98,7 @@ impl Server {
             self.raft
                 .reach(&[SwitchDirectly, ChangeBeforeOwnCommit, OverlapChanges]);
             self.append_configuration(&next, host);
-            self.conclude(host);
+            self.after_applying(host);
         }
     }
 
@@ -108,7 +108,7 @@ impl Server {
             .non_voters
             .retain(|node| !configuration.is_voter(*node));
         self.raft.propose(encode(configuration));
-        self.settle(host);
+        self.persist_and_apply(host);
         self.replicate_to_all(Occasion::Appended, host);
     }
 
@@ -145,7 +145,7 @@ impl Server {
         self.note(Ruling::Resigned, host);
         self.raft.reach(&[ResignBeforeCommit]);
         self.raft.resign();
-        self.settle(host);
+        self.persist_and_apply(host);
         self.reset_timer(host);
     }
 

@@ -35,9 +35,9 @@ pub enum Order {
     },
     /// The node times out until it is a candidate in a term. If it already is, it only sends its requests.
     Stand {
-        /// That term.
+        /// The term in which the node is to be a candidate.
         term: u64,
-        /// The nodes to which its last requests travel. All others are lost.
+        /// The nodes to which the candidate's last requests travel. All others are lost.
         asks: Vec<NodeId>,
     },
     /// The leader appends entries for which no client waits.
@@ -93,9 +93,9 @@ pub enum Request {
     AppendEntries {
         /// The leader's term.
         term: u64,
-        /// The index before the entries.
+        /// The index of the entry that precedes the new ones.
         prev_log_index: u64,
-        /// The term at that index.
+        /// The term of the entry at `prev_log_index`.
         prev_log_term: u64,
         /// The terms of the entries.
         entries: Vec<u64>,
@@ -106,9 +106,9 @@ pub enum Request {
     RequestVote {
         /// The candidate's term.
         term: u64,
-        /// The index of its last entry.
+        /// The index of the candidate's last entry.
         last_log_index: u64,
-        /// The term of that entry.
+        /// The term of the candidate's last entry.
         last_log_term: u64,
     },
     /// A leader's snapshot, in one chunk.
@@ -118,7 +118,7 @@ pub enum Request {
         term: u64,
         /// The index of the last entry that the snapshot replaces.
         last_included_index: u64,
-        /// The term of that entry.
+        /// The term of the last entry that the snapshot replaces.
         last_included_term: u64,
     },
 }

@@ -92,12 +92,12 @@ impl Server {
         if !self.knows_commit_index() && last_term != Some(self.raft.term()) {
             // Without a no-op entry, the query would have to wait for the next write.
             self.raft.propose(Vec::new());
-            self.settle(host);
+            self.persist_and_apply(host);
             self.replicate_to_all(Occasion::Appended, host);
         } else if needs_heartbeats {
             self.replicate_to_all(Occasion::Urgent, host);
         }
-        self.settle(host);
+        self.persist_and_apply(host);
         self.answer_queries(host);
         true
     }
@@ -112,7 +112,8 @@ impl Server {
         self.knows_commit_index().then(|| self.raft.commit_index())
     }
 
-    /// A follower has replied in the leader's term. Even a rejection shows that it knows of no later one.
+    /// Counts a follower's reply in the leader's term towards the waiting queries. Even a rejection shows that the follower knows of no
+    /// later term.
     pub(crate) fn confirm_queries(&mut self, follower: NodeId, round: u64, host: &mut Host<'_>) {
         let (mut is_news, counts_any) = (false, self.breaks(CountEarlierHeartbeats));
         for query in &mut self.queries {
@@ -132,6 +133,7 @@ impl Server {
         }
     }
 
+    /// Answers the queries for which a majority has confirmed the leader, and whose read index it has applied.
     pub(crate) fn answer_queries(&mut self, host: &mut Host<'_>) {
         for mut query in std::mem::take(&mut self.queries) {
             let state = &mut query.state;

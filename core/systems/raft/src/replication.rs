@@ -17,13 +17,13 @@ use crate::settings::Settings;
 pub(crate) enum Occasion {
     /// The leader has just been elected.
     Elected,
-    /// Its heartbeat timer has expired.
+    /// The leader's heartbeat timer has expired.
     Idle,
     /// A heartbeat is due even if a reply is awaited: for a read-only query, or at an interval that the user has given.
     Urgent,
-    /// It has appended entries.
+    /// The leader has appended entries.
     Appended,
-    /// The follower has replied, which has changed its nextIndex or matchIndex, or has not.
+    /// The follower has replied. `is_news` says whether that has changed its nextIndex or matchIndex.
     Replied { is_rejection: bool, is_news: bool },
     /// The user asks for the entries up to an index, in one message or in as many as it takes.
     Ordered { through: u64, once: bool },

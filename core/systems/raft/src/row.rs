@@ -11,17 +11,17 @@ use crate::words::{list, number, read_list, read_optional};
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct LoadedNode {
-    /// The terms of its entries, from index 1.
+    /// The terms of the node's entries, from index 1.
     pub log: Vec<u64>,
-    /// Its currentTerm.
+    /// The node's currentTerm.
     pub term: u64,
-    /// Its votedFor.
+    /// The node's votedFor.
     pub vote: Option<NodeId>,
-    /// Its commitIndex.
+    /// The node's commitIndex.
     pub commit: u64,
-    /// If it leads, its nextIndex for each node, by [`NodeId::index`].
+    /// If the node leads, its nextIndex for each node, by [`NodeId::index`].
     pub next_index: Option<Vec<u64>>,
-    /// Whether it has crashed.
+    /// Whether the node has crashed.
     pub is_down: bool,
     /// The initial configuration; `None` for all nodes.
     pub members: Option<Vec<NodeId>>,
@@ -29,16 +29,16 @@ pub struct LoadedNode {
     pub configurations: Vec<(u64, Configuration)>,
     /// The index up to which a snapshot has replaced the entries, or 0.
     pub snapshot: u64,
-    /// Its lastApplied; `None` if that equals its commitIndex.
+    /// The node's lastApplied; `None` if that equals its commitIndex.
     pub applied: Option<u64>,
-    /// If it leads, its matchIndex for each node; `None` if all are 0.
+    /// If the node leads, its matchIndex for each node; `None` if all are 0.
     pub match_index: Option<Vec<u64>>,
-    /// If it is a candidate, the other nodes whose votes it has counted.
+    /// If the node is a candidate, the other nodes whose votes it has counted.
     pub votes: Option<Vec<NodeId>>,
 }
 
 impl LoadedNode {
-    /// Its lastApplied, whether the row names it or not.
+    /// The node's lastApplied, whether the row names it or not.
     #[doc(hidden)]
     #[must_use]
     pub fn last_applied(&self) -> u64 {
@@ -69,7 +69,7 @@ impl LoadedNode {
         Ok(rows.collect())
     }
 
-    /// What one of its entries holds.
+    /// What one of the node's entries holds.
     pub(crate) fn command(&self, index: u64, term: u64) -> Vec<u8> {
         match self.configurations.iter().find(|(at, _)| *at == index) {
             Some((_, configuration)) => encode(configuration),

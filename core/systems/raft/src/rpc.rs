@@ -22,7 +22,7 @@ pub(crate) struct Rpc {
     /// How many read-only queries the leader had received when it sent the request. A reply repeats the number, as a
     /// real call would tell by its connection.
     pub(crate) round: u64,
-    /// Whether it is a RequestVote that the sender's own timer has caused, and not the user.
+    /// Whether the message is a RequestVote that the sender's own timer has caused, and not the user.
     pub(crate) follows_timeout: bool,
 }
 
@@ -78,7 +78,7 @@ pub(crate) enum Body<E = Entry, S = Rc<Snapshot>> {
 }
 
 impl<E, S> Body<E, S> {
-    /// The same message with another form of entries and snapshots. `convert` gets each entry with its index.
+    /// This message with another form of entries and snapshots. `convert` gets each entry with its index.
     pub(crate) fn map<F, T>(
         &self,
         mut convert: impl FnMut(u64, &E) -> F,
@@ -144,9 +144,9 @@ impl Default for Body {
 /// What a follower adds to a rejection for the fast back-up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Conflict {
-    /// Its log ends before prevLogIndex (XLen).
+    /// The follower's log ends before prevLogIndex (XLen).
     TooShort { last_index: u64 },
-    /// Its entry at prevLogIndex has another term (XTerm), which begins at this index (XIndex).
+    /// The follower's entry at prevLogIndex has another term (XTerm), which begins at this index (XIndex).
     OtherTerm { term: u64, first_index: u64 },
 }
 

@@ -20,7 +20,7 @@ pub enum Setting {
     Sending(bool),
     /// From now on, all nodes get a rule wrong in this way.
     Break(RuleChange),
-    /// They no longer do.
+    /// From now on, the nodes no longer get a rule wrong in this way.
     Keep(RuleChange),
     /// After how many applied entries a node takes a snapshot by itself (§7); `None` for never.
     SnapshotEntries(#[doc(hidden)] Option<u32>),
@@ -104,51 +104,51 @@ impl Default for Settings {
 }
 
 impl Settings {
-    /// See [`Setting::NoOp`].
+    /// Whether a new leader appends a no-op entry ([`Setting::NoOp`]).
     #[must_use]
     pub fn no_op(self) -> bool {
         self.no_op
     }
 
-    /// See [`Setting::FastBackUp`].
+    /// Whether a rejection lets the leader back up by a whole term ([`Setting::FastBackUp`]).
     #[must_use]
     pub fn fast_back_up(self) -> bool {
         self.fast_back_up
     }
 
-    /// See [`Setting::MaxEntries`].
+    /// The maximum number of entries in one AppendEntries ([`Setting::MaxEntries`]).
     #[must_use]
     pub fn max_entries(self) -> Option<u32> {
         self.max_entries
     }
 
-    /// See [`Setting::Timers`].
+    /// Whether the election timers run ([`Setting::Timers`]).
     #[must_use]
     pub fn timers(self) -> bool {
         self.timers
     }
 
-    /// See [`Setting::Sending`].
+    /// Whether leaders send AppendEntries by themselves ([`Setting::Sending`]).
     #[must_use]
     pub fn sending(self) -> bool {
         self.sending
     }
 
-    /// See [`Setting::SnapshotEntries`].
+    /// After how many applied entries a node takes a snapshot by itself ([`Setting::SnapshotEntries`]).
     #[doc(hidden)]
     #[must_use]
     pub fn snapshot_entries(self) -> Option<u32> {
         self.snapshot_entries
     }
 
-    /// See [`Setting::ReadIndex`].
+    /// Whether leaders answer reads without a log entry ([`Setting::ReadIndex`]).
     #[doc(hidden)]
     #[must_use]
     pub fn read_index(self) -> bool {
         self.read_index
     }
 
-    /// See [`Setting::Heartbeat`].
+    /// The exact time between two heartbeats in µs, if the user has given one ([`Setting::Heartbeat`]).
     #[doc(hidden)]
     #[must_use]
     pub fn heartbeat_us(self) -> Option<u32> {

@@ -106,7 +106,7 @@ impl Server {
         }
         self.report_compaction(host);
         self.report_contents(host);
-        self.settle(host);
+        self.persist_and_apply(host);
     }
 
     /// Saves a snapshot and shortens the log. Returns false if the node has crashed between the two.

@@ -5,11 +5,11 @@ use glassraft_base::{Configuration, NodeId};
 /// What a snapshot says about the entries that it replaces.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SnapshotInfo {
-    /// Its lastIncludedIndex.
+    /// The snapshot's lastIncludedIndex.
     pub index: u64,
-    /// Its lastIncludedTerm.
+    /// The snapshot's lastIncludedTerm.
     pub term: u64,
-    /// The latest configuration up to that index.
+    /// The latest configuration up to the snapshot's last index.
     pub configuration: Configuration,
 }
 

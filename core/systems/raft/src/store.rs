@@ -26,7 +26,7 @@ pub(crate) enum Command {
     Put(String, String),
     Get(String),
     Del(String),
-    /// Unlike the others, it has another effect when it is executed twice.
+    /// Adds to the end of a value. Unlike the other commands, this has another effect when it is executed twice.
     Append(String, String),
 }
 
@@ -118,7 +118,7 @@ pub struct RaftContents {
     /// The latest serial number of each client, and the response to it.
     clients: OrdMap<Rc<str>, (u64, Response)>,
     duplicates: u64,
-    /// It is filled in only in the copies that events carry.
+    /// What the node shows beside its state machine. It is filled in only in the copies that events carry.
     status: Rc<Status>,
 }
 
@@ -256,7 +256,7 @@ impl RaftContents {
         self.clients.remove(client);
     }
 
-    /// The same keys, without any memory of clients.
+    /// A copy of the store's keys, without any memory of clients.
     pub(crate) fn only_keys(&self) -> Self {
         Self {
             keys: self.keys.clone(),

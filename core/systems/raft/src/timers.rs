@@ -10,59 +10,34 @@ use crate::replication::Occasion;
 use crate::server::{Host, Server};
 
 impl Server {
+    /// Advances the node's timer by one tick of its clock.
     pub(crate) fn tick(&mut self, host: &mut Host<'_>) {
-        let counts_ticks = self.timer.deadline.is_none();
         if self.is_leader() {
-            self.replication.tick();
-            self.timer.elapsed = self.timer.elapsed.saturating_add(1);
-            if counts_ticks
-                && self.timer_runs()
-                && self.timer.elapsed >= self.machine.heartbeat_ticks
-            {
-                self.send_heartbeats(Occasion::Idle, host);
-            }
-        } else if counts_ticks && self.timer_runs() {
-            self.timer.elapsed += 1;
-            if self
-                .timeout_ticks()
-                .is_some_and(|ticks| self.timer.elapsed >= ticks)
-            {
-                self.time_out(host);
-            }
+            self.tick_heartbeat_timer(host);
+        } else {
+            self.tick_election_timer(host);
         }
         // Only a node that starts from a table, or has deferred them, can have left committed entries unapplied.
         if self.machine.settings.timers() && self.last_applied < self.raft.commit_index() {
-            self.settle(host);
+            self.persist_and_apply(host);
         }
     }
 
-    /// Lets a timer with a given duration expire, if its time has come.
-    pub(crate) fn wake(&mut self, host: &mut Host<'_>) {
-        if !self.timer_runs() || self.timer.deadline.is_none_or(|at| at > host.now()) {
+    /// Lets a follower or a candidate start an election once its timeout has passed.
+    fn tick_election_timer(&mut self, host: &mut Host<'_>) {
+        if !self.counts_ticks() {
             return;
         }
-        if self.is_leader() {
-            self.send_heartbeats(Occasion::Urgent, host);
-        } else {
+        self.timer.elapsed += 1;
+        if self
+            .timeout_ticks()
+            .is_some_and(|ticks| self.timer.elapsed >= ticks)
+        {
             self.time_out(host);
         }
     }
 
-    pub(crate) fn timer_runs(&self) -> bool {
-        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
-        if self.is_leader() {
-            settings.sending()
-        } else {
-            settings.timers() && self.may_stand()
-        }
-    }
-
-    fn send_heartbeats(&mut self, occasion: Occasion, host: &mut Host<'_>) {
-        host.emit(NodeEvent::TimedOut(TimerKind::Heartbeat));
-        self.reset_heartbeat_timer(host);
-        self.replicate_to_all(occasion, host);
-    }
-
+    /// Starts an election, because the election timer has expired.
     fn time_out(&mut self, host: &mut Host<'_>) {
         if self.machine.timeouts.len() > 1 {
             self.machine.timeouts.remove(0);
@@ -70,10 +45,6 @@ impl Server {
         host.emit(NodeEvent::TimedOut(TimerKind::Election));
         self.raft.reach(changes::AT_TIMEOUT);
         self.campaign(true, |_| true, host);
-    }
-
-    pub(crate) fn reset_heartbeat_timer(&mut self, host: &mut Host<'_>) {
-        self.restart_timer(self.machine.settings.heartbeat_us().map(Micros::from), host);
     }
 
     /// Restarts the election timer. Each term has a random timeout, from `election_ticks` to just below twice that.
@@ -97,6 +68,26 @@ impl Server {
         }
     }
 
+    /// Lets a leader send heartbeats once their interval has passed.
+    fn tick_heartbeat_timer(&mut self, host: &mut Host<'_>) {
+        self.replication.tick();
+        self.timer.elapsed = self.timer.elapsed.saturating_add(1);
+        if self.counts_ticks() && self.timer.elapsed >= self.machine.heartbeat_ticks {
+            self.send_heartbeats(Occasion::Idle, host);
+        }
+    }
+
+    fn send_heartbeats(&mut self, occasion: Occasion, host: &mut Host<'_>) {
+        host.emit(NodeEvent::TimedOut(TimerKind::Heartbeat));
+        self.reset_heartbeat_timer(host);
+        self.replicate_to_all(occasion, host);
+    }
+
+    pub(crate) fn reset_heartbeat_timer(&mut self, host: &mut Host<'_>) {
+        self.restart_timer(self.machine.settings.heartbeat_us().map(Micros::from), host);
+    }
+
+    /// Restarts the timer, with the exact duration that the user has given, if any.
     fn restart_timer(&mut self, given_us: Option<Micros>, host: &mut Host<'_>) {
         let rate = self.machine.clock.rate_ppm();
         self.timer.elapsed = 0;
@@ -107,6 +98,67 @@ impl Server {
     fn timeout_ticks(&self) -> Option<u32> {
         let (_, drawn) = self.timer.timeout?;
         Some(changes::election_timeout(drawn, &self.machine))
+    }
+
+    /// Whether the timer runs. The user can stop it, and a node that may not stand has no election timer.
+    pub(crate) fn timer_runs(&self) -> bool {
+        let settings = changes::timer_settings(self.machine.settings, self.raft.role());
+        if self.is_leader() {
+            settings.sending()
+        } else {
+            settings.timers() && self.may_stand()
+        }
+    }
+
+    /// Whether ticks can make the timer expire: it runs, and the user has given it no exact duration.
+    fn counts_ticks(&self) -> bool {
+        self.timer.deadline.is_none() && self.timer_runs()
+    }
+
+    /// Tells the world when the timer will expire, if it runs.
+    pub(crate) fn report_timer(&self, host: &mut Host<'_>) {
+        if !self.timer_runs() {
+            return;
+        }
+        if let Some(ticks) = self.timeout_ticks().filter(|_| !self.is_leader()) {
+            let earlier_ticks = ticks.saturating_sub(self.timer.elapsed + 1);
+            let last_tick_at = self.machine.clock.tick_at(earlier_ticks.into());
+            let expires_at = self.timer.deadline.unwrap_or(last_tick_at);
+            host.emit(NodeEvent::TimerReset { expires_at });
+        }
+        if let Some(at) = self.timer.deadline {
+            host.wake_at(at);
+        }
+    }
+
+    /// Whether the node has heard from the leader of its term within the minimum election timeout. A leader must
+    /// have heard from a majority, or else a deposed one could withhold its vote from newer members for ever.
+    pub(crate) fn knows_working_leader(&self, now: Micros) -> bool {
+        let (machine, clock) = (&self.machine, self.machine.clock);
+        let least_us = machine.minimum_timeout_us();
+        let is_recent = |at: &Micros| shown_us(now - at, clock.rate_ppm()) < least_us;
+        let hears =
+            |node| node == machine.node || self.timer.heard_at.get(&node).is_some_and(is_recent);
+        if self.is_leader() {
+            has_majority(self.raft.configuration(), hears)
+        } else {
+            self.raft.leader().is_some_and(hears)
+        }
+    }
+}
+
+// What the user can do to timers and clocks.
+impl Server {
+    /// Lets a timer with a given duration expire, if its time has come.
+    pub(crate) fn wake(&mut self, host: &mut Host<'_>) {
+        if !self.timer_runs() || self.timer.deadline.is_none_or(|at| at > host.now()) {
+            return;
+        }
+        if self.is_leader() {
+            self.send_heartbeats(Occasion::Urgent, host);
+        } else {
+            self.time_out(host);
+        }
     }
 
     /// Replaces the election timeout of the current term.
@@ -154,37 +206,6 @@ impl Server {
     pub(crate) fn jump_clock(&mut self, span_us: Micros) {
         if let Some(at) = &mut self.timer.deadline {
             *at = at.saturating_sub(virtual_us(span_us, self.machine.clock.rate_ppm()));
-        }
-    }
-
-    /// Tells the world when the timer will expire, if it runs.
-    pub(crate) fn report_timer(&self, host: &mut Host<'_>) {
-        if !self.timer_runs() {
-            return;
-        }
-        if let Some(ticks) = self.timeout_ticks().filter(|_| !self.is_leader()) {
-            let earlier_ticks = ticks.saturating_sub(self.timer.elapsed + 1);
-            let last_tick_at = self.machine.clock.tick_at(earlier_ticks.into());
-            let expires_at = self.timer.deadline.unwrap_or(last_tick_at);
-            host.emit(NodeEvent::TimerReset { expires_at });
-        }
-        if let Some(at) = self.timer.deadline {
-            host.wake_at(at);
-        }
-    }
-
-    /// Whether the node has heard from the leader of its term within the minimum election timeout. A leader must
-    /// have heard from a majority, or else a deposed one could withhold its vote from newer members for ever.
-    pub(crate) fn knows_working_leader(&self, now: Micros) -> bool {
-        let (machine, clock) = (&self.machine, self.machine.clock);
-        let least_us = machine.minimum_timeout_us();
-        let is_recent = |at: &Micros| shown_us(now - at, clock.rate_ppm()) < least_us;
-        let hears =
-            |node| node == machine.node || self.timer.heard_at.get(&node).is_some_and(is_recent);
-        if self.is_leader() {
-            has_majority(self.raft.configuration(), hears)
-        } else {
-            self.raft.leader().is_some_and(hears)
         }
     }
 }

@@ -20,7 +20,7 @@ pub(crate) fn read_list<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Opti
     items.map(read).collect()
 }
 
-/// `None` if the word cannot be read, and `Some(None)` if it stands for nothing.
+/// Reads an optional value: `None` if the word cannot be read, and `Some(None)` if it stands for nothing.
 pub(crate) fn read_optional<T>(word: &str, read: impl Fn(&str) -> Option<T>) -> Option<Option<T>> {
     if word == NOTHING {
         return Some(None);

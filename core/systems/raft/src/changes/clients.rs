@@ -115,7 +115,7 @@ impl Server {
         }
     }
 
-    /// The node is about to apply the entry at an index.
+    /// Lets the changed rules act just before the node applies the entry at an index.
     pub(crate) fn before_applying(
         &mut self,
         index: u64,

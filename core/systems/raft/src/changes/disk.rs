@@ -28,7 +28,7 @@ pub(crate) const AT_CRASH: &[RuleChange] = &[
     ApplyTwice,
 ];
 
-/// All but the first of them also decide what it starts with.
+/// The changes that a node comes to when it starts: all of [`AT_CRASH`] but the first.
 pub(crate) const AT_START: &[RuleChange] = AT_CRASH.split_at(1).1;
 
 /// Whether a message leaves without waiting for the disk.

@@ -63,7 +63,7 @@ pub(crate) fn election_timeout(drawn: u32, machine: &Machine) -> u32 {
     }
 }
 
-/// [`Adjusted::start_election`].
+/// [`Adjusted::start_election`], with the changed rules.
 pub(crate) fn start_election(raft: &mut Adjusted, settings: Settings) -> Option<Rpc> {
     raft.reach(&[StandOnce, ClaimCurrentTerm]);
     raft.reach_last_term();
@@ -100,7 +100,7 @@ pub(crate) fn may_win_alone(machine: &Machine) -> bool {
     machine.settings.breaks(WinWithFewerVotes)
 }
 
-/// Handles a request of the node's own term.
+/// Handles a RequestVote of the node's own term.
 pub(super) fn on_request_vote(
     raft: &mut Adjusted,
     from: NodeId,
@@ -174,7 +174,7 @@ fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> O
         .or(raft.has_lost_last_term().then_some(candidate >= own))
 }
 
-/// Handles a reply of the node's own term.
+/// Handles a reply to RequestVote of the node's own term.
 pub(super) fn on_vote(
     raft: &mut Adjusted,
     machine: &Machine,

@@ -18,7 +18,7 @@ use crate::log::Log;
 use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
 
-/// Handles a request of the node's own term. `None` if the log would have a gap.
+/// Handles an AppendEntries of the node's own term. `None` if the log would have a gap.
 pub(super) fn on_append_entries(
     raft: &mut Adjusted,
     from: NodeId,

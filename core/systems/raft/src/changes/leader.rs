@@ -175,7 +175,7 @@ pub(super) fn on_reply(
     decision
 }
 
-/// [`Adjusted::on_synced`].
+/// [`Adjusted::on_synced`], with the changed rules.
 pub(crate) fn on_synced(
     raft: &mut Adjusted,
     machine: &Machine,

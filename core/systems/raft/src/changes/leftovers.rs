@@ -9,12 +9,12 @@ pub struct Leftovers {
     pub(super) repeated_votes: usize,
     /// Each follower with its matchIndex from the last term that the node has led, unless that is 0.
     pub(super) matched: Vec<(NodeId, u64)>,
-    /// Each follower with its nextIndex from that term.
+    /// Each follower with its nextIndex from the last term that the node has led.
     pub(super) next: Vec<(NodeId, u64)>,
 }
 
 impl Leftovers {
-    /// The same state if each node has the name that stands at its index.
+    /// This state after each node has got the name that stands at its index.
     pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
         let mut renamed = self.clone();
         for indexes in [&mut renamed.matched, &mut renamed.next] {

@@ -22,7 +22,7 @@ impl Adjusted {
         self.raft.vote = vote.map_or(INVALID_ID, NodeId::raft_id);
     }
 
-    /// The node must halt if the index is beyond its log, because the crate would panic later.
+    /// Sets commitIndex. The node must halt if the index is beyond its log, because the crate would panic later.
     pub(super) fn set_commit_index(&mut self, index: u64) {
         self.raft.raft_log.committed = index;
     }

@@ -71,7 +71,7 @@ impl Server {
         let reached = self.raft.commit_index().min(self.raft.last_index());
         self.raft
             .set_commit_index(reached.max(earlier_commit_index));
-        self.settle(host);
+        self.persist_and_apply(host);
         if self.raft.log().is_writing() {
             let through = self.raft.on_synced(usize::MAX, false);
             host.emit(NodeEvent::Synced { through });
@@ -80,7 +80,7 @@ impl Server {
     }
 }
 
-/// `None` if the log would have a gap.
+/// Handles a message by the changed rules. `None` if the log would have a gap.
 fn receive(raft: &mut Adjusted, machine: &Machine, from: NodeId, mut rpc: Rpc) -> Option<Decision> {
     let settings = machine.settings;
     if rpc.term > raft.term() && !on_higher_term(raft, &rpc) {

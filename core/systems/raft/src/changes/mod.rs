@@ -49,16 +49,16 @@ use crate::client::ClientRequest;
 /// What a running node remembers only because of a change.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Memory {
-    /// Whether its log would have a gap, or ends before its commitIndex.
+    /// Whether the node's log would have a gap, or ends before its commitIndex.
     pub(crate) is_stuck: bool,
-    /// Whether a snapshot has taken its log backwards.
+    /// Whether a snapshot has taken the node's log backwards.
     has_rewound: bool,
-    /// The request for which it has appended an entry at each index that it has not applied yet.
+    /// The request for which the node has appended an entry at each index that it has not applied yet.
     requests: BTreeMap<u64, ClientRequest>,
-    /// Whether it has ever cleared votedFor within a term.
+    /// Whether the node has ever cleared votedFor within a term.
     pub(crate) has_cleared_vote: bool,
-    /// The numbers that it has given to requests, by its term, their client and their serial number. Each has an entry.
+    /// The numbers that the node has given to requests, by its term, their client and their serial number. Each has an entry.
     numbers: BTreeMap<(u64, String, u64), u64>,
-    /// The requests of these numbers that it has yet to answer, by the index and the term of their entry.
+    /// The numbered requests that the node has yet to answer, by the index and the term of their entry.
     numbered: BTreeMap<(u64, u64), ClientRequest>,
 }

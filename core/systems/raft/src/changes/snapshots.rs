@@ -115,7 +115,7 @@ impl Server {
             }
             _ => return false,
         }
-        self.settle(host);
+        self.persist_and_apply(host);
         true
     }
 
@@ -138,7 +138,7 @@ impl Server {
         }
         let snapshot = Rc::clone(self.raft.log().snapshot_state()?);
         self.raft.follow_in(rpc.term);
-        self.settle(host);
+        self.persist_and_apply(host);
         self.rewind_to(&snapshot, host);
         Some(Decision {
             resets_timer: true,

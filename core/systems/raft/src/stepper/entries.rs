@@ -51,7 +51,7 @@ impl Members {
         }
     }
 
-    /// The configuration.
+    /// These members as a [`Configuration`].
     #[must_use]
     pub fn configuration(self) -> Configuration {
         Configuration {
@@ -61,7 +61,7 @@ impl Members {
         }
     }
 
-    /// Whether it needs two majorities.
+    /// Whether the configuration is joint, and so needs two majorities.
     #[must_use]
     pub fn is_joint(self) -> bool {
         self.outgoing.0 != 0
@@ -101,7 +101,7 @@ impl fmt::Display for Members {
 /// An entry of a log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EntryId {
-    /// Its term.
+    /// The entry's term.
     pub term: u64,
     pub(super) content: Content,
 }
@@ -114,7 +114,7 @@ pub(super) enum Content {
 }
 
 impl EntryId {
-    /// The configuration in it, if it has one.
+    /// The configuration in the entry, if it has one.
     #[must_use]
     pub fn members(&self) -> Option<Members> {
         match self.content {
@@ -123,7 +123,7 @@ impl EntryId {
         }
     }
 
-    /// Gives each of its members the name that stands at that node's index.
+    /// Gives each of the entry's members the name that stands at that node's index.
     pub fn rename(&mut self, names: &[NodeId]) {
         if let Content::Members(members) = &mut self.content {
             *members = members.renamed(names);
@@ -134,9 +134,9 @@ impl EntryId {
 /// A snapshot.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct SnapshotId {
-    /// The entries that it stands for. No node can read them, but the properties are about them.
+    /// The entries that the snapshot stands for. No node can read them, but the properties are about them.
     pub entries: Vec<EntryId>,
-    /// Its lastIncludedTerm and its configuration, which a changed rule can get wrong.
+    /// The snapshot's lastIncludedTerm and its configuration, which a changed rule can get wrong.
     pub(super) term: u64,
     pub(super) members: Members,
 }

@@ -18,9 +18,9 @@ pub struct Room {
     pub terms: u64,
     /// The longest log.
     pub entries: u64,
-    /// The most membership changes in its log.
+    /// The most membership changes in the node's log.
     pub reconfigurations: u64,
-    /// The highest index through which it takes a snapshot.
+    /// The highest index through which the node takes a snapshot.
     pub snapshots: u64,
 }
 

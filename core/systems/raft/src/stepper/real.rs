@@ -20,7 +20,7 @@ use crate::settings::{Setting, Settings};
 
 /// Starts the nodes of a table, and gives them inputs.
 pub struct Stepper {
-    /// The nodes need its environment. Its time never passes.
+    /// A world whose time never passes, because the nodes need its environment.
     world: World<PaperRaft>,
     rows: Vec<LoadedNode>,
     pub(super) settings: Settings,

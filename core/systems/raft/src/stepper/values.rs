@@ -12,57 +12,57 @@ use crate::rpc::Body;
 /// Two nodes with equal states must react alike to all further inputs, so whatever a node learns to remember belongs here.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct NodeState {
-    /// Which node it is.
+    /// The node's name.
     pub node: NodeId,
-    /// Its entries, from index 1, including those that it has discarded after a snapshot.
+    /// The node's entries, from index 1, including those that it has discarded after a snapshot.
     pub log: Vec<EntryId>,
-    /// Its currentTerm.
+    /// The node's currentTerm.
     pub term: u64,
-    /// Its votedFor.
+    /// The node's votedFor.
     pub vote: Option<NodeId>,
-    /// Its role; `None` while it is down.
+    /// The node's role; `None` while it is down.
     pub role: Option<Role>,
-    /// Its commitIndex.
+    /// The node's commitIndex.
     pub commit: u64,
-    /// Its lastApplied.
+    /// The node's lastApplied.
     pub applied: u64,
-    /// If it leads, its nextIndex and matchIndex for each node, by [`NodeId::index`].
+    /// If the node leads, its nextIndex and matchIndex for each node, by [`NodeId::index`].
     pub progress: Vec<(u64, u64)>,
-    /// If it is a candidate, the nodes whose votes it has counted, in ascending order.
+    /// If the node is a candidate, the nodes whose votes it has counted, in ascending order.
     pub voters: Vec<NodeId>,
-    /// The configuration that it uses; `None` while it is down.
+    /// The configuration that the node uses; `None` while it is down.
     pub members: Option<Members>,
-    /// Those that it remembers, each with its index. With a changed rule, they can differ from those in its log.
+    /// The configurations that the node remembers, each with its index. With a changed rule, they can differ from those in its log.
     pub configurations: Vec<(u64, Members)>,
-    /// Its snapshot.
+    /// The node's snapshot.
     pub snapshot: Option<Box<SnapshotId>>,
-    /// The index before the first entry that it still has, and the term that it remembers for that index.
+    /// The index before the first entry that the node still has, and the term that it remembers for that index.
     pub discarded: (u64, u64),
-    /// What it remembers only because of a changed rule.
+    /// What the node remembers only because of a changed rule.
     pub leftovers: Leftovers,
 }
 
 impl NodeState {
-    /// The terms of its entries.
+    /// The terms of the node's entries.
     #[must_use]
     pub fn terms(&self) -> Vec<u64> {
         self.log.iter().map(|entry| entry.term).collect()
     }
 
-    /// The index of its last entry.
+    /// The index of the node's last entry.
     #[must_use]
     #[inline]
     pub fn last_index(&self) -> u64 {
         self.log.len() as u64
     }
 
-    /// The last index in its snapshot; 0 if it has none.
+    /// The last index in the node's snapshot; 0 if it has none.
     #[must_use]
     pub fn snapshot_index(&self) -> u64 {
         self.snapshot.as_deref().map_or(0, SnapshotId::index)
     }
 
-    /// The entries from which its state machine is built. With a changed rule, its log can contradict its snapshot.
+    /// The entries from which the node's state machine is built. With a changed rule, its log can contradict its snapshot.
     pub fn history(&self) -> impl Iterator<Item = EntryId> {
         let covered = self
             .snapshot
@@ -74,14 +74,14 @@ impl NodeState {
             .copied()
     }
 
-    /// Whether it takes itself for the leader.
+    /// Whether the node takes itself for the leader.
     #[must_use]
     #[inline]
     pub fn leads(&self) -> bool {
         matches!(self.role, Some(Role::Leader))
     }
 
-    /// The same state if each node has the name that stands at its index.
+    /// This state after each node has got the name that stands at its index.
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
         let mut renamed = self.clone();
@@ -121,7 +121,7 @@ pub struct Envelope {
 }
 
 impl Envelope {
-    /// Whether it answers a request.
+    /// Whether the message answers a request.
     #[must_use]
     pub fn is_reply(&self) -> bool {
         match self.body {
@@ -135,7 +135,7 @@ impl Envelope {
         }
     }
 
-    /// The snapshot, if it is an InstallSnapshot.
+    /// The snapshot, if the message is an InstallSnapshot.
     #[must_use]
     pub fn snapshot(&self) -> Option<&SnapshotId> {
         match &self.body {
@@ -161,7 +161,7 @@ impl Envelope {
         }
     }
 
-    /// Its fields, if it is an AppendEntries.
+    /// The fields of the message, if it is an AppendEntries.
     #[must_use]
     pub fn append_entries(&self) -> Option<Request> {
         match self.body {
@@ -181,7 +181,7 @@ impl Envelope {
         }
     }
 
-    /// See [`NodeState::renamed`].
+    /// This message with other names for the nodes, as in [`NodeState::renamed`].
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
         let mut body = self.body.clone();
@@ -204,30 +204,31 @@ impl Envelope {
 /// Something that happens to a node.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Input {
-    /// It times out as often as it takes to reach this term. Only its last requests are sent.
+    /// The node times out as often as it takes to reach this term. Only its last requests are sent.
     Stand(u64),
-    /// As the leader, it appends an entry.
+    /// As the leader, the node appends an entry.
     Propose,
-    /// The same with another command. This is not among its moves, because it matters only if a term has two leaders.
+    /// As the leader, the node appends an entry with another command than [`Self::Propose`] would. This is not among its moves, because it
+    /// matters only if a term has two leaders.
     ProposeRival,
-    /// As the leader, it sends a node one AppendEntries, with the entries up to this index.
+    /// As the leader, the node sends a follower one AppendEntries, with the entries up to this index.
     Replicate(NodeId, u64),
-    /// It crashes, unless it is down already, and starts again.
+    /// The node crashes, unless it is down already, and starts again.
     Restart,
     /// A message arrives.
     Receive(Envelope),
     /// A message arrives, but the node crashes before its disk has synced, or between the two writes for a snapshot. It
     /// then starts again.
     ReceiveAndRestart(Envelope),
-    /// As the leader, it begins a change to these members by joint consensus.
+    /// As the leader, the node begins a change to these members by joint consensus.
     Reconfigure(NodeSet),
-    /// As the leader, it adds a single server.
+    /// As the leader, the node adds a single server.
     AddMember(NodeId),
-    /// As the leader, it removes one.
+    /// As the leader, the node removes a single server.
     RemoveMember(NodeId),
-    /// It takes a snapshot through this index.
+    /// The node takes a snapshot through this index.
     Snapshot(u64),
-    /// The same, but it crashes between saving the snapshot and shortening its log, and starts again.
+    /// The node takes a snapshot through this index, crashes between saving it and shortening its log, and starts again.
     SnapshotAndRestart(u64),
 }
 
@@ -241,7 +242,7 @@ impl Input {
         }
     }
 
-    /// See [`NodeState::renamed`].
+    /// This input with other names for the nodes, as in [`NodeState::renamed`].
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
         match self {
@@ -264,14 +265,14 @@ impl Input {
 /// What a node has made of an input.
 #[derive(Clone, Debug)]
 pub struct Reaction {
-    /// Its state afterwards.
+    /// The node's state after the input.
     pub state: NodeState,
-    /// If it has crashed or halted, its state just before that.
+    /// If the node has crashed or halted, its state just before that.
     pub before_crash: Option<NodeState>,
-    /// The messages that it has sent.
+    /// The messages that the node has sent.
     pub sent: Vec<Envelope>,
-    /// Whether it has written to its disk without making a message wait for that.
+    /// Whether the node has written to its disk without making a message wait for that.
     pub has_unawaited_write: bool,
-    /// Whether a crash in the middle of this can have another effect than one before or after it.
+    /// Whether a crash in the middle of the reaction can have another effect than one before or after it.
     pub can_be_interrupted: bool,
 }

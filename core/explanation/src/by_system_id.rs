@@ -6,7 +6,7 @@ use glassraft_world::SystemId;
 use crate::narration::Situation;
 
 impl Situation {
-    /// The same as [`Self::of_system`], for a [`SystemId`].
+    /// Calls [`Self::of_system`] for the system that a [`SystemId`] names.
     #[must_use]
     pub fn of(frame: &Frame, system: SystemId) -> Self {
         Self::of_system(frame, system.into())

@@ -16,6 +16,7 @@ use glassraft_world::{
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
 #[derive(Clone, Debug)]
 pub(crate) enum Fact<'a> {
+    /// The user does something to the cluster.
     Acted(&'a Action),
     Started,
     Crashed {
@@ -23,11 +24,13 @@ pub(crate) enum Fact<'a> {
     },
     Halted(HaltReason),
 
-    /// Its election timer expires.
+    /// The node's election timer expires.
     TimedOut,
+    /// A leader has not heard from a majority for an election timeout (CheckQuorum).
     LostQuorum,
-    /// It asks for pre-votes.
+    /// The node asks for pre-votes.
     Polled,
+    /// The node becomes a candidate in this term.
     Stood {
         term: u64,
         led: bool,
@@ -35,10 +38,12 @@ pub(crate) enum Fact<'a> {
     VotedForItself {
         term: u64,
     },
+    /// The node votes for another node.
     Voted {
         term: u64,
         candidate: NodeId,
     },
+    /// The node becomes the leader of this term.
     Won {
         term: u64,
     },
@@ -46,34 +51,39 @@ pub(crate) enum Fact<'a> {
     KeptOffice {
         term: u64,
     },
-    /// It becomes a follower, or learns of another term or leader as one.
+    /// The node becomes a follower, or learns of another term or leader as one.
     Followed {
         term: u64,
         leader: Option<NodeId>,
         led: bool,
     },
 
+    /// The node appends entries to its log. `replaces` says whether they overwrite others.
     Appended {
         entries: &'a [LogEntry],
         leads: bool,
         replaces: bool,
     },
-    /// Its disk has the entries up to this index.
+    /// The node's disk has the entries up to this index.
     Stored(u64),
+    /// The node's commit index moves to this index.
     Committed {
         index: u64,
         leads: bool,
     },
+    /// The node applies the entry at this index to its state machine.
     Applied {
         index: u64,
         changes_nothing: bool,
     },
-    /// It replaces its data with a snapshot that ends at this index.
+    /// The node replaces its data with a snapshot that ends at this index.
     Installed(u64),
+    /// The node has a snapshot up to the index `snapshot`, and its log now begins at `first`.
     Compacted {
         snapshot: u64,
         first: u64,
     },
+    /// The node uses this configuration from now on.
     Configured(&'a Rc<Configuration>),
 
     /// A client sends a request. `reads` is the key, if it asks for the current value of one. In Redis, ZooKeeper and Consul, only
@@ -83,10 +93,12 @@ pub(crate) enum Fact<'a> {
         subject: Subject,
         reads: Option<Bytes>,
     },
+    /// A client is told to ask another node.
     Redirected {
         client: RequestId,
         to: NodeId,
     },
+    /// A client learns the outcome of its request.
     Answered {
         client: RequestId,
         reply: Reply,
@@ -122,6 +134,7 @@ impl<'a> Fact<'a> {
         }
     }
 
+    /// Classifies an event of a node, whose state before the event is `was`.
     pub(crate) fn of_node(event: &'a NodeEvent, was: &NodeFrame) -> Self {
         let led = was.role() == Some(Role::Leader);
         match *event {
@@ -162,7 +175,32 @@ impl<'a> Fact<'a> {
         }
     }
 
-    /// The facts about clients need no frame.
+    /// The node's term, if it reports its role.
+    pub(crate) fn term(&self) -> Option<u64> {
+        match *self {
+            Self::Stood { term, .. }
+            | Self::Won { term }
+            | Self::KeptOffice { term }
+            | Self::Followed { term, .. } => Some(term),
+            _ => None,
+        }
+    }
+
+    /// Whether the event changes the node's role, vote, log or commit index.
+    pub(crate) fn changes_node(&self) -> bool {
+        self.term().is_some()
+            || matches!(
+                self,
+                Self::Polled
+                    | Self::VotedForItself { .. }
+                    | Self::Voted { .. }
+                    | Self::Appended { .. }
+                    | Self::Committed { .. }
+                    | Self::Installed(_)
+            )
+    }
+
+    /// Classifies an event of a client, which needs no frame. Any other event counts as routine.
     pub(crate) fn of_client(system: SystemKind, event: &Event) -> Self {
         match &event.kind {
             EventKind::Requested { id, request, .. } => Self::Asked {
@@ -229,51 +267,9 @@ impl<'a> Fact<'a> {
             _ => return None,
         })
     }
-
-    /// The node's term, if it reports its role.
-    pub(crate) fn term(&self) -> Option<u64> {
-        match *self {
-            Self::Stood { term, .. }
-            | Self::Won { term }
-            | Self::KeptOffice { term }
-            | Self::Followed { term, .. } => Some(term),
-            _ => None,
-        }
-    }
-
-    /// Whether it changes the node's role, vote, log or commit index.
-    pub(crate) fn changes_node(&self) -> bool {
-        self.term().is_some()
-            || matches!(
-                self,
-                Self::Polled
-                    | Self::VotedForItself { .. }
-                    | Self::Voted { .. }
-                    | Self::Appended { .. }
-                    | Self::Committed { .. }
-                    | Self::Installed(_)
-            )
-    }
 }
 
-/// The milestones that an event carries, each with its node. The last event of a step has all of that step's.
-pub(crate) fn milestones(event: &Event) -> impl Iterator<Item = (NodeId, Milestone)> {
-    event.notes().iter().filter_map(|note| match *note {
-        Note::Milestone(node, milestone) => Some((node, milestone)),
-        _ => None,
-    })
-}
-
-fn subject_of(key: &Bytes, asked: &Asked) -> Subject {
-    let name = String::from_utf8_lossy(key);
-    let command = match asked {
-        Asked::Read => return Subject::Range(key.clone()),
-        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(value)),
-        Asked::Delete => format!("delete {name}"),
-    };
-    Subject::of_entry(&LogEntry::command(0, 0, command).with_key(&name))
-}
-
+/// The key of a request to etcd that reads the current value of a single key.
 fn read_key(request: &Request) -> Option<Bytes> {
     let Request::Range(range) = request else {
         return None;
@@ -282,6 +278,7 @@ fn read_key(request: &Request) -> Option<Bytes> {
         .then(|| range.key.clone())
 }
 
+/// Whether an error of etcd means that the client or its node has given up waiting.
 pub(crate) fn is_timeout(error: &Error) -> bool {
     matches!(
         error,
@@ -307,6 +304,21 @@ pub(crate) fn rules_out(node: &NodeFrame, entry: &LogEntry) -> bool {
     })
 }
 
+/// Whether an action changes how nodes choose their election timeouts.
+pub(crate) fn sets_timeouts(action: &Action) -> bool {
+    matches!(action, Action::ElectionTimeout { .. })
+        || TimeoutRange::of(action).is_some()
+        || matches!(Order::of(action), Some(Order::Timeouts(_)))
+}
+
+/// The milestones that an event carries, each with its node. The last event of a step has all of that step's.
+pub(crate) fn milestones(event: &Event) -> impl Iterator<Item = (NodeId, Milestone)> {
+    event.notes().iter().filter_map(|note| match *note {
+        Note::Milestone(node, milestone) => Some((node, milestone)),
+        _ => None,
+    })
+}
+
 /// Whether a server of ZooKeeper that commits does so in a later epoch, and without an entry. Unlike in Raft, that rules the entry
 /// out, because a majority has adopted the new leader's whole history.
 pub(crate) fn is_left_behind(node: &NodeFrame, entry: &LogEntry) -> bool {
@@ -316,9 +328,13 @@ pub(crate) fn is_left_behind(node: &NodeFrame, entry: &LogEntry) -> bool {
         && node.entry(entry.index()) != Some(entry)
 }
 
-/// Whether an action changes how nodes choose their election timeouts.
-pub(crate) fn sets_timeouts(action: &Action) -> bool {
-    matches!(action, Action::ElectionTimeout { .. })
-        || TimeoutRange::of(action).is_some()
-        || matches!(Order::of(action), Some(Order::Timeouts(_)))
+/// What a command to Redis, ZooKeeper or Consul is about.
+fn subject_of(key: &Bytes, asked: &Asked) -> Subject {
+    let name = String::from_utf8_lossy(key);
+    let command = match asked {
+        Asked::Read => return Subject::Range(key.clone()),
+        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(value)),
+        Asked::Delete => format!("delete {name}"),
+    };
+    Subject::of_entry(&LogEntry::command(0, 0, command).with_key(&name))
 }

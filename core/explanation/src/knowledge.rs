@@ -34,9 +34,9 @@ pub struct Contact {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Peer {
     pub node: NodeId,
-    /// `None` if nothing has come from it since the node started.
+    /// The last message from the peer; `None` if none has come since the node started.
     pub contact: Option<Contact>,
-    /// Whether it has been heard within the last few heartbeats.
+    /// Whether the peer has been heard within the last few heartbeats.
     pub is_heard: bool,
     /// If the node leads, how much of its log the peer has acknowledged.
     pub acknowledged: Option<u64>,
@@ -45,7 +45,7 @@ pub struct Peer {
 /// A step that the node notices.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Observation {
-    /// The number of events at its end.
+    /// The number of events at the step's end.
     pub events: u64,
     pub at: Micros,
     pub source: Source,
@@ -74,9 +74,9 @@ pub struct Belief {
 pub struct Knowledge {
     pub own: Rc<NodeFrame>,
     pub now: Micros,
-    /// The members that it knows of, and any other node that it has heard from.
+    /// The members that the node knows of, and any other node that it has heard from.
     pub peers: Vec<Peer>,
-    /// Its latest observations, the oldest first.
+    /// The node's latest observations, the oldest first.
     pub observations: Vec<Observation>,
 }
 
@@ -91,7 +91,7 @@ impl Knowledge {
                 .any(|peer| peer.node == node && peer.is_heard)
     }
 
-    /// Whether that holds for a majority.
+    /// Whether the node has lately heard from a majority, counting itself.
     #[must_use]
     pub fn hears_quorum(&self) -> bool {
         has_majority(&self.own.configuration, |voter| self.hears(voter))
@@ -103,7 +103,7 @@ impl Knowledge {
 pub struct Witness {
     node: NodeId,
     frame: Frame,
-    /// For each peer, by the number of events. A crash wipes them from the node's memory.
+    /// The messages from each peer, by the number of events. A crash wipes them from the node's memory.
     contacts: BTreeMap<NodeId, VecDeque<(u64, Option<Contact>)>>,
     observations: VecDeque<Observation>,
     beliefs: VecDeque<Belief>,

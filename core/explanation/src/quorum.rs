@@ -28,7 +28,7 @@ pub fn has_quorum(frame: &Frame, node: NodeId) -> bool {
         })
 }
 
-/// All nodes that do.
+/// The nodes that reach a majority of their voters.
 #[must_use]
 pub fn with_quorum(frame: &Frame) -> Vec<NodeId> {
     frame

@@ -19,13 +19,13 @@ pub enum Station {
     Down,
     /// A follower without a vote.
     Learner,
-    /// A paused node keeps its role, be it this or another.
+    /// A follower with a vote. Like any other role, a node keeps this one while it is paused.
     Follower,
-    /// It asks for pre-votes.
+    /// The node asks for pre-votes.
     PreCandidate,
-    /// It asks for votes.
+    /// The node asks for votes.
     Candidate,
-    /// It may have been replaced without knowing it.
+    /// The node leads, although it may have been replaced without knowing it.
     Leader,
 }
 
@@ -49,33 +49,33 @@ impl Station {
 /// Why a node changes its role.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Reason {
-    /// It starts or restarts.
+    /// The node starts or restarts.
     Start,
-    /// It crashes or halts.
+    /// The node crashes or halts.
     Stop,
-    /// It has heard from no leader within its election timeout.
+    /// The node has heard from no leader within its election timeout.
     Timeout,
-    /// Its own election has timed out.
+    /// The node's own election has timed out.
     NoWinner,
-    /// Its leader hands over to it.
+    /// The node's leader hands over to it.
     Transfer,
-    /// The user tells it to stand.
+    /// The user tells the node to stand.
     Order,
-    /// It is the only voter, and need not wait.
+    /// The node is the only voter, and need not wait.
     Alone,
-    /// A majority would vote for it.
+    /// A majority would vote for the node, as its pre-votes show.
     PreVotes,
-    /// A majority has.
+    /// A majority has voted for the node.
     Votes,
-    /// It hears from the leader of its term.
+    /// The node hears from the leader of its term.
     Leader,
     /// A message has a higher term.
     HigherTerm,
-    /// A majority refuses to vote for it.
+    /// A majority refuses to vote for the node.
     Refusals,
-    /// As the leader, it has not heard from a quorum.
+    /// As the leader, the node has not heard from a quorum.
     NoQuorum,
-    /// A membership change gives it a vote, or takes that away.
+    /// A membership change gives the node a vote, or takes that away.
     Membership,
     /// The rule for this arrow has been changed, so its usual reason need not hold.
     ChangedRules,
@@ -140,7 +140,7 @@ impl Transitions {
         };
     }
 
-    /// Looks at the same event as the last one of a frame.
+    /// Looks at the last event of a frame, which `prepare` has seen beforehand.
     pub(crate) fn observe(&mut self, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         let (Some((from, term)), Some(is)) = (self.was, frame.node(event.node())) else {
             return;

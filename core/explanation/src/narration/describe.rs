@@ -112,7 +112,7 @@ fn describe_result(node: NodeId, result: &Result<Response, Error>, unknown: bool
     }
 }
 
-/// `None` for a routine event.
+/// The sentence for an event of a stream; `None` for a routine one.
 fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Sentence> {
     Some(match event {
         StreamEvent::Opened(request) => match &**request {
@@ -153,7 +153,7 @@ fn describe_stream_event(node: NodeId, event: &StreamEvent) -> Option<Sentence> 
     })
 }
 
-/// `None` for a routine event.
+/// The sentence for an event of a node; `None` for a routine one.
 fn describe_node_event(node: NodeId, event: &NodeEvent) -> Option<Sentence> {
     Some(match event {
         NodeEvent::TimedOut(TimerKind::CheckQuorum) => Sentence::LostQuorum { node },

@@ -17,7 +17,7 @@ pub(super) fn reports_candidacy(node: &NodeFrame) -> bool {
     is_etcd(node) || node.has_paper_raft()
 }
 
-/// `heard` is the last message that has arrived.
+/// Narrates a change of role. `heard` is the last message that has arrived.
 pub(super) fn narrate_role(
     was: &NodeFrame,
     fact: &Fact<'_>,

@@ -23,13 +23,13 @@ pub struct ReadValue {
 /// Why a node refuses its vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Refusal {
-    /// It has voted for this node in the same term.
+    /// The voter has voted for this node in the same term.
     Voted(NodeId),
-    /// It knows the leader of the term.
+    /// The voter knows the leader of the term.
     Follows(NodeId),
-    /// Its log ends in a later term than that of the candidate.
+    /// The voter's log ends in a later term than that of the candidate.
     LaterTerm { own: u64, candidate: u64 },
-    /// Both logs end in the same term, and its own has this many more entries.
+    /// Both logs end in the same term, and the voter's has this many more entries.
     MoreEntries(u64),
 }
 
@@ -69,7 +69,7 @@ pub enum Sentence {
         from: NodeId,
         /// The votes that the candidate has, with its own; `None` during joint consensus, when it needs two majorities.
         votes: Option<Tally>,
-        /// The votes for it that are still on their way.
+        /// The votes for the candidate that are still on their way.
         under_way: usize,
     },
     /// A node has refused its vote.
@@ -78,7 +78,7 @@ pub enum Sentence {
         /// The candidate that asked for the vote.
         candidate: NodeId,
         term: u64,
-        /// `None` if it is not known.
+        /// Why the node has refused; `None` if that is not known.
         reason: Option<Refusal>,
     },
     /// The election timer of a node has expired, and the node asks for pre-votes.
@@ -102,25 +102,25 @@ pub enum Sentence {
     /// A candidate has won the election.
     Elected {
         node: NodeId,
-        /// Its term as leader.
+        /// The term that the node leads.
         term: u64,
     },
     /// A leader or candidate has become a follower.
     SteppedDown {
         node: NodeId,
-        /// Whether it was the leader.
+        /// Whether the node was the leader.
         led: bool,
-        /// Its new term.
+        /// The node's new term.
         term: u64,
         /// The node that has told it of a higher term.
         told_by: Option<NodeId>,
-        /// Whether a majority followed it until now.
+        /// Whether a majority followed the node until now.
         was_followed: bool,
     },
     /// A node has crashed.
     Crashed {
         node: NodeId,
-        /// Whether it was the leader of the highest term.
+        /// Whether the node was the leader of the highest term.
         led: bool,
         /// How many unsynced entries were lost.
         lost_entries: u64,
@@ -128,9 +128,9 @@ pub enum Sentence {
     /// A node has restarted after a crash.
     Restarted {
         node: NodeId,
-        /// The index of the last entry on its disk.
+        /// The index of the last entry on the node's disk.
         last: u64,
-        /// Whether its disk has a catalog, too.
+        /// Whether the node's disk has a catalog, too.
         has_catalog: bool,
     },
     /// A node has stopped because of an error.
@@ -187,9 +187,9 @@ pub enum Sentence {
         node: NodeId,
         /// The subject of the last entry that is synced.
         subject: Subject,
-        /// The voters that have synced this entry.
+        /// The voters that have synced the entry.
         copies: Tally,
-        /// Whether the node is one of them, and their majority decides. During joint consensus there are two.
+        /// Whether the node is a voter, and a single majority decides. During joint consensus there are two.
         is_counted: bool,
         /// The leader, if it does not know yet that a majority has the entry.
         unaware: Option<NodeId>,
@@ -216,7 +216,7 @@ pub enum Sentence {
         node: NodeId,
         /// The subject of the entry.
         subject: Subject,
-        /// Whether its leader has just told it that the entry is committed.
+        /// Whether the node's leader has just told it that the entry is committed.
         hears: bool,
     },
     /// A node has refused to write an object, because another client changed it after kube-apiserver had read it.
@@ -285,7 +285,7 @@ pub enum Sentence {
         /// Whether the request may have been executed nevertheless, or still can be.
         unknown: bool,
     },
-    /// Nothing happens at this moment: how the cluster is.
+    /// The state of the cluster at a moment when nothing happens.
     Quiet(Situation),
     /// A message was lost.
     MessageLost {
@@ -310,7 +310,7 @@ pub enum Sentence {
 }
 
 impl Sentence {
-    /// Whether it may stand above the picture. A line of a log may only if it is from a student's own program.
+    /// Whether the sentence may stand above the picture. A line of a log may only if it is from a student's own program.
     #[doc(hidden)]
     #[must_use]
     pub fn is_caption(&self, system: SystemKind) -> bool {

@@ -36,7 +36,7 @@ pub enum Situation {
     NoLeader,
     /// Running nodes have an older catalog than others.
     Behind {
-        /// These nodes.
+        /// The nodes with an older catalog.
         nodes: Vec<NodeId>,
         /// The value that all of them have of the key that was written last; `None` if they differ, have none, or if a
         /// reader sees no difference.
@@ -47,7 +47,7 @@ pub enum Situation {
         leader: NodeId,
         /// The nodes that run.
         up: usize,
-        /// All nodes.
+        /// The number of all nodes.
         of: usize,
         /// Whether the catalogs are empty.
         is_empty: bool,

@@ -5,9 +5,9 @@ use glassraft_base::NodeId;
 /// How many voters have voted for a candidate, or have a copy of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tally {
-    /// The voters that have.
+    /// The number of voters that have voted for the candidate, or have the entry.
     pub count: usize,
-    /// All voters.
+    /// The number of all voters.
     pub of: usize,
 }
 

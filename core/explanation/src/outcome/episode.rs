@@ -29,35 +29,39 @@ const MAX_SPAN_US: Micros = 20_000_000;
 
 /// Some clients of Redis, ZooKeeper and Consul never give up, and gossip can stay wrong. An episode waits only this long for them, in µs.
 const MAX_PATIENCE_US: Micros = 70_000_000;
-/// An episode of these systems may last this long, in µs. Sentinels that have failed to replace a primary try again after six
-/// minutes, and TCP waits for up to two minutes before it sends a message again.
+/// The longest episode of Redis, ZooKeeper or Consul, in µs. Sentinels that have failed to replace a primary try again after six minutes,
+/// and TCP waits for up to two minutes before it sends a message again.
 pub const LONGEST_EPISODE_US: Micros = 800_000_000;
-/// An episode also gets an outcome after this many terms.
+/// An episode that has not come to rest gets an outcome after this many terms.
 const MAX_TERMS: u64 = 6;
 
 /// The time from an action, or from some news after an outcome, until the cluster is at rest.
 #[derive(Debug, Default)]
 pub(super) struct Episode {
-    /// The number of events before it.
+    /// The number of events before the episode.
     pub(super) start: u64,
-    /// The time of the last action, or else of its beginning.
+    /// The time of the last action, or else of the episode's beginning.
     acted_at: Micros,
-    /// The leader and the members at its beginning.
+    /// The working leader and its term at the beginning of the episode.
     leader: Option<(NodeId, u64)>,
+    /// The members at the beginning of the episode.
     members: Option<Rc<Configuration>>,
-    /// Whether the user has acted on the cluster, and in particular on its links.
+    /// Whether the user has acted on the cluster, and not just as a client.
     has_fault: bool,
-    has_links: bool,
+    /// Whether the user has cut or healed links.
+    has_changed_links: bool,
     /// Whether an action takes time to have its effect.
     is_on_probation: bool,
     /// Whether a node has deleted entries.
     has_truncated: bool,
-    /// The terms for which a node with a quorum has stood since the last action, and the latest of them.
+    /// The number of terms for which a node with a quorum has stood since the last action.
     terms: u64,
+    /// The latest term for which a node with a quorum has stood.
     term: u64,
-    /// The number of such terms since the last victory, and how many that victory took.
+    /// The number of terms for which a node with a quorum has stood since the last victory.
     elections: u64,
-    winning_round: u64,
+    /// How many elections the last victory took.
+    elections_until_victory: u64,
     failures: FailedElections,
     /// A node that had a higher term than the working leader at the last action, and that leader.
     disruptor: Option<(NodeId, NodeId)>,
@@ -70,7 +74,7 @@ pub(super) struct Episode {
     /// The last thing that has become of a message because of the user.
     message: Option<Finding>,
     /// The nodes to which entries were dropped.
-    deprived: BTreeSet<NodeId>,
+    missed_entries: BTreeSet<NodeId>,
 }
 
 impl Episode {
@@ -111,28 +115,14 @@ impl Episode {
             | Action::Link {
                 change: LinkChange::Cut(_),
                 ..
-            } => self.has_links = true,
+            } => self.has_changed_links = true,
             Action::Link { .. } | Action::Clock { .. } => self.is_on_probation = true,
             _ if sets_timeouts(action) => self.is_on_probation = true,
             Action::Join { node } => self.absent.extend([*node]),
             // TCP repeats what is dropped and discards duplicates.
             Action::Message { .. } if leadership.system.is_alternative() => {}
             Action::Message { sent, fault } if let Some(flight) = before.in_flight.get(*sent) => {
-                match fault {
-                    MessageFault::Duplicate => self.duplicated = Some(flight.packet),
-                    MessageFault::Hold => {
-                        (self.message, self.duplicated) =
-                            (Some(Finding::Held(flight.packet)), None);
-                    }
-                    MessageFault::Drop => {
-                        self.message = Some(Finding::Dropped);
-                        self.deprived.extend(
-                            Some(flight.packet.to)
-                                .filter(|_| before.news(&flight.packet) == Some(News::Entries)),
-                        );
-                    }
-                    _ => {}
-                }
+                self.note_message_fault(*fault, flight.packet, before);
             }
             // What a client does ends with its answer, and a stream has captions of its own.
             _ if action.is_by_client() => return,
@@ -147,18 +137,7 @@ impl Episode {
             });
     }
 
-    /// The end of a message, for a cluster that has not carried on.
-    pub(super) fn message(&self) -> Option<Finding> {
-        self.message.clone().filter(|it| *it != Finding::Dropped)
-    }
-
-    pub(super) fn end_message(&mut self, tampered: Tampered) {
-        self.message = Some(Finding::Tampered(tampered));
-        self.duplicated
-            .take_if(|packet| tampered.is_copy && *packet == tampered.packet);
-    }
-
-    /// Looks at the last event of a frame.
+    /// Notes the elections and the changes of logs in the last event of a frame.
     pub(super) fn observe(&mut self, trace: &Trace, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
         let is_raft = trace.system_kind().has_raft_log();
         self.failures.observe(node, fact, frame);
@@ -169,7 +148,7 @@ impl Episode {
             }
             // Clients outside the app keep an episode going, too.
             Fact::Asked { .. } if self.terms == 0 => self.acted_at = frame.at,
-            Fact::Won { .. } => self.winning_round = std::mem::take(&mut self.elections),
+            Fact::Won { .. } => self.elections_until_victory = std::mem::take(&mut self.elections),
             Fact::Appended { replaces: true, .. } => self.has_truncated = true,
             Fact::Installed(_) => {
                 self.has_truncated = true;
@@ -181,6 +160,128 @@ impl Episode {
             }
             _ => {}
         }
+    }
+
+    /// Whether the cluster is at rest, and no copy of a duplicated message can still arrive.
+    pub(super) fn has_ended(&self, system: SystemKind, frame: &Frame) -> bool {
+        self.duplicated
+            .is_none_or(|packet| !is_up(frame, packet.to))
+            && is_at_rest(system, frame)
+    }
+
+    /// Sums up an episode that has ended: who leads, which nodes are with the leader, and what has become of the requests.
+    pub(super) fn findings(
+        &self,
+        leadership: &Leadership,
+        requests: &Requests,
+        frame: &Frame,
+    ) -> Vec<Finding> {
+        let (fates, mut answers) = (requests.fates(frame), requests.answers(frame));
+        let Some(leader) = working_leader(frame) else {
+            return self.findings_without_leader(fates, answers, frame);
+        };
+        let has_new_leader = self.leader != leadership.present;
+        let is_healed = self.has_changed_links && !is_cut(frame);
+        let new_members = leadership
+            .members
+            .as_ref()
+            .filter(|now| self.members.as_ref().is_some_and(|before| before != *now));
+        let sides = if new_members.is_none() && self.should_name_sides(&answers) {
+            sides(frame, leader)
+        } else {
+            Vec::new()
+        };
+        // Beside the end of a request, there is no room for details.
+        let has_room = fates.is_empty() && answers.is_empty() && self.message.is_none();
+        let mut findings = Vec::new();
+
+        // Who leads.
+        if has_new_leader {
+            findings.push(leadership.takeover(leader.node));
+            findings.extend(self.deposition(frame));
+        }
+        if has_new_leader && sides.is_empty() && new_members.is_none() && !is_healed {
+            findings.extend(self.detail_of_failover(frame).filter(|_| has_room));
+            findings.extend(
+                leadership
+                    .survivors(leader)
+                    .filter(|_| !requests.is_unsound),
+            );
+        }
+
+        // Which nodes are with the leader.
+        if let Some(new) = new_members {
+            findings.push(Finding::Members(new.voters.clone(), new.learners.clone()));
+            answers.retain(|finding| {
+                !matches!(finding, Finding::Response(Sentence::Responded { .. }, _))
+            });
+        }
+        if !fates.iter().any(is_discarded_write)
+            && (!has_new_leader || is_healed)
+            && let Some(nodes) = caught_up(&self.absent, leader, frame)
+        {
+            let has_snapshot = has_room && nodes.iter().any(|node| self.restored.contains(node));
+            findings.push(Finding::CaughtUp(nodes, leader.node));
+            findings.extend(has_snapshot.then_some(Finding::Snapshot));
+        }
+        let max_sides = if has_room { 2 } else { 1 };
+        findings.extend(sides.into_iter().take(max_sides));
+
+        // What has become of writes, messages and other requests.
+        findings.extend(fates);
+        findings.extend(self.fate_of_message(has_new_leader, leader, frame));
+        if self.has_fault {
+            add_ability_to_commit(&mut findings, leader, frame);
+        }
+        if is_healed && has_room && !self.has_truncated && !requests.has_writes() {
+            findings.push(Finding::NothingDiscarded);
+        }
+        findings.extend(answers);
+        findings
+    }
+
+    /// Sums up an episode after which no leader works: why none can, and what has become of the requests.
+    fn findings_without_leader(
+        &self,
+        fates: Vec<Finding>,
+        answers: Vec<Finding>,
+        frame: &Frame,
+    ) -> Vec<Finding> {
+        let has_news =
+            self.has_fault || self.leader.is_some() || !fates.is_empty() || !answers.is_empty();
+        obstacle(frame)
+            .filter(|_| has_news)
+            .into_iter()
+            .chain(fates)
+            .chain(self.message())
+            .chain(answers)
+            .collect()
+    }
+
+    /// Whether to say which nodes the leader reaches: after a change of the links, or if a read at a running node has failed.
+    fn should_name_sides(&self, answers: &[Finding]) -> bool {
+        self.has_changed_links
+            || answers
+                .iter()
+                .any(|answer| matches!(answer, Finding::Unanswered(_, false)))
+    }
+
+    /// Finds that a returning node has deposed a healthy leader with its higher term.
+    fn deposition(&self, frame: &Frame) -> Option<Finding> {
+        let (node, leader) = self.disruptor?;
+        (self.absent.contains(&node) && has_quorum(frame, leader) && reaches(frame, leader, node))
+            .then_some(Finding::Deposed { node, leader })
+    }
+
+    /// Finds that a paused leader is unaware of its successor, or else that it took several elections to find one.
+    fn detail_of_failover(&self, frame: &Frame) -> Option<Finding> {
+        let paused = frame
+            .nodes
+            .iter()
+            .find(|own| own.state == NodeState::Paused(Role::Leader));
+        paused
+            .map(|old| Finding::Unaware(old.node))
+            .or((self.elections_until_victory > 1).then_some(Finding::Elections(self.elections_until_victory)))
     }
 
     /// Whether the leader has yet to show that it lasts.
@@ -200,13 +301,7 @@ impl Episode {
                 && frame.nodes.iter().any(|own| is_up(frame, own.node))
     }
 
-    pub(super) fn has_ended(&self, system: SystemKind, frame: &Frame) -> bool {
-        self.duplicated
-            .is_none_or(|packet| !is_up(frame, packet.to))
-            && is_at_rest(system, frame)
-    }
-
-    /// What to say if it has gone on for too long.
+    /// What to say if the episode has gone on for too long; `None` if it has not.
     pub(super) fn overdue(&self, leadership: &Leadership, frame: &Frame) -> Option<Finding> {
         let span_us = frame.at - self.acted_at;
         let is_lasting =
@@ -228,97 +323,80 @@ impl Episode {
         (span_us >= max_span_us).then_some(Finding::Unsettled(span_us))
     }
 
-    /// Sums up an episode that has ended.
-    pub(super) fn findings(
-        &self,
-        leadership: &Leadership,
-        requests: &Requests,
-        frame: &Frame,
-    ) -> Vec<Finding> {
-        let (mut fates, mut answers) = (requests.fates(frame), requests.answers(frame));
-        let Some(leader) = working_leader(frame) else {
-            let has_news =
-                self.has_fault || self.leader.is_some() || !fates.is_empty() || !answers.is_empty();
-            return obstacle(frame)
-                .filter(|_| has_news)
-                .into_iter()
-                .chain(fates)
-                .chain(self.message())
-                .chain(answers)
-                .collect();
-        };
-        let is_new = self.leader != leadership.present;
-        let members = leadership
-            .members
-            .as_ref()
-            .filter(|now| self.members.as_ref().is_some_and(|before| before != *now));
-        let names_sides = members.is_none()
-            && (self.has_links
-                || answers
-                    .iter()
-                    .any(|it| matches!(it, Finding::Unanswered(_, false))));
-        let sides = if names_sides {
-            sides(frame, leader)
-        } else {
-            Vec::new()
-        };
-        let is_discarding = fates.iter().any(|finding| {
-            matches!(
-                finding,
-                Finding::Writes {
-                    fate: Fate::Discarded(_),
-                    ..
+    /// Notes that the user has duplicated, held or dropped a message.
+    fn note_message_fault(&mut self, fault: MessageFault, packet: Packet, before: &Frame) {
+        match fault {
+            MessageFault::Duplicate => self.duplicated = Some(packet),
+            MessageFault::Hold => {
+                self.message = Some(Finding::Held(packet));
+                self.duplicated = None;
+            }
+            MessageFault::Drop => {
+                self.message = Some(Finding::Dropped);
+                if before.news(&packet) == Some(News::Entries) {
+                    self.missed_entries.insert(packet.to);
                 }
-            )
-        });
-        let is_healed = self.has_links && !is_cut(frame);
-        // Beside the end of a request, there is no room for details.
-        let has_room = fates.is_empty() && answers.is_empty() && self.message.is_none();
-        let mut findings = Vec::new();
-        if is_new {
-            findings.push(leadership.takeover(leader.node));
-            findings.extend(self.deposition(frame));
+            }
+            _ => {}
         }
-        if is_new && sides.is_empty() && members.is_none() && !is_healed {
-            findings.extend(self.detail_of_failover(frame).filter(|_| has_room));
-            findings.extend(
-                leadership
-                    .survivors(leader)
-                    .filter(|_| !requests.is_unsound),
-            );
-        }
-        if let Some(new) = members {
-            findings.push(Finding::Members(new.voters.clone(), new.learners.clone()));
-            answers.retain(|finding| {
-                !matches!(finding, Finding::Response(Sentence::Responded { .. }, _))
-            });
-        }
-        if !is_discarding
-            && (!is_new || is_healed)
-            && let Some(nodes) = level(&self.absent, leader, frame)
-        {
-            let has_snapshot = has_room && nodes.iter().any(|node| self.restored.contains(node));
-            findings.push(Finding::CaughtUp(nodes, leader.node));
-            findings.extend(has_snapshot.then_some(Finding::Snapshot));
-        }
-        findings.extend(sides.into_iter().take(if has_room { 2 } else { 1 }));
-        findings.append(&mut fates);
-        findings.extend(match &self.message {
-            Some(Finding::Dropped) if is_new => None,
-            Some(Finding::Dropped) if let Some(nodes) = level(&self.deprived, leader, frame) => {
+    }
+
+    /// What has become of the last message that the user has held, delayed or duplicated, for a cluster that has not carried on.
+    pub(super) fn message(&self) -> Option<Finding> {
+        self.message.clone().filter(|it| *it != Finding::Dropped)
+    }
+
+    /// Notes that a message which the user has delayed or duplicated has arrived or is lost.
+    pub(super) fn end_message(&mut self, tampered: Tampered) {
+        self.message = Some(Finding::Tampered(tampered));
+        self.duplicated
+            .take_if(|packet| tampered.is_copy && *packet == tampered.packet);
+    }
+
+    /// What has become of the last message that the user has dropped, held, delayed or duplicated, now that a leader works.
+    fn fate_of_message(
+        &self,
+        has_new_leader: bool,
+        leader: &NodeFrame,
+        frame: &Frame,
+    ) -> Option<Finding> {
+        match &self.message {
+            Some(Finding::Dropped) if has_new_leader => None,
+            Some(Finding::Dropped) if let Some(nodes) = caught_up(&self.missed_entries, leader, frame) => {
                 Some(Finding::Resent(leader.node, nodes))
             }
             other => other.clone(),
-        });
-        if self.has_fault {
-            add_ability_to_commit(&mut findings, leader, frame);
         }
-        findings.extend(
-            (is_healed && has_room && !self.has_truncated && !requests.has_writes())
-                .then_some(Finding::NothingDiscarded),
-        );
-        findings.extend(answers);
-        findings
+    }
+
+    /// Sums up an episode among simulated clients, which never let the cluster rest. `None` until a leader has committed in its
+    /// own term, or no leader can.
+    pub(super) fn findings_under_load(
+        &self,
+        leadership: &Leadership,
+        is_sound: bool,
+        frame: &Frame,
+    ) -> Option<Vec<Finding>> {
+        let Some(leader) = working_leader(frame) else {
+            return obstacle(frame)
+                .or_else(|| self.overdue(leadership, frame))
+                .map(|finding| vec![finding]);
+        };
+        if self.leader == leadership.present {
+            return Some(Vec::new());
+        }
+        (leadership.system == SystemKind::ZooKeeper
+            || leader.term_at(leader.commit) == Some(leader.term))
+        .then(|| {
+            let survivors = leadership
+                .survivors(leader)
+                .filter(|_| is_sound)
+                .map(|_| Finding::Survived(Vec::new()));
+            [leadership.takeover(leader.node)]
+                .into_iter()
+                .chain(survivors)
+                .collect()
+        })
     }
 
     /// Sums up the roles of Redis's servers.
@@ -356,52 +434,6 @@ impl Episode {
             .chain(rival.map(|own| Finding::Unaware(own.node)))
             .collect()
     }
-
-    /// Sums up an episode among simulated clients, which never let the cluster rest. `None` until a leader has committed in its
-    /// own term, or no leader can.
-    pub(super) fn findings_under_load(
-        &self,
-        leadership: &Leadership,
-        is_sound: bool,
-        frame: &Frame,
-    ) -> Option<Vec<Finding>> {
-        let Some(leader) = working_leader(frame) else {
-            return obstacle(frame)
-                .or_else(|| self.overdue(leadership, frame))
-                .map(|finding| vec![finding]);
-        };
-        if self.leader == leadership.present {
-            return Some(Vec::new());
-        }
-        (leadership.system == SystemKind::ZooKeeper
-            || leader.term_at(leader.commit) == Some(leader.term))
-        .then(|| {
-            let survivors = leadership
-                .survivors(leader)
-                .filter(|_| is_sound)
-                .map(|_| Finding::Survived(Vec::new()));
-            [leadership.takeover(leader.node)]
-                .into_iter()
-                .chain(survivors)
-                .collect()
-        })
-    }
-
-    fn deposition(&self, frame: &Frame) -> Option<Finding> {
-        let (node, leader) = self.disruptor?;
-        (self.absent.contains(&node) && has_quorum(frame, leader) && reaches(frame, leader, node))
-            .then_some(Finding::Deposed { node, leader })
-    }
-
-    fn detail_of_failover(&self, frame: &Frame) -> Option<Finding> {
-        let paused = frame
-            .nodes
-            .iter()
-            .find(|own| own.state == NodeState::Paused(Role::Leader));
-        paused
-            .map(|old| Finding::Unaware(old.node))
-            .or((self.winning_round > 1).then_some(Finding::Elections(self.winning_round)))
-    }
 }
 
 /// Says whether the leader can commit, if it cannot or there is nothing else to say.
@@ -423,8 +455,18 @@ fn add_ability_to_commit(findings: &mut Vec<Finding>, leader: &NodeFrame, frame:
     }
 }
 
-/// Those of some nodes that a leader reaches and has brought up to date, if there are any.
-fn level(nodes: &BTreeSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
+fn is_discarded_write(finding: &Finding) -> bool {
+    matches!(
+        finding,
+        Finding::Writes {
+            fate: Fate::Discarded(_),
+            ..
+        }
+    )
+}
+
+/// The nodes of a set that a leader reaches and has brought up to date; `None` if there are none.
+fn caught_up(nodes: &BTreeSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
     let found = nodes
         .iter()
         .copied()

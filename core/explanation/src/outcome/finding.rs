@@ -14,7 +14,7 @@ pub struct Outcome {
     pub events: u64,
     /// The time from which it is shown. That is 1 µs after its last event, which has a stop and a caption of its own.
     pub at: Micros,
-    /// Never empty.
+    /// What the outcome says; never empty.
     pub findings: Vec<Finding>,
 }
 
@@ -29,17 +29,17 @@ pub enum Finding {
     TooFewDisks(NodeId, Tally),
     /// The disk of this leader is full.
     FullDisk(NodeId),
-    /// That has taken this many elections.
+    /// Finding a new leader has taken this many elections.
     Elections(u64),
     /// This former leader is paused or cut off, and does not know that it has been replaced.
     Unaware(NodeId),
-    /// It has all writes that were committed before. They are listed unless there are too many, or they cannot be told apart.
+    /// The new leader has all writes that were committed before. They are listed unless there are too many, or they cannot be told apart.
     Survived(Vec<Subject>),
-    /// The leader is the same, and these voters can store its entries.
+    /// The leader has not changed, and these voters can store its entries.
     StillLeads(NodeId, Tally),
     /// Only these nodes can commit.
     Majority(Vec<NodeId>),
-    /// These can win no election.
+    /// These nodes can win no election.
     Minority(Vec<NodeId>),
     /// These servers of ZooKeeper have no leader, and so answer not even reads.
     NotServing(Vec<NodeId>),
@@ -53,7 +53,7 @@ pub enum Finding {
     Unreached(NodeId, Vec<NodeId>),
     /// Too few voters are running.
     TooFew(Tally),
-    /// Enough are running, but none reaches a majority.
+    /// Enough voters are running, but none reaches a majority.
     Divided,
     /// So many terms have begun in this time, without a lasting leader.
     Unstable {
@@ -61,11 +61,11 @@ pub enum Finding {
         span_us: Micros,
         causes: Vec<Cause>,
     },
-    /// The cluster has not come to rest in this time, for another reason.
+    /// The cluster has not come to rest in this time, for another reason than failed elections.
     Unsettled(Micros),
     /// These nodes are back, and level with the leader.
     CaughtUp(Vec<NodeId>, NodeId),
-    /// That has taken a snapshot.
+    /// A node that has caught up needed the leader's snapshot for that.
     Snapshot,
     /// The membership has changed, and there are now these voters and learners.
     Members(Vec<NodeId>, Vec<NodeId>),
@@ -119,40 +119,40 @@ pub enum Cause {
 /// What has become of a write, and why.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// The leader that appended it has committed it.
+    /// The leader that appended the write has committed it.
     Committed,
-    /// This later leader had it in its log, and has committed it along with an entry of its own term.
+    /// This later leader had the write in its log, and has committed it along with an entry of its own term.
     Inherited(NodeId),
-    /// A second entry for it is committed.
+    /// A second entry for the write is committed.
     Repeated,
-    /// It is lost, because a conflicting entry is committed.
+    /// The write is lost, because a conflicting entry is committed.
     Overruled,
-    /// The same, and these nodes have deleted it.
+    /// The write is lost because a conflicting entry is committed, and these nodes have deleted it.
     Discarded(Vec<NodeId>),
-    /// It is lost, because no log, message or client has it.
+    /// The write is lost, because no log, message or client has it.
     Vanished,
-    /// The same, and the node at which it was requested is down.
+    /// The write is lost: no log, message or client has it, and the node at which it was requested is down.
     SentToCrashed(NodeId),
-    /// It is undecided: this leader has it from an earlier term, and needs an entry of its own.
+    /// The write is undecided: this leader has it from an earlier term, and needs an entry of its own.
     AwaitsEntry(NodeId),
-    /// It is undecided, but this leader lacks it.
+    /// The write is undecided, but this leader lacks it.
     Doomed(NodeId),
-    /// It is undecided, and these nodes have it.
+    /// The write is undecided, and these nodes have it.
     AwaitsQuorum(Vec<NodeId>),
-    /// It is undecided, because it may still reach a leader.
+    /// The write is undecided, because it may still reach a leader.
     UnderWay,
 }
 
 /// What has become of a write that Redis has acknowledged. None is ever final, except a loss.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum RedisFate {
-    /// The primary that executed it still has it, and it is on these of the servers.
+    /// The primary that executed the write still has it, and it is on these of the servers.
     Copied(Tally),
-    /// This later primary has it.
+    /// This later primary has the write.
     Survived(NodeId),
-    /// The working primary lacks it, or there is none. It is on these servers, or else in a message.
+    /// The working primary lacks the write, or there is none. It is on these servers, or else in a message.
     Undecided(Vec<NodeId>),
-    /// No server, disk or message has it.
+    /// No server, disk or message has the write.
     Lost,
 }
 

@@ -19,14 +19,14 @@ const MAX_LISTED: u64 = 64;
 #[derive(Debug, Default)]
 pub(super) struct Leadership {
     pub(super) system: SystemKind,
-    /// With its term.
+    /// The working leader, with its term.
     pub(super) present: Option<(NodeId, u64)>,
-    /// The term of the latest one, even if it no longer works.
+    /// The term of the latest leader, even if it no longer works.
     pub(super) last_term: u64,
-    /// When the last one ceased to work, and when the present one began.
+    /// When the last leader ceased to work, and when the present one began.
     lost_at: Micros,
     pub(super) gained_at: Micros,
-    /// The highest commit index so far, and when the last one ceased to work.
+    /// The highest commit index so far, and what it was when the last leader ceased to work.
     commit: u64,
     inherited: u64,
     /// The members as the last working leader knew them.
@@ -83,7 +83,7 @@ impl Leadership {
         }
     }
 
-    /// `None` if no write was committed before the leader took over.
+    /// The finding that the new leader has the committed writes; `None` if no write was committed before it took over.
     pub(super) fn survivors(&self, leader: &NodeFrame) -> Option<Finding> {
         if leader.first_index > 1 || self.inherited > MAX_LISTED {
             return Some(Finding::Survived(Vec::new()));

@@ -36,7 +36,7 @@ enum Stage {
     /// The user has not acted yet, or outcomes cannot be told.
     Idle,
     Open,
-    /// It has an outcome, but may still come to rest.
+    /// The episode has an outcome, but may still come to rest.
     Overdue,
     Ended,
 }
@@ -45,14 +45,14 @@ enum Stage {
 /// ends, which continues that episode.
 #[derive(Debug)]
 pub struct Outcomes {
-    /// Those of the run; `None` for a student's program, which has no outcomes.
+    /// The options of the run's nodes; `None` for a student's program, which has no outcomes.
     options: Option<NodeOptions>,
     stage: Stage,
     episode: Episode,
     leadership: Leadership,
     requests: Requests,
     redis_writes: RedisWrites,
-    /// Each with the number of events after which it no longer holds.
+    /// The outcomes so far, each with the number of events after which it no longer holds.
     told: VecDeque<(Rc<Outcome>, u64)>,
     /// The first event of the present step, and whether more than messages and timers has moved in it.
     step: u64,
@@ -67,7 +67,7 @@ struct Repair {
     is_under_way: bool,
     /// Whether the present step is worth showing on the way.
     is_milestone: bool,
-    /// The events of the other steps.
+    /// The events of the steps that are not worth showing on the way.
     detours: VecDeque<Range<u64>>,
 }
 
@@ -118,7 +118,7 @@ impl Outcomes {
         self.stage == Stage::Open
     }
 
-    /// The same for any moment.
+    /// Whether a moment belongs to an episode that has no outcome by then.
     #[must_use]
     pub fn is_awaited(&self, events: u64, now: Micros) -> bool {
         let next = self
@@ -131,7 +131,7 @@ impl Outcomes {
         })
     }
 
-    /// Whether that episode waits for time to pass: for a client, or to see whether its leader lasts.
+    /// Whether the episode of a moment waits for time to pass: for a client, or to see whether its leader lasts.
     #[must_use]
     pub fn is_waiting(&self, events: u64, now: Micros) -> bool {
         let next = self.all().find(|outcome| outcome.at > now);

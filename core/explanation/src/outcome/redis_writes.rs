@@ -20,11 +20,11 @@ const MAX_WRITES: usize = 64;
 #[derive(Debug)]
 struct Write {
     entry: LogEntry,
-    /// The primary that has executed it.
+    /// The primary that has executed the write.
     origin: NodeId,
-    /// The servers whose data includes it, in memory or on the disk.
+    /// The servers whose data includes the write, in memory or on the disk.
     holders: BTreeSet<NodeId>,
-    /// The senders and receivers of the full copies that include it.
+    /// The senders and receivers of the full copies that include the write.
     copies: BTreeSet<(NodeId, NodeId)>,
     /// The fate that an outcome has told last.
     told: Option<RedisFate>,
@@ -70,7 +70,7 @@ impl Write {
         }
     }
 
-    /// Whether a message may have it whose receiver still listens to its sender.
+    /// Whether the write may be in a message whose receiver still listens to its sender.
     fn may_arrive(&self, frame: &Frame) -> bool {
         frame.in_flight.iter().any(|flight| {
             let packet = &flight.packet;

@@ -29,14 +29,14 @@ struct Write {
     /// The clients that still wait, and whether one has left without an answer.
     clients: Vec<RequestId>,
     is_untold: bool,
-    /// Its entries that can still be committed, and those that cannot.
+    /// The write's entries that can still be committed, and those that cannot.
     open: Vec<LogEntry>,
     overruled: Vec<LogEntry>,
-    /// The nodes that have deleted one since the last outcome.
+    /// The nodes that have deleted an entry of the write since the last outcome.
     discarded: BTreeSet<NodeId>,
     holders: Vec<NodeId>,
     committed: Option<Fate>,
-    /// The node at which it was requested, unless it has since been proposed there.
+    /// The node at which the write was requested, unless it has since been proposed there.
     waits_at: Option<NodeId>,
     /// The fate that the last outcome found.
     known: Option<Fate>,
@@ -93,7 +93,7 @@ impl Write {
             .extend(self.open.extract_if(.., |entry| rules_out(node, entry)));
     }
 
-    /// Notes whether a node has it. `is_told` says whether its leader has changed its log, rather than a crash.
+    /// Notes whether a node has the write. `is_told` says whether the node's leader has changed its log, rather than a crash.
     fn on_log(&mut self, node: &NodeFrame, is_told: bool) {
         let had = self.holders.contains(&node.node);
         self.holders.retain(|holder| *holder != node.node);
@@ -149,7 +149,7 @@ impl Write {
         }
     }
 
-    /// Whether a leader may yet append it, because a client, a message or a paused node may have the request.
+    /// Whether a leader may yet append the write, because a client, a message or a paused node may have the request.
     fn may_return(&self, frame: &Frame) -> bool {
         let is_known_lost = self.known.as_ref().is_some_and(Fate::is_lost);
         // A client of the paper's Raft tries every node, but one that is paused in an earlier term can commit nothing.

@@ -156,7 +156,7 @@ pub(super) fn can_be_disturbed(frame: &Frame, leader: &NodeFrame) -> bool {
     })
 }
 
-/// Whether that holds for any node that can lead.
+/// Whether [`can_be_disturbed`] holds for any node that can lead.
 pub(super) fn has_rivals_apart(frame: &Frame) -> bool {
     with_quorum(frame)
         .into_iter()

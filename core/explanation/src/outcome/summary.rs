@@ -55,7 +55,7 @@ impl Summary<'_> {
         findings
     }
 
-    /// `None` while a failover among simulated clients is still under way.
+    /// The findings among simulated clients; `None` while a failover is still under way.
     pub(super) fn under_load(&self, frame: &Frame) -> Option<Vec<Finding>> {
         if self.leadership.system != SystemKind::Redis {
             return self.episode.findings_under_load(

@@ -29,18 +29,18 @@ const CERTAIN_WAIT: u64 = 8;
 /// A distance in em. The room for letters and signs is fixed, and shrinks only if the rest has shrunk all it can.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Extent {
-    /// For the time between steps.
+    /// The part of the length that shows the time between steps.
     pub elastic: f64,
-    /// For letters and signs.
+    /// The part of the length that letters and signs need.
     pub fixed: f64,
 }
 
 /// The factors for the two parts of an [`Extent`].
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Scale {
-    /// For the time between steps.
+    /// The factor for the time between steps.
     pub elastic: f64,
-    /// For letters and signs.
+    /// The factor for letters and signs.
     pub fixed: f64,
 }
 
@@ -76,15 +76,15 @@ impl Extent {
 pub struct Point {
     /// The first event of the step.
     pub first: u64,
-    /// The last of its events that is drawn.
+    /// The last of the step's events that is drawn.
     pub last: u64,
-    /// When it happens.
+    /// When the step happens.
     pub at: Micros,
-    /// Its distance from the beginning of the chart.
+    /// The step's distance from the beginning of the chart.
     pub x: Extent,
     /// The length of the long wait that ends here.
     pub waited: Option<Micros>,
-    /// The room that is kept free before it and after it, in em.
+    /// The room that is kept free before and after the point, in em.
     pub room: (f64, f64),
     /// When the last of the messages that were sent up to here is due.
     busy_until: Micros,
@@ -113,7 +113,7 @@ pub(super) struct Step {
 /// The points of a diagram.
 #[derive(Clone)]
 pub struct Axis {
-    /// By ascending event, and so from left to right.
+    /// The points by ascending event, and so from left to right.
     points: VecDeque<Point>,
     /// How long a message takes on the average link.
     flight_us: Micros,

@@ -19,12 +19,12 @@ pub struct Chart {
     pub identity: Rc<()>,
     /// The number of changes so far.
     pub revision: u64,
-    /// By the event that sends them.
+    /// The messages, by the event that sends them.
     pub(super) arrows: BTreeMap<u64, Arrow>,
     /// The messages that were under way before some of the events, so that long arrows are found without a search.
     pub(super) under_way: BTreeMap<u64, Vec<u64>>,
     pub(super) notes: BTreeMap<u64, Note>,
-    /// By [`NodeId::index`], each by ascending event.
+    /// The spans of each node, by [`NodeId::index`] and then by ascending event.
     pub(super) lanes: Vec<Vec<Span>>,
     /// The clients and services, each with the first event in which it takes part.
     pub(super) guests: BTreeMap<Party, u64>,

@@ -25,12 +25,12 @@ pub(super) struct Exchange {
 #[derive(Default)]
 pub(super) struct Clients {
     requests: BTreeMap<RequestId, Party>,
-    /// Each with the node to which it was last redirected.
+    /// The client programs, each with the node to which it was last redirected.
     programs: BTreeMap<RequestId, Option<NodeId>>,
 }
 
 impl Clients {
-    /// `frame` is the state after the event.
+    /// What a client asks or hears in an event. `frame` is the state after that event.
     pub(super) fn exchange(
         &mut self,
         system: SystemKind,

@@ -22,7 +22,7 @@ pub enum Party {
 }
 
 impl Party {
-    /// Whether it is the user or a client of the workload.
+    /// Whether the party is the user or a client of the workload.
     pub fn is_client(self) -> bool {
         matches!(self, Self::User | Self::Worker(_))
     }
@@ -35,36 +35,36 @@ pub struct Arrow {
     pub from: Party,
     /// The receiver.
     pub to: Party,
-    /// What kind of message it is.
+    /// The kind of the message.
     pub content: Content,
-    /// The name that its system or program gives it; `None` for the messages of the raft crate, and for clients.
+    /// The name that the system or program gives the message; `None` for the messages of the raft crate, and for clients.
     pub name: Option<Rc<str>>,
-    /// The event in which it arrives or is lost; `None` while it is under way.
+    /// The event in which the message arrives or is lost; `None` while it is under way.
     pub end: Option<u64>,
-    /// Whether it ends without arriving.
+    /// Whether the message ends without arriving.
     pub is_lost: bool,
 }
 
 /// What an arrow stands for.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Content {
-    /// Between two nodes.
+    /// A message between two nodes.
     Packet(Packet),
-    /// Between a student's program and a service.
+    /// A message between a student's program and a service.
     Call {
-        /// When it leaves.
+        /// When the message leaves.
         sent_at: Micros,
-        /// When it arrives.
+        /// When the message arrives.
         arrives_at: Micros,
     },
-    /// Between a client and a node.
+    /// A request or a response between a client and a node.
     Client,
 }
 
 /// The state and the term of a node, from an event until its next span.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Span {
-    /// The event with which it begins.
+    /// The event with which the span begins.
     pub since: u64,
     /// Whether the node runs, and in which role.
     pub state: NodeState,
@@ -72,16 +72,16 @@ pub struct Span {
     pub term: u64,
     /// Whether the node runs in another term than when it ran last.
     pub enters_term: bool,
-    /// Whether it ran until now, and no longer does.
+    /// Whether the node ran until now, and no longer does.
     pub stops: bool,
 }
 
 /// A few words at a lane.
 #[derive(Clone, Debug)]
 pub struct Note {
-    /// Whose lane it is.
+    /// The party at whose lane the note stands.
     pub party: Party,
-    /// What it says.
+    /// What the note says.
     pub remark: Remark,
     /// The event of a later note that replaces this one.
     pub until: Option<u64>,
@@ -140,7 +140,7 @@ pub enum Remark {
 /// How a client's request ends.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Answer {
-    /// It has succeeded, and there is no value to show.
+    /// The request has succeeded, and there is no value to show.
     Ok,
     /// The value that was read; `None` if there is no such key.
     Value(Option<Rc<[u8]>>),
@@ -150,9 +150,9 @@ pub enum Answer {
     Printed(Rc<str>, bool),
     /// The client or its node has stopped waiting.
     TimedOut,
-    /// A client program cannot tell whether it took effect.
+    /// A client program cannot tell whether the request took effect.
     Unknown,
-    /// It ends with any other error.
+    /// The request ends with any other error.
     Failed,
 }
 

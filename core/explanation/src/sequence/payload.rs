@@ -16,11 +16,11 @@ use crate::narration::Subject;
 pub struct Payload {
     /// The operation and its key.
     pub subject: Subject,
-    /// The value that it writes, also in a transaction.
+    /// The value that is written, also in a transaction.
     pub value: Option<Rc<[u8]>>,
     /// The revision at which a compare-and-swap expects its key.
     pub revision: Option<i64>,
-    /// Whether it is a read that a node answers without asking the leader.
+    /// Whether the request is a read that a node answers without asking the leader.
     pub is_serializable: bool,
 }
 
@@ -43,7 +43,7 @@ impl Payload {
         }
     }
 
-    /// `None` for an entry that writes no value.
+    /// What an entry writes; `None` if it writes no value.
     pub(super) fn of_entry(entry: &LogEntry) -> Option<Self> {
         let txn = match entry.request().and_then(|asked| asked.operation.as_ref()) {
             Some(Operation::Txn(txn)) => Some(txn),

@@ -41,11 +41,11 @@ struct Message {
     due: Micros,
     payload: Option<Payload>,
     is_shown: bool,
-    /// Whether a fault has held it up.
+    /// Whether a fault has held the message up.
     is_late: bool,
-    /// The step and the event of its arrival.
+    /// The step and the event of the message's arrival.
     arrival: Option<(Step, u64)>,
-    /// The hidden request that it answers, which is shown if this message is.
+    /// The hidden request that the message answers, which is shown if this message is.
     request: Option<Box<Message>>,
 }
 
@@ -65,7 +65,7 @@ pub struct Recorder {
     hidden_trigger: Option<Message>,
     /// For each link, whether the last request that has arrived on it was hidden.
     was_hidden: BTreeMap<(NodeId, NodeId), bool>,
-    /// The messages to and from services, by ascending arrival. No event reports that.
+    /// The messages to and from services, by ascending arrival, which no event reports.
     calls: VecDeque<(Micros, u64)>,
     /// For each node, the term in which it ran last.
     terms: BTreeMap<NodeId, u64>,
@@ -109,7 +109,7 @@ impl Recorder {
         recorder
     }
 
-    /// Whether it can go on with this branch, without a gap.
+    /// Whether the recorder can go on with this branch, without a gap.
     pub fn follows(&self, branch: BranchId, trace: &Trace) -> bool {
         self.branch == branch && (trace.dropped()..=trace.len()).contains(&self.frame.events)
     }

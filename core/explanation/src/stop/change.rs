@@ -11,11 +11,11 @@ use crate::narration::{Sentence, describe};
 /// What the highlights of a stop are derived from.
 pub(super) struct Change<'a> {
     pub(super) trace: &'a Trace,
-    /// Never empty.
+    /// The events of the stop; never empty.
     pub(super) events: Vec<(EventId, &'a Event)>,
     pub(super) before: &'a Frame,
     pub(super) after: &'a Frame,
-    /// The node of the stop in these two frames.
+    /// The node of the stop, before and after the events.
     pub(super) was: &'a NodeFrame,
     pub(super) is: &'a NodeFrame,
     /// The step of Raft among the events, if there is exactly one.

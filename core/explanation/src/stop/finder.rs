@@ -130,7 +130,7 @@ pub struct Finder {
     frame: Frame,
     /// Whether the events since the last boundary need a stop.
     is_due: bool,
-    /// Whether they have begun with the end of a disk write.
+    /// Whether the events since the last boundary have begun with the end of a disk write.
     is_disk_write: bool,
 }
 

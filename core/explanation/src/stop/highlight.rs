@@ -19,12 +19,12 @@ pub enum Highlight {
     Narrated(Sentence, EventId),
     /// What this node of Redis, ZooKeeper or Consul has decided.
     Milestone(NodeId, Milestone),
-    /// A client of one of these systems asks the node to read or write a key.
+    /// A client of Redis, ZooKeeper or Consul asks the node to read or write a key.
     Asked(Subject),
     /// The node, a primary of Redis, executes a write and acknowledges it at once.
     Executed {
         write: Subject,
-        /// Some commands, such as SETNX, have a result other than OK.
+        /// Whether the result is OK. Some commands, such as SETNX, have another one.
         answers_ok: bool,
     },
     /// The node, a server of ZooKeeper, begins to serve clients as a follower of this leader.
@@ -38,7 +38,7 @@ pub enum Highlight {
     Forwarded(NodeId),
     /// The client is told to ask this node instead.
     Redirected(NodeId),
-    /// The same, although that node is down.
+    /// The client is told to ask this node instead, although it is down.
     Misdirected(NodeId),
     /// The leader appends a request that its log already has.
     Repeated(Subject),
@@ -54,7 +54,7 @@ pub enum Highlight {
     Refused(RefusedWrite),
     /// The message on which the user has acted.
     Affected(Packet),
-    /// Such a message arrives.
+    /// A message that the user has duplicated or delayed arrives.
     Tampered(Tampered),
     /// The message that has arrived was sent before this node crashed.
     SenderDown(NodeId),
@@ -78,7 +78,7 @@ pub enum Highlight {
         leader: NodeId,
         entries: RangeInclusive<u64>,
     },
-    /// The same for the snapshot of this leader.
+    /// The node has the snapshot of this leader on its disk, and sends its acknowledgement.
     StoredSnapshot(NodeId),
     /// A leader counts an acknowledgement, or its own disk write.
     Counted(Count),
@@ -86,7 +86,7 @@ pub enum Highlight {
     Applied {
         entries: RangeInclusive<u64>,
         subject: Option<Subject>,
-        /// Whether it is a follower that has just learned of the commit.
+        /// Whether the node is a follower that has just learned of the commit.
         learns: bool,
         responds: bool,
     },
@@ -95,7 +95,7 @@ pub enum Highlight {
 
     /// The node has not won the previous term, and stands again.
     StoodAgain,
-    /// It stands because this leader has told it to.
+    /// The node stands because this leader has told it to.
     HandedOver(NodeId),
     /// This node is the only other candidate of the term.
     Rival(NodeId),
@@ -132,7 +132,7 @@ pub enum Highlight {
     Down(Vec<NodeId>),
     /// The node starts with what its disk has kept.
     Restarted,
-    /// Its log has writes that it does not know to be committed.
+    /// The node's log has writes that it does not know to be committed.
     CatalogLags,
     /// The node's configuration has gained or lost these voters.
     Majority(Vec<NodeId>),
@@ -143,11 +143,11 @@ pub enum Highlight {
 /// What a membership change makes of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MemberFate {
-    /// It is added with a vote, or promoted.
+    /// The node is added with a vote, or promoted.
     Voter,
-    /// It receives the log, but has no vote.
+    /// The node receives the log, but has no vote.
     Learner,
-    /// It leaves the cluster.
+    /// The node leaves the cluster.
     Removed,
 }
 
@@ -161,7 +161,7 @@ pub struct Count {
     pub subject: Subject,
     /// The voters that have acknowledged the entry.
     pub counted: Vec<NodeId>,
-    /// The other voters.
+    /// The voters that have not acknowledged the entry.
     pub missing: Vec<NodeId>,
     /// Whether the entry needs a majority of two configurations.
     pub is_joint: bool,

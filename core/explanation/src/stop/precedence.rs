@@ -25,7 +25,7 @@ pub(crate) fn catalog_lags(node: &NodeFrame) -> bool {
 }
 
 impl Change<'_> {
-    /// Never empty.
+    /// The highlights of the stop in their order; never empty.
     pub(super) fn highlights(&self) -> Vec<Highlight> {
         let (first, input) = self.events[0];
         // With changed rules, a majority need not be the reason for anything.

@@ -15,7 +15,7 @@ pub struct ReadResult {
     /// The node beside which the client runs.
     pub node: NodeId,
     pub key: Bytes,
-    /// `None` if there is no such key.
+    /// The value that was read; `None` if there is no such key.
     pub value: Option<Bytes>,
     /// If the result is stale, a node that had applied a later write before the read began, and what it holds.
     pub newer: Option<(NodeId, Option<Bytes>)>,

@@ -15,26 +15,26 @@ use crate::fact::Fact;
 /// What a node does for a read.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ReadStep {
-    /// It answers without asking any other node.
+    /// The node answers without asking any other node.
     Local,
-    /// As the leader, it has appended the read to its log.
+    /// As the leader, the node has appended the read to its log.
     Logged,
-    /// It asks this leader for the read index.
+    /// The node asks this leader for the read index.
     Asks(NodeId),
-    /// As a new leader, it has to commit an entry of its own term first.
+    /// As a new leader, the node has to commit an entry of its own term first.
     AwaitsCommit,
-    /// As the leader, it takes this read index, and asks the others whether it still leads.
+    /// As the leader, the node takes this read index, and asks the others whether it still leads.
     Checks(u64),
-    /// A reply confirms it as the leader.
+    /// A reply confirms the node as the leader.
     Confirmed {
         reader: NodeId,
         from: NodeId,
         by: Rc<[NodeId]>,
         is_majority: bool,
     },
-    /// It sends a node the read index.
+    /// The node sends this other node the read index.
     Grants(NodeId, u64),
-    /// It receives the read index, and may have to apply further entries first.
+    /// The node receives the read index, and may have to apply further entries first.
     Receives { index: u64, waits: bool },
 }
 

@@ -203,7 +203,7 @@ impl Change<'_> {
         })
     }
 
-    /// The count is that of the configuration before the stop, which the committed entry may go on to change.
+    /// The leader's count for an entry, by the configuration before the stop, which the committed entry may go on to change.
     fn count(&self) -> Option<Highlight> {
         let (was, configuration, (_, input)) = (self.was, &self.was.configuration, self.events[0]);
         let from = match &input.kind {

@@ -30,7 +30,7 @@ pub struct Stop {
     pub highlights: Vec<Highlight>,
     /// The step of Raft that explains it. If a disk write decides nothing, that is the earlier step which has waited for it.
     pub step: Option<Rc<RaftStep>>,
-    /// The message that has set it off or is lost in it, with the event of its arrival or loss.
+    /// The message that has set off the stop or is lost in it, with the event of its arrival or loss.
     pub message: Option<(RaftMessage, EventId)>,
     pub meter: Option<Meter>,
     /// Whether the default step of some view stops here.
@@ -123,7 +123,7 @@ impl Stop {
         self.is.node
     }
 
-    /// Whether its message has not arrived.
+    /// Whether the stop's message has not arrived.
     #[must_use]
     pub fn is_loss(&self) -> bool {
         matches!(

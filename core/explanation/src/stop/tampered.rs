@@ -8,11 +8,11 @@ use super::instant::{action, effects};
 use super::reads::ReadStep;
 use crate::fact::Fact;
 
-/// The end of such a message.
+/// The arrival or loss of a message that the user has duplicated or delayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tampered {
     pub packet: Packet,
-    /// Otherwise it was delayed, or held and then released.
+    /// Whether the message is a duplicate. Otherwise it was delayed, or held and then released.
     pub is_copy: bool,
     pub effect: Effect,
 }
@@ -20,17 +20,17 @@ pub struct Tampered {
 /// What a message does at its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// It never arrives.
+    /// The message never arrives.
     Lost,
-    /// TCP discards it, because another copy of the same request has arrived.
+    /// TCP discards the message, because another copy of the same request has arrived.
     Discarded,
-    /// It changes no role, vote, log or count.
+    /// The message changes no role, vote, log or count.
     Nothing,
-    /// The same for a vote or an acknowledgement whose sender the receiver has already counted.
+    /// The message changes nothing, because it is a vote or an acknowledgement whose sender the receiver has already counted.
     AlreadyCounted,
-    /// It changes nothing, because the receiver is in a later term.
+    /// The message changes nothing, because the receiver is in a later term.
     Outdated,
-    /// It is handled like any other.
+    /// The message is handled like any other.
     Usual,
 }
 

@@ -1,4 +1,7 @@
-//! The highlights of an election.
+//! The highlights of an election: what the caption says when a node stands, votes, counts a vote or follows a new leader.
+//!
+//! [`Change::election`] collects them. Each of the other methods looks for one of them in the events of a stop, and returns
+//! `None` if it has not happened.
 
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::has_majority;
@@ -12,64 +15,22 @@ use crate::fact::Fact;
 use crate::narration::{Sentence, Tally};
 use crate::quorum::{has_quorum, reaches};
 
-/// The reply to the request for a vote that arrives in an event; `None` if its receiver ignores it.
-pub(crate) fn answer_to(trace: &Trace, id: EventId, request: &Packet) -> Option<Packet> {
-    produced(trace, id).find(|reply| reply.kind.is_vote() && reply.to == request.from)
-}
-
-/// The candidates of a term that reach a majority, if there are several but none can get its votes any more.
-#[must_use]
-pub fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
-    let standing = || {
-        frame.nodes.iter().filter(|node| {
-            node.term == term && node.vote == Some(node.node) && node.role().is_some()
-        })
-    };
-    let can_win = |candidate: &NodeFrame| {
-        let votes = frame.votes(candidate.node);
-        has_majority(&candidate.configuration, |id| {
-            let may_vote = frame.node(id).is_some_and(|voter| {
-                match voter.vote.filter(|_| voter.term == term) {
-                    Some(vote) => vote == candidate.node,
-                    None => reaches(frame, candidate.node, id),
-                }
-            });
-            may_vote || votes.arrived.contains(&id) || votes.under_way.contains(&id)
-        })
-    };
-    let rivals = Vec::from_iter(
-        standing()
-            .map(|own| own.node)
-            .filter(|node| has_quorum(frame, *node)),
-    );
-    let is_decided = frame
-        .nodes
-        .iter()
-        .any(|node| node.term == term && node.leader.is_some());
-    (rivals.len() > 1 && !is_decided && !standing().any(|node| can_win(node))).then_some(rivals)
-}
-
 impl Change<'_> {
     /// What has become of the node's role, its term and its vote.
     pub(super) fn election(&self) -> Vec<Highlight> {
-        let role = self.vote().or_else(|| self.role());
-        let answer = self.answer().or_else(|| self.sent_vote());
+        let role = self.received_vote().or_else(|| self.role_change());
+        let answer = self.answer_to_candidate().or_else(|| self.sent_vote());
         // A vote names its term.
-        let is_told = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
-        let term = self.following().filter(|_| !is_told);
-        let order = self.arrival().filter(|(_, packet)| {
-            packet.kind == MessageKind::TimeoutNow
-                && self.is.role() == Some(Role::Candidate)
-                && self.is.term > self.was.term
-        });
-        let reason = order.map(|(_, packet)| Highlight::HandedOver(packet.from));
-        [role, reason, term, answer, self.prospects()]
+        let is_term_named = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
+        let term = self.new_term_or_leader().filter(|_| !is_term_named);
+        [role, self.leadership_transfer(), term, answer, self.wasted_vote()]
             .into_iter()
             .flatten()
             .collect()
     }
 
-    fn role(&self) -> Option<Highlight> {
+    /// The node starts an election, wins it, or steps down.
+    fn role_change(&self) -> Option<Highlight> {
         let last = narrated!(
             self,
             Sentence::Elected { .. }
@@ -108,20 +69,8 @@ impl Change<'_> {
         }
     }
 
-    fn following(&self) -> Option<Highlight> {
-        let (was, is) = (self.was, self.is);
-        (was.role().is_some() && is.role() == Some(Role::Follower)).then_some(())?;
-        let has_moved = (was.term, was.role()) != (is.term, is.role());
-        match is.leader {
-            Some(leader) => {
-                (has_moved || was.leader.is_none()).then_some(Highlight::Follows(leader))
-            }
-            None => has_moved.then_some(Highlight::NewTerm),
-        }
-    }
-
-    /// How the node answers a candidate.
-    fn answer(&self) -> Option<Highlight> {
+    /// The node grants, refuses or ignores a candidate's request for its vote.
+    fn answer_to_candidate(&self) -> Option<Highlight> {
         narrated!(self, Sentence::Voted { .. }).or_else(|| {
             let (id, request) = self.arrival()?;
             matches!(
@@ -142,6 +91,7 @@ impl Change<'_> {
         })
     }
 
+    /// The node sends a vote that it has granted.
     fn sent_vote(&self) -> Option<Highlight> {
         let vote = self.sent().find(|packet| {
             packet.kind == MessageKind::VoteResponse && packet.label == 0 && !packet.reject
@@ -149,8 +99,44 @@ impl Change<'_> {
         (!matches!(self.facts[0], Fact::Acted(_))).then_some(Highlight::SentVote(vote.to))
     }
 
-    /// Why the vote that the node has just cast, perhaps for itself, will elect nobody.
-    fn prospects(&self) -> Option<Highlight> {
+    /// A vote arrives at a candidate, which counts it, or at a leader, which no longer needs it.
+    fn received_vote(&self) -> Option<Highlight> {
+        let ((_, packet), configuration) = (self.arrival()?, &self.is.configuration);
+        if packet.kind != MessageKind::VoteResponse
+            || packet.reject
+            || u64::from(packet.term) != self.is.term
+        {
+            return None;
+        }
+        let votes = Tally::of(&configuration.voters, |voter| {
+            self.is.votes.contains(&voter)
+        });
+        let is_late = self.was.role() == Some(Role::Leader) && self.leads();
+        let is_counted = self.is.votes.len() > self.was.votes.len()
+            && configuration.outgoing.is_empty()
+            && self.was.configuration == *configuration
+            && self.leads() == (votes.count >= votes.majority());
+        (is_late || is_counted).then_some(Highlight::Vote {
+            from: packet.from,
+            votes: is_counted.then_some(votes),
+        })
+    }
+
+    /// A follower learns who leads, or a node becomes a follower or enters a later term without knowing that.
+    fn new_term_or_leader(&self) -> Option<Highlight> {
+        let (was, is) = (self.was, self.is);
+        (was.role().is_some() && is.role() == Some(Role::Follower)).then_some(())?;
+        let has_new_term_or_role = (was.term, was.role()) != (is.term, is.role());
+        match is.leader {
+            Some(leader) => {
+                (has_new_term_or_role || was.leader.is_none()).then_some(Highlight::Follows(leader))
+            }
+            None => has_new_term_or_role.then_some(Highlight::NewTerm),
+        }
+    }
+
+    /// Why the vote that the node has just cast, perhaps for itself, may elect nobody.
+    fn wasted_vote(&self) -> Option<Highlight> {
         self.reports().find(|(_, report)| {
             matches!(report, Fact::Voted { .. } | Fact::VotedForItself { .. })
         })?;
@@ -174,10 +160,11 @@ impl Change<'_> {
         split_vote(self.after, is.term)
             .filter(|_| split_vote(self.before, is.term).is_none())
             .map(Highlight::SplitVote)
-            .or_else(|| self.rival())
+            .or_else(|| self.only_rival())
     }
 
-    fn rival(&self) -> Option<Highlight> {
+    /// The other candidate of the node's term, if the node is a candidate and reaches exactly one.
+    fn only_rival(&self) -> Option<Highlight> {
         let stands =
             |node: &NodeFrame| node.role() == Some(Role::Candidate) && node.term == self.is.term;
         let mut others = self.after.nodes.iter().filter(|node| {
@@ -191,25 +178,49 @@ impl Change<'_> {
         Some(Highlight::Rival(only.node))
     }
 
-    fn vote(&self) -> Option<Highlight> {
-        let ((_, packet), configuration) = (self.arrival()?, &self.is.configuration);
-        if packet.kind != MessageKind::VoteResponse
-            || packet.reject
-            || u64::from(packet.term) != self.is.term
-        {
-            return None;
-        }
-        let votes = Tally::of(&configuration.voters, |voter| {
-            self.is.votes.contains(&voter)
-        });
-        let is_late = self.was.role() == Some(Role::Leader) && self.leads();
-        let is_counted = self.is.votes.len() > self.was.votes.len()
-            && configuration.outgoing.is_empty()
-            && self.was.configuration == *configuration
-            && self.leads() == (votes.count >= votes.majority());
-        (is_late || is_counted).then_some(Highlight::Vote {
-            from: packet.from,
-            votes: is_counted.then_some(votes),
-        })
+    /// The node stands because its leader has told it to take over.
+    fn leadership_transfer(&self) -> Option<Highlight> {
+        let (_, packet) = self.arrival()?;
+        let is_transfer = packet.kind == MessageKind::TimeoutNow
+            && self.is.role() == Some(Role::Candidate)
+            && self.is.term > self.was.term;
+        is_transfer.then_some(Highlight::HandedOver(packet.from))
     }
+}
+
+/// The reply to the request for a vote that arrives in an event; `None` if its receiver ignores it.
+pub(crate) fn answer_to(trace: &Trace, id: EventId, request: &Packet) -> Option<Packet> {
+    produced(trace, id).find(|reply| reply.kind.is_vote() && reply.to == request.from)
+}
+
+/// The candidates of a split vote: several in this term reach a majority, but none can get a majority's votes any more.
+#[must_use]
+pub fn split_vote(frame: &Frame, term: u64) -> Option<Vec<NodeId>> {
+    let standing = || {
+        frame.nodes.iter().filter(|node| {
+            node.term == term && node.vote == Some(node.node) && node.role().is_some()
+        })
+    };
+    let can_win = |candidate: &NodeFrame| {
+        let votes = frame.votes(candidate.node);
+        has_majority(&candidate.configuration, |id| {
+            let may_vote = frame.node(id).is_some_and(|voter| {
+                match voter.vote.filter(|_| voter.term == term) {
+                    Some(vote) => vote == candidate.node,
+                    None => reaches(frame, candidate.node, id),
+                }
+            });
+            may_vote || votes.arrived.contains(&id) || votes.under_way.contains(&id)
+        })
+    };
+    let rivals = Vec::from_iter(
+        standing()
+            .map(|own| own.node)
+            .filter(|node| has_quorum(frame, *node)),
+    );
+    let is_decided = frame
+        .nodes
+        .iter()
+        .any(|node| node.term == term && node.leader.is_some());
+    (rivals.len() > 1 && !is_decided && !standing().any(|node| can_win(node))).then_some(rivals)
 }

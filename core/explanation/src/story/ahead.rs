@@ -33,7 +33,7 @@ pub enum Ahead {
     Result,
     /// A recovering node hears from a leader.
     Contact,
-    /// It gets what it lacks, and applies it.
+    /// The recovering node gets what it lacks, and applies it.
     CatchingUp,
 }
 
@@ -57,7 +57,7 @@ fn lacks(lines: &[Line], is_wanted: impl Fn(&StoryEvent) -> bool) -> bool {
     !lines.iter().any(|line| is_wanted(&line.story_event))
 }
 
-/// Empty once the story has ended.
+/// What has yet to happen in a story; empty once it has ended.
 pub(super) fn ahead(
     system: SystemKind,
     topic: &Topic,

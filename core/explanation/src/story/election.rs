@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Event, EventId, EventKind, MessageKind, SystemKind};
+use glassraft_world::{Event, EventId, EventKind, MessageKind, Packet, SystemKind};
 
 use super::recorded::RecordedStory;
 use super::story_event::StoryEvent;
@@ -13,7 +13,7 @@ use crate::stop::{answer_to, arrival, split_vote};
 /// Elections may fail again and again, so the story starts over after this many terms.
 const MAX_TERMS: u64 = 4;
 
-/// What the last event of a frame contributes to an election.
+/// What the last event of a frame contributes to an election, and the node to which the story attributes it.
 pub(super) fn story_event(
     trace: &Trace,
     event: &Event,
@@ -21,65 +21,59 @@ pub(super) fn story_event(
     frame: &Frame,
 ) -> Option<(NodeId, StoryEvent)> {
     let (system, node) = (trace.system_kind(), event.node());
+    if system.has_raft_log()
+        && let EventKind::Delivered { packet, .. } = &event.kind
+    {
+        match packet.kind {
+            MessageKind::VoteRequest | MessageKind::PreVoteRequest => {
+                return Some((node, withheld_vote(trace, packet, frame)?));
+            }
+            MessageKind::VoteResponse if !packet.reject => {
+                let is_current = frame.node(node)?.term == u64::from(packet.term);
+                return is_current.then_some((packet.from, StoryEvent::Counted(node)));
+            }
+            _ => {}
+        }
+    }
     let is_raft = system.has_raft_log();
-    let story_event = match &event.kind {
-        EventKind::Delivered { packet, .. }
-            if is_raft
-                && matches!(
-                    packet.kind,
-                    MessageKind::VoteRequest | MessageKind::PreVoteRequest
-                ) =>
-        {
-            match answer_to(trace, EventId(frame.events - 1), packet) {
-                None => StoryEvent::Ignored(packet.from),
-                Some(reply) => reply.reject.then_some(StoryEvent::Denied(packet.from))?,
-            }
-        }
-        EventKind::Delivered { packet, .. }
-            if is_raft && packet.kind == MessageKind::VoteResponse && !packet.reject =>
-        {
-            let is_current = frame.node(node)?.term == u64::from(packet.term);
-            return is_current.then_some((packet.from, StoryEvent::Counted(node)));
-        }
-        _ => match *fact {
-            Fact::Crashed { led: true } if frame.leader().is_none() => StoryEvent::Crashed,
-            // Redis and ZooKeeper tell their elections by milestones.
-            _ if system.is_alternative() && !is_raft => return None,
-            Fact::Voted { candidate, .. } => StoryEvent::Voted(candidate),
-            Fact::TimedOut if is_raft => StoryEvent::TimedOut,
-            Fact::Polled => StoryEvent::Polled,
-            Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
-            Fact::Followed {
-                leader: None,
-                led: true,
-                ..
-            } if is_raft => StoryEvent::SteppedDown,
-            Fact::Followed { leader, .. } => StoryEvent::Followed(leader?),
-            Fact::Won { .. } => {
-                let vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
-                    is_raft
-                        && message.packet.kind == MessageKind::VoteResponse
-                        && frame.changed_rules().is_empty()
-                });
-                return Some(vote.map_or((node, StoryEvent::Won), |last| {
-                    (last.packet.from, StoryEvent::Elected(node))
-                }));
-            }
-            _ => return None,
-        },
+    let story_event = match *fact {
+        Fact::Crashed { led: true } if frame.leader().is_none() => StoryEvent::Crashed,
+        // Redis and ZooKeeper tell their elections by milestones.
+        _ if system.is_alternative() && !is_raft => return None,
+        Fact::TimedOut if is_raft => StoryEvent::TimedOut,
+        Fact::Polled => StoryEvent::Polled,
+        Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
+        Fact::Voted { candidate, .. } => StoryEvent::Voted(candidate),
+        Fact::Won { .. } => return Some(victory(trace, node, frame)),
+        Fact::Followed {
+            leader: None,
+            led: true,
+            ..
+        } if is_raft => StoryEvent::SteppedDown,
+        Fact::Followed { leader, .. } => StoryEvent::Followed(leader?),
+        _ => return None,
     };
     Some((node, story_event))
 }
 
-/// Whether an event belongs to the election of a candidate that reaches no majority.
-pub(super) fn is_hopeless(node: NodeId, story_event: &StoryEvent, frame: &Frame) -> bool {
-    match *story_event {
-        StoryEvent::Polled | StoryEvent::Stood(_) => !has_quorum(frame, node),
-        StoryEvent::Voted(candidate)
-        | StoryEvent::Denied(candidate)
-        | StoryEvent::Ignored(candidate)
-        | StoryEvent::Counted(candidate) => !has_quorum(frame, candidate),
-        _ => false,
+/// Whether a node denies or ignores the request for a vote that has just arrived. `None` if it grants the request.
+fn withheld_vote(trace: &Trace, request: &Packet, frame: &Frame) -> Option<StoryEvent> {
+    match answer_to(trace, EventId(frame.events - 1), request) {
+        None => Some(StoryEvent::Ignored(request.from)),
+        Some(reply) => reply.reject.then_some(StoryEvent::Denied(request.from)),
+    }
+}
+
+/// Attributes a victory to the voter whose vote has completed the majority, or to the winner if no such vote is known.
+fn victory(trace: &Trace, winner: NodeId, frame: &Frame) -> (NodeId, StoryEvent) {
+    let deciding_vote = arrival(trace, EventId(frame.events - 1)).filter(|message| {
+        trace.system_kind().has_raft_log()
+            && message.packet.kind == MessageKind::VoteResponse
+            && frame.changed_rules().is_empty()
+    });
+    match deciding_vote {
+        Some(vote) => (vote.packet.from, StoryEvent::Elected(winner)),
+        None => (winner, StoryEvent::Won),
     }
 }
 
@@ -109,5 +103,17 @@ pub(super) fn split(system: SystemKind, fact: &Fact<'_>, frame: &Frame) -> Optio
             split_vote(frame, term).map(|_| StoryEvent::Split(term))
         }
         _ => None,
+    }
+}
+
+/// Whether an event belongs to the election of a candidate that reaches no majority.
+pub(super) fn is_hopeless(node: NodeId, story_event: &StoryEvent, frame: &Frame) -> bool {
+    match *story_event {
+        StoryEvent::Polled | StoryEvent::Stood(_) => !has_quorum(frame, node),
+        StoryEvent::Voted(candidate)
+        | StoryEvent::Denied(candidate)
+        | StoryEvent::Ignored(candidate)
+        | StoryEvent::Counted(candidate) => !has_quorum(frame, candidate),
+        _ => false,
     }
 }

@@ -17,7 +17,7 @@ pub(super) struct Read {
     client: RequestId,
     node: NodeId,
     key: Bytes,
-    /// Its entry if it goes through the log, and the leader that has appended it last.
+    /// The read's entry if it goes through the log, and the leader that has appended it last.
     entry: Option<(LogEntry, NodeId)>,
     pub(super) has_ended: bool,
 }

@@ -20,7 +20,7 @@ const AFTERMATH_US: Micros = 1_000_000;
 /// A story as far as it has come at some moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Story {
-    /// The event with which it began.
+    /// The event with which the story began.
     pub start: EventId,
     pub topic: Topic,
     pub lines: Vec<Line>,
@@ -39,7 +39,7 @@ struct Record {
     event: EventId,
     node: NodeId,
     story_event: StoryEvent,
-    /// See [`AFTERMATH_US`].
+    /// Whether the event comes too late to draw attention to its story; see [`AFTERMATH_US`].
     is_late: bool,
 }
 

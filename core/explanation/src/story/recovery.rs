@@ -16,7 +16,7 @@ const MAX_USUAL_LAG: u64 = 1;
 pub(super) struct Recovery {
     pub(super) recorded_story: RecordedStory,
     pub(super) node: NodeId,
-    /// The highest commit index when it began. Under a workload, a follower is never quite level with its leader.
+    /// The highest commit index when the recovery began. Under a workload, a follower is never quite level with its leader.
     goal: u64,
     /// The ends of the node's log and of what it has applied, as far as they have been told. `None` while it starts.
     told: Option<(u64, u64)>,

@@ -137,7 +137,7 @@ impl Stage {
         }
     }
 
-    /// Whether the stages before it can occur again after it.
+    /// Whether earlier stages can occur again after this one.
     pub(super) fn starts_over(self) -> bool {
         matches!(
             self,

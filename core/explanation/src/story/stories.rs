@@ -30,10 +30,10 @@ const MAX_OPEN: usize = 16;
 /// How many stories that have ended are kept, and how many of the user's actions. The oldest are dropped.
 const MAX_ENDED: usize = 1_024;
 
-/// The same for acknowledgements.
+/// How many acknowledgements are kept. The oldest are dropped.
 const MAX_ACKNOWLEDGEMENTS: usize = 4_096;
 
-/// How many of them count as recent.
+/// How many of the latest acknowledgements count as recent.
 const MAX_RECENT: usize = 64;
 
 /// Reads each event of a run once, and can then tell the story of any moment up to there.
@@ -44,7 +44,7 @@ pub struct Stories {
     frame: Frame,
     writes: Vec<Write>,
     reads: Vec<Read>,
-    /// At most one for each node.
+    /// The recoveries under way, at most one for each node.
     recoveries: Vec<Recovery>,
     /// The events of each of the user's actions.
     actions: VecDeque<Range<u64>>,
@@ -118,7 +118,7 @@ impl Stories {
         self.around(events).0
     }
 
-    /// The same, with the other recent stories.
+    /// The story to tell after the first `events` events, with the other recent stories.
     #[must_use]
     pub fn around(&self, events: u64) -> (Option<Story>, Vec<Story>) {
         let action = self.actions.iter().rfind(|action| action.start < events);
@@ -158,7 +158,7 @@ impl Stories {
         &self.outcomes
     }
 
-    /// The changes of role among them.
+    /// The changes of role among the events that have been read.
     #[must_use]
     pub fn transitions(&self) -> &Transitions {
         &self.transitions
@@ -506,7 +506,7 @@ impl Stories {
         }
     }
 
-    /// If there are too many writes, it gives up the oldest one, preferably among those that have been committed.
+    /// Begins to follow a write. If there are too many, the oldest is given up, preferably among those that have been committed.
     fn follow(&mut self, write: Write) {
         if self.writes.len() == MAX_OPEN {
             let decided = self

@@ -28,115 +28,115 @@ pub enum Topic {
 /// What a node does in a story, or what happens to it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StoryEvent {
-    /// It receives the client's request.
+    /// The node receives the client's request.
     Asked,
-    /// It passes the request on to the leader.
+    /// The node passes the request on to the leader.
     Forwarded,
-    /// As the leader, it appends the entry at this index.
+    /// As the leader, the node appends the entry at this index.
     Appended(u64),
-    /// It already has the entry, and appends the client's retry at this index.
+    /// The node already has the entry, and appends the client's retry at this index.
     Retried(u64),
-    /// Its disk has the entry.
+    /// The node's disk has the entry.
     Stored,
-    /// Its acknowledgement reaches the leader.
+    /// The node's acknowledgement reaches the leader.
     Acknowledged,
-    /// Its acknowledgement completes the majority.
+    /// The node's acknowledgement completes the majority.
     Decided,
-    /// It is the leader, and its own disk write completes the majority.
+    /// The node is the leader, and its own disk write completes the majority.
     DecidedByDisk,
-    /// It commits the entry, and no single acknowledgement is known to be the reason.
+    /// The node commits the entry, and no single acknowledgement is known to be the reason.
     Committed,
-    /// It commits the entry along with one of this later term.
+    /// The node commits the entry along with one of this later term.
     CommittedWith(u64),
-    /// As the leader, it applies the entry.
+    /// As the leader, the node applies the entry.
     Applied,
-    /// As the leader, it applies the entry, and its client receives the response.
+    /// As the leader, the node applies the entry, and its client receives the response.
     AppliedAndResponded,
-    /// As a follower, it has learned of the commit and applies the entry.
+    /// As a follower, the node has learned of the commit and applies the entry.
     Learned,
-    /// It applies a write of Kubernetes whose condition does not hold.
+    /// The node applies a write of Kubernetes whose condition does not hold.
     Refused,
-    /// As the primary of Redis, it executes the command before any other server.
+    /// As the primary of Redis, the node executes the command before any other server.
     ExecutedFirst,
-    /// As a replica of Redis, it executes the command.
+    /// As a replica of Redis, the node executes the command.
     Executed,
-    /// Its client receives a response.
+    /// The node's client receives a response.
     Responded,
-    /// Its client receives this error.
+    /// The node's client receives this error.
     Failed(String),
-    /// It crashes, and keeps the entry if it had it.
+    /// The node crashes, and keeps the entry if it had it.
     Crashed,
-    /// It crashes before the entry is on its disk.
+    /// The node crashes before the entry is on its disk.
     Lost,
-    /// A link between it and this leader is cut.
+    /// A link between the node and this leader is cut.
     CutOff(NodeId),
-    /// Its links to this leader work again.
+    /// The node's links to this leader work again.
     Reconnected(NodeId),
     /// All links work again. The node has no part in this.
     Healed,
-    /// It stops acting as the leader.
+    /// The node stops acting as the leader.
     SteppedDown,
-    /// It becomes the leader, with or without the entry.
+    /// The node becomes the leader, with or without the entry.
     Succeeded { has_entry: bool },
-    /// It deletes the entry from its log.
+    /// The node deletes the entry from its log.
     Overwritten,
-    /// It commits an entry that rules this one out.
+    /// The node commits an entry that rules this one out.
     Superseded,
-    /// It replaces its data with a snapshot of the leader's.
+    /// The node replaces its data with a snapshot of the leader's.
     Replaced,
-    /// Its election timer is the first to run out after the leader has crashed.
+    /// The node's election timer is the first to run out after the leader has crashed.
     TimedOut,
-    /// It asks for pre-votes.
+    /// The node asks for pre-votes.
     Polled,
-    /// It starts an election, for this term if the story tells the terms apart.
+    /// The node starts an election, for this term if the story tells the terms apart.
     Stood(Option<u64>),
-    /// It votes for this candidate.
+    /// The node votes for this candidate.
     Voted(NodeId),
-    /// It refuses to vote for this candidate.
+    /// The node refuses to vote for this candidate.
     Denied(NodeId),
-    /// Its vote reaches this candidate.
+    /// The node's vote reaches this candidate.
     Counted(NodeId),
-    /// Its vote makes this candidate the leader.
+    /// The node's vote makes this candidate the leader.
     Elected(NodeId),
-    /// It becomes the leader, and no single vote is known to be the reason.
+    /// The node becomes the leader, and no single vote is known to be the reason.
     Won,
-    /// It recognises this leader.
+    /// The node recognises this leader.
     Followed(NodeId),
-    /// It does not answer this candidate.
+    /// The node does not answer this candidate.
     Ignored(NodeId),
-    /// Its vote leaves no candidate of this term a chance.
+    /// The node's vote leaves no candidate of this term a chance.
     Split(u64),
-    /// Its client is told to ask this node.
+    /// The node's client is told to ask this node.
     Redirected(NodeId),
-    /// It takes this step of a read.
+    /// The node takes this step of a read.
     Read(ReadStep),
-    /// Its reply confirms the leader for a read.
+    /// The node's reply confirms the leader for a read.
     Confirmed,
-    /// Its confirmation completes the majority.
+    /// The node's confirmation completes the majority.
     Convinced,
-    /// Its client receives the result of a read.
+    /// The node's client receives the result of a read.
     Found(ReadResult),
-    /// It starts with a log that ends at this index.
+    /// The node starts with a log that ends at this index.
     Restarted(u64),
-    /// Its catalog lacks writes that its log has.
+    /// The node's catalog lacks writes that its log has.
     Lagged,
-    /// It rejects an AppendEntries with this prevLogIndex.
+    /// The node rejects an AppendEntries with this prevLogIndex.
     Rejected(u64),
-    /// As the leader, it goes back to this nextIndex.
+    /// As the leader, the node goes back to this nextIndex.
     BackedUp(u64),
-    /// It deletes its entries from this index on.
+    /// The node deletes its entries from this index on.
     Truncated(u64),
-    /// It appends the leader's entries with these indexes.
+    /// The node appends the leader's entries with these indexes.
     Received(RangeInclusive<u64>),
-    /// It has applied the entries up to this index.
+    /// The node has applied the entries up to this index.
     AppliedUpTo(u64),
-    /// It has applied all that its leader has committed.
+    /// The node has applied all that its leader has committed.
     CaughtUp,
-    /// From now on, it needs a majority of this many voters, or `None` for two majorities.
+    /// From now on, the node needs a majority of this many voters, or `None` for two majorities.
     Configured(Option<usize>),
-    /// It shuts down, because it is no longer a member.
+    /// The node shuts down, because it is no longer a member.
     Removed,
-    /// It does something that only Redis, ZooKeeper or Consul does.
+    /// The node does something that only Redis, ZooKeeper or Consul does.
     Reached(Milestone),
 }
 
@@ -150,7 +150,7 @@ impl From<&Reply> for StoryEvent {
 }
 
 impl StoryEvent {
-    /// Whether it commits the entry or ends the election.
+    /// Whether this event commits the entry or ends the election.
     #[must_use]
     pub fn is_decision(&self) -> bool {
         matches!(
@@ -165,7 +165,7 @@ impl StoryEvent {
         )
     }
 
-    /// Whether later events must not join the lines before it.
+    /// Whether later events must not join the lines before this event.
     pub(super) fn is_turn(&self) -> bool {
         self.is_decision()
             || matches!(
@@ -185,12 +185,12 @@ impl StoryEvent {
     }
 }
 
-/// The nodes that have done the same.
+/// A line of a story: the nodes that have done the same thing.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Line {
     pub story_event: StoryEvent,
-    /// In the order in which they did it; never empty.
+    /// The nodes, in the order in which they have acted; never empty.
     pub nodes: Vec<NodeId>,
-    /// The event in which the last of them did it.
+    /// The event in which the last of the nodes has acted.
     pub event: EventId,
 }

@@ -23,11 +23,11 @@ pub(super) struct Write {
     appended: Option<(LogEntry, NodeId)>,
     /// The nodes that have the entry in their logs.
     holders: BTreeSet<NodeId>,
-    /// The nodes from which its leader has been cut off since.
+    /// The nodes from which the entry's leader has been cut off since it appended the entry.
     cut: BTreeSet<NodeId>,
     stored: BTreeSet<NodeId>,
     applied: BTreeSet<NodeId>,
-    /// The latest acknowledgement that its own leader has counted.
+    /// The latest acknowledgement that the entry's own leader has counted.
     counted: Option<Acknowledgement>,
     has_successor: bool,
     is_superseded: bool,
@@ -58,13 +58,13 @@ impl Write {
         })
     }
 
-    /// Whether it is a request for this that no leader has appended yet.
+    /// Whether the write is a request for this subject that no leader has appended yet.
     pub(super) fn asks_for(&self, subject: &Subject) -> bool {
         self.appended.is_none()
             && matches!(&self.recorded_story.topic, Topic::Write(own, _) | Topic::Members(own) if own.has_same_effect(subject))
     }
 
-    /// Whether its client still waits, and would send this if it tried again.
+    /// Whether the write's client still waits, and would send this subject if it tried again.
     pub(super) fn may_retry(&self, subject: &Subject) -> bool {
         self.client.is_some()
             && matches!(&self.recorded_story.topic, Topic::Write(own, _) if own == subject)
@@ -105,7 +105,7 @@ impl Write {
         self.is_superseded && self.is_held_by(node)
     }
 
-    /// Whether its client waits, although no leader has appended it.
+    /// Whether the client waits, although no leader has appended the write.
     fn lacks_leader(&self) -> bool {
         self.appended.is_none() && self.client.is_some()
     }
@@ -284,13 +284,13 @@ impl Write {
         }
     }
 
-    /// Returns whether the node had the entry.
+    /// Notes that a node no longer has the entry, and returns whether it had it.
     fn forget(&mut self, node: NodeId) -> bool {
         self.stored.remove(&node);
         self.holders.remove(&node)
     }
 
-    /// `None` if the node has applied the entry before, and does so again after a restart.
+    /// Notes that a node applies the entry. `None` if it has applied it before, and does so again after a restart.
     fn apply(&mut self, is: &NodeFrame) -> Option<StoryEvent> {
         self.applied.insert(is.node).then_some(match is.role() {
             Some(Role::Leader) if self.system == SystemKind::Redis => StoryEvent::ExecutedFirst,

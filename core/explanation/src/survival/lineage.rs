@@ -30,7 +30,7 @@ impl Tip {
     }
 }
 
-/// It grows by one item for each leader and each configuration, and so more slowly than the logs.
+/// The tree of a run's logs. It grows by one item for each leader and each configuration, and so more slowly than the logs.
 #[derive(Debug, Default)]
 pub(super) struct Lineage {
     /// [`Tip::base`] for each term that has had a leader.

@@ -44,7 +44,7 @@ impl Risk<'_> {
         logs.any(|log| !self.lineage.contains(log, self.entry) && self.can_win(log))
     }
 
-    /// Whether there can ever be such a log. `logs` are those in the nodes' memory.
+    /// Whether a log that lacks the entry can ever win an election. `logs` are those in the nodes' memory.
     pub(super) fn exists(&mut self, frame: &Frame, logs: &[Tip], messages: &[Packet]) -> bool {
         loop {
             let known = self.states.len();

@@ -27,7 +27,7 @@ const MAX_NEAR: usize = 4;
 pub struct NoReturn {
     /// The index of the entry.
     pub index: u64,
-    /// Its term.
+    /// The entry's term.
     pub term: u64,
     /// The number of events up to the end of the step.
     pub events: u64,
@@ -84,9 +84,9 @@ struct Disk {
     durable: Persistent,
     /// The node's pending writes, each with its cause.
     pending: Vec<(Persistent, Option<EventId>)>,
-    /// How many of them were waiting when the last sync ended.
+    /// How many of the pending writes were waiting when the last sync ended.
     batch: usize,
-    /// The votes that wait for them.
+    /// The votes that wait for the pending writes.
     waiting: Vec<Packet>,
 }
 
@@ -129,7 +129,7 @@ struct Watch {
 }
 
 impl Watch {
-    /// `None` if nothing is certain any more.
+    /// Reads the last event of a frame. `None` if nothing is certain any more.
     fn observe(&mut self, trace: &Trace, event: &Event, frame: &Frame) -> Option<()> {
         let node = frame.node(event.node());
         match &event.kind {

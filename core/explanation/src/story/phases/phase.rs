@@ -16,13 +16,13 @@ pub struct Phase {
     pub stage: Stage,
     pub content: Content,
     pub rank: Rank,
-    /// The number of events at its beginning.
+    /// The number of events at the phase's beginning.
     pub events: u64,
-    /// The time of its beginning, which may lie between two events.
+    /// The time of the phase's beginning, which may lie between two events.
     pub at: Micros,
-    /// When its movement will probably end. The pace aims at this time, but no caption depends on it.
+    /// When the phase's movement will probably end. The pace aims at this time, but no caption depends on it.
     pub expected_end: Option<Micros>,
-    /// The event that it is about, if there is one.
+    /// The event that the phase is about, if there is one.
     pub event: Option<EventId>,
 }
 
@@ -44,9 +44,9 @@ pub enum Rank {
 /// What the caption of a phase says.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Content {
-    /// It says what a step would say at the phase's event.
+    /// The caption says what a step would say at the phase's event.
     Stop,
-    /// It has only the narrator's sentence about that event.
+    /// The caption is only the narrator's sentence about the phase's event.
     Sentence,
     /// The leader receives a client's write, and appends it.
     Request { leader: NodeId, subject: Subject },
@@ -78,11 +78,11 @@ pub enum Content {
 /// Why the followers get no heartbeats.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Silence {
-    /// They know of no leader.
+    /// The followers know of no leader.
     NoLeader,
-    /// Their leader has stopped sending them.
+    /// The leader has stopped sending heartbeats.
     Stopped,
-    /// Their leader still sends them, but they do not get through.
+    /// The leader still sends heartbeats, but they do not get through.
     CutOff,
 }
 
@@ -95,7 +95,7 @@ pub struct Ballots {
     pub refused: BTreeMap<NodeId, BTreeSet<NodeId>>,
     /// The candidates, if they have split the votes so that none can win.
     pub split: Option<Vec<NodeId>>,
-    /// The node that has just brought that about by standing, and its term.
+    /// The node that has just split the votes by standing, and its term.
     pub latecomer: Option<(NodeId, u64)>,
 }
 
@@ -113,7 +113,7 @@ impl Phase {
         }
     }
 
-    /// Whether it has begun at a time, after this many events.
+    /// Whether the phase has begun at a time, after this many events.
     #[must_use]
     pub fn has_begun(&self, events: u64, now: Micros) -> bool {
         self.events <= events && self.at <= now

@@ -11,9 +11,11 @@ use crate::story::stage::Stage;
 use crate::story::story_event::StoryEvent;
 
 /// The part of its way that the first message of a phase travels under the previous caption, in per cent.
-const HEAD_START: u64 = 30;
+const HEAD_START_PERCENT: u64 = 30;
 /// The votes are told once the deciding one has travelled this far, in per cent, even if a slow node has yet to answer.
-const PATIENCE: u64 = 75;
+const DECIDING_VOTE_PERCENT: u64 = 75;
+/// The whole way of a message, in per cent.
+const ARRIVED_PERCENT: u64 = 100;
 
 /// The replication of one entry, until its acknowledgements have been told.
 #[derive(Debug)]
@@ -29,6 +31,7 @@ pub(super) struct Replication {
 }
 
 impl Replication {
+    /// Whether the entry is committed or its leader is gone, so that no phase of this round is left.
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let leader = &frame.nodes[self.leader.index()];
         leader.role() != Some(Role::Leader)
@@ -39,6 +42,7 @@ impl Replication {
             }
     }
 
+    /// The phase of the copies, or that of the acknowledgements once the copies have been told.
     pub(super) fn next_phase(&self, frame: &Frame) -> Option<Phase> {
         let phase = if self.has_told_copies {
             self.acknowledgements(frame)
@@ -51,6 +55,7 @@ impl Replication {
         })
     }
 
+    /// The phase in which the entry travels to the followers; `None` while no message carries it.
     fn copies(&self, frame: &Frame) -> Option<Phase> {
         let copies = Flights::of(frame, |packet| {
             packet.from == self.leader
@@ -62,16 +67,17 @@ impl Replication {
             subject: self.subject.clone(),
         };
         Some(Phase {
-            expected_end: copies.travelled(usize::MAX, 100),
+            expected_end: copies.time_at_progress(usize::MAX, ARRIVED_PERCENT),
             ..Phase::scheduled(
                 Stage::Copies,
                 content,
-                copies.travelled(1, HEAD_START)?,
+                copies.time_at_progress(1, HEAD_START_PERCENT)?,
                 frame,
             )
         })
     }
 
+    /// The phase in which the acknowledgements travel to the leader; `None` while none is under way.
     fn acknowledgements(&self, frame: &Frame) -> Option<Phase> {
         let configuration = &frame.node(self.leader)?.configuration;
         let replies = Flights::of(frame, |packet| {
@@ -89,11 +95,11 @@ impl Replication {
             quorum,
         };
         Some(Phase {
-            expected_end: replies.travelled(1, 100),
+            expected_end: replies.time_at_progress(1, ARRIVED_PERCENT),
             ..Phase::scheduled(
                 Stage::Majority,
                 content,
-                replies.travelled(1, HEAD_START)?,
+                replies.time_at_progress(1, HEAD_START_PERCENT)?,
                 frame,
             )
         })
@@ -135,6 +141,7 @@ impl Election {
             || candidates.any(|own| (own.role(), own.term) != (Some(Role::Candidate), self.term))
     }
 
+    /// Notes a vote for one of the candidates, or a refusal because the voter's log is more up-to-date.
     pub(super) fn observe(&mut self, trace: &Trace, news: &News<'_>, frame: &Frame) {
         let (ballots, voter) = (&mut self.ballots, &frame.nodes[news.node.index()]);
         let has_newer_log = || {
@@ -183,16 +190,12 @@ impl Election {
         std::mem::take(&mut self.ballots)
     }
 
+    /// The phase of the votes, which begins once all requests have arrived, or once the deciding vote is about to arrive.
     pub(super) fn next_phase(&self, frame: &Frame) -> Option<Phase> {
-        let (event, needed) = (
-            self.event?,
-            frame
-                .node(*self.candidates.first()?)?
-                .configuration
-                .voters
-                .len()
-                / 2,
-        );
+        let event = self.event?;
+        let candidate = frame.node(*self.candidates.first()?)?;
+        // The candidate's own vote completes the majority.
+        let needed = candidate.configuration.voters.len() / 2;
         let is_of_term =
             |packet: &Packet, kind| (packet.kind, u64::from(packet.term)) == (kind, self.term);
         let open_requests = Flights::of(frame, |packet| {
@@ -203,7 +206,7 @@ impl Election {
             is_of_term(packet, MessageKind::VoteResponse)
                 && (!packet.reject || !self.ballots.refused.is_empty())
         });
-        let latest = replies.travelled(needed, PATIENCE)?;
+        let latest = replies.time_at_progress(needed, DECIDING_VOTE_PERCENT)?;
         let at = if open_requests.0.is_empty() {
             frame.at
         } else {
@@ -211,7 +214,7 @@ impl Election {
         };
         Some(Phase {
             event: Some(event),
-            expected_end: replies.travelled(needed, 100),
+            expected_end: replies.time_at_progress(needed, ARRIVED_PERCENT),
             ..Phase::scheduled(
                 Stage::Votes,
                 Content::Votes(self.ballots.clone()),
@@ -234,7 +237,7 @@ impl<'a> Flights<'a> {
     }
 
     /// When the last of the first `count` messages has travelled this part of its way.
-    fn travelled(&self, count: usize, per_cent: u64) -> Option<Micros> {
+    fn time_at_progress(&self, count: usize, per_cent: u64) -> Option<Micros> {
         let (arrival, flight) = self.0.iter().take(count).next_back()?;
         Some(flight.sent_at + (arrival - flight.sent_at) * per_cent / 100)
     }

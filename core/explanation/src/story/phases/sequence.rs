@@ -64,7 +64,6 @@ impl Phases {
             offers: Vec::new(),
             shared: Vec::new(),
             followed: None,
-
             client: None,
             replication: None,
             election: None,
@@ -86,7 +85,7 @@ impl Phases {
         scheduled.chain(self.begun.range(..count).rev())
     }
 
-    /// The phases that are known to begin after that moment, the earliest first.
+    /// The phases that are known to begin later than a time after this many events, the earliest first.
     pub fn after(&self, events: u64, now: Micros) -> impl Iterator<Item = &Phase> {
         let count = self
             .begun
@@ -98,7 +97,7 @@ impl Phases {
         self.begun.range(count..).chain(scheduled)
     }
 
-    /// Looks at the next event after a frame.
+    /// Collects the phases that the next event after a frame offers, after beginning the scheduled phase if its time has come.
     pub(in crate::story) fn prepare(
         &mut self,
         trace: &Trace,
@@ -142,7 +141,8 @@ impl Phases {
             .insert(0, Offer::new(Stage::Incident, Rank::Result, event));
     }
 
-    /// Looks at the step that ends with a frame. `action` is its first event, if the user has set it off.
+    /// Begins the most important phase that the step which ends with a frame has offered, and schedules the next. `action` is the step's
+    /// first event, if the user has set it off.
     pub(in crate::story) fn end_step(
         &mut self,
         trace: &Trace,
@@ -151,26 +151,18 @@ impl Phases {
         frame: &Frame,
     ) {
         for news in step {
-            self.consider(trace, news, step, action.is_some(), frame);
+            self.collect_offers(trace, news, step, action.is_some(), frame);
         }
         let mut offers = take(&mut self.offers);
-        offers.retain(|offer| offer.shared.is_none_or(|deed| !self.shared.contains(&deed)));
+        offers.retain(|offer| offer.shared.is_none_or(|shared| !self.shared.contains(&shared)));
         self.shared
             .extend(offers.iter().filter_map(|offer| offer.shared));
         let best = offers
             .into_iter()
             .max_by_key(|offer| (offer.rank, offer.content != Content::Stop));
         let chosen = match action {
-            Some(first) => self.action(trace, first, best, step),
-            // What follows from an action or a membership change at the same instant would take its place before it is seen.
-            None => best.filter(|offer| {
-                offer.stage == Stage::Request
-                    || self.begun.back().is_none_or(|last| {
-                        last.at < frame.at
-                            || (last.stage, offer.stage) == (Stage::Request, Stage::Answer)
-                            || last.rank <= offer.rank && last.stage != Stage::Members
-                    })
-            }),
+            Some(first) => self.offer_of_action(trace, first, best, step),
+            None => best.filter(|offer| self.may_follow_last_phase(offer, frame)),
         };
         // Nothing is known about the stories of a student's program.
         if let Some(Offer {
@@ -195,47 +187,8 @@ impl Phases {
         self.schedule(frame);
     }
 
-    /// The phase of the user's action, which takes its stage from the `best` offer of its step.
-    fn action(
-        &self,
-        trace: &Trace,
-        first: EventId,
-        best: Option<Offer>,
-        step: &[News<'_>],
-    ) -> Option<Offer> {
-        let event = trace.get(first)?;
-        // A new member is put on its side of a partition as it starts.
-        let is_placement = matches!(&event.kind, EventKind::Acted { action, .. } if matches!(**action, Action::Link { .. }))
-            && self.begun.back().is_some_and(|last| {
-                last.at == event.at
-                    && last.rank < Rank::Action
-                    && matches!(last.stage, Stage::Members | Stage::Restart)
-            });
-        let stage = match best {
-            _ if is_placement => return None,
-            Some(
-                offer @ Offer {
-                    content: Content::Request { .. },
-                    ..
-                },
-            ) => {
-                return Some(Offer {
-                    rank: Rank::Action,
-                    ..offer
-                });
-            }
-            _ if step
-                .iter()
-                .any(|news| *news.story_event == StoryEvent::Asked) =>
-            {
-                Stage::Request
-            }
-            other => other.map_or(Stage::Incident, |offer| offer.stage),
-        };
-        Some(Offer::new(stage, Rank::Action, first))
-    }
-
-    fn consider(
+    /// Collects the phase that the news of a story offers. Only one request at a time is told in detail.
+    fn collect_offers(
         &mut self,
         trace: &Trace,
         news: &News<'_>,
@@ -279,33 +232,8 @@ impl Phases {
         }
     }
 
-    fn follow_replication(&mut self, news: &News<'_>, frame: &Frame) {
-        match (news.topic, news.story_event, &mut self.replication) {
-            (
-                Topic::Write(subject, _) | Topic::Members(subject),
-                first @ (StoryEvent::Appended(_) | StoryEvent::ExecutedFirst),
-                round,
-            ) => {
-                *round = Some(Replication {
-                    leader: news.node,
-                    index: match first {
-                        StoryEvent::Appended(index) => *index,
-                        _ => frame.nodes[news.node.index()].last_index(),
-                    },
-                    needs_majority: self.system != SystemKind::Redis,
-                    subject: subject.clone(),
-                    event: news.event,
-                    has_told_copies: false,
-                });
-            }
-            (_, StoryEvent::Stored, Some(round)) if news.node != round.leader => {
-                round.event = news.event;
-            }
-            _ => {}
-        }
-    }
-
-    /// Returns what is left of the offer that the news has made.
+    /// Keeps track of an election's candidates and votes. Returns the news's `offer`, changed to name a rival or a split vote, unless it is
+    /// to be left out.
     fn follow_election(
         &mut self,
         trace: &Trace,
@@ -360,6 +288,84 @@ impl Phases {
         }
     }
 
+    /// Keeps track of the entry that is told in detail, from when its leader appends it.
+    fn follow_replication(&mut self, news: &News<'_>, frame: &Frame) {
+        match (news.topic, news.story_event, &mut self.replication) {
+            (
+                Topic::Write(subject, _) | Topic::Members(subject),
+                first @ (StoryEvent::Appended(_) | StoryEvent::ExecutedFirst),
+                round,
+            ) => {
+                *round = Some(Replication {
+                    leader: news.node,
+                    index: match first {
+                        StoryEvent::Appended(index) => *index,
+                        _ => frame.nodes[news.node.index()].last_index(),
+                    },
+                    needs_majority: self.system != SystemKind::Redis,
+                    subject: subject.clone(),
+                    event: news.event,
+                    has_told_copies: false,
+                });
+            }
+            (_, StoryEvent::Stored, Some(round)) if news.node != round.leader => {
+                round.event = news.event;
+            }
+            _ => {}
+        }
+    }
+
+    /// Whether an offer may end the last phase. What follows from an action or a membership change at the same instant would
+    /// take its place before it is seen.
+    fn may_follow_last_phase(&self, offer: &Offer, frame: &Frame) -> bool {
+        offer.stage == Stage::Request
+            || self.begun.back().is_none_or(|last| {
+                last.at < frame.at
+                    || (last.stage, offer.stage) == (Stage::Request, Stage::Answer)
+                    || last.rank <= offer.rank && last.stage != Stage::Members
+            })
+    }
+
+    /// The phase of the user's action, which takes its stage from the `best` offer of its step.
+    fn offer_of_action(
+        &self,
+        trace: &Trace,
+        first: EventId,
+        best: Option<Offer>,
+        step: &[News<'_>],
+    ) -> Option<Offer> {
+        let event = trace.get(first)?;
+        // A new member is put on its side of a partition as it starts.
+        let is_placement = matches!(&event.kind, EventKind::Acted { action, .. } if matches!(**action, Action::Link { .. }))
+            && self.begun.back().is_some_and(|last| {
+                last.at == event.at
+                    && last.rank < Rank::Action
+                    && matches!(last.stage, Stage::Members | Stage::Restart)
+            });
+        let stage = match best {
+            _ if is_placement => return None,
+            Some(
+                offer @ Offer {
+                    content: Content::Request { .. },
+                    ..
+                },
+            ) => {
+                return Some(Offer {
+                    rank: Rank::Action,
+                    ..offer
+                });
+            }
+            _ if step
+                .iter()
+                .any(|news| *news.story_event == StoryEvent::Asked) =>
+            {
+                Stage::Request
+            }
+            other => other.map_or(Stage::Incident, |offer| offer.stage),
+        };
+        Some(Offer::new(stage, Rank::Action, first))
+    }
+
     /// When the messages of the step that ends with a frame will have had their effect.
     fn expected_end(&self, stage: Stage, frame: &Frame) -> Option<Micros> {
         let sent = arriving(frame)
@@ -376,6 +382,7 @@ impl Phases {
         }
     }
 
+    /// Adds a phase to those that have begun, and notes what it tells, so that this is not told again.
     fn begin(&mut self, phase: Phase) {
         match (&phase.content, &mut self.replication) {
             (Content::Copies { .. }, Some(round)) => round.has_told_copies = true,
@@ -398,6 +405,8 @@ impl Phases {
         self.begun.push_back(phase);
     }
 
+    /// Chooses the phase that begins next unless an event comes first: that of votes, copies or acknowledgements on their way, of a wait
+    /// for a leader, or of rest.
     fn schedule(&mut self, frame: &Frame) {
         self.replication.take_if(|round| round.is_over(frame));
         self.election.take_if(|round| round.is_over(frame));

@@ -11,7 +11,7 @@ use crate::redis;
 use crate::story::stage::Stage;
 
 /// The part of the wait for an election that passes under the caption of its cause, in per cent.
-const CAUSE_SHARE: u64 = 20;
+const CAUSE_SHARE_PERCENT: u64 = 20;
 /// How long after the last phase a cluster is at rest, in µs.
 const REST_AFTER_US: Micros = 300_000;
 
@@ -59,7 +59,7 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
         ..Phase::scheduled(
             Stage::Timers,
             content,
-            since + (first - since) * CAUSE_SHARE / 100,
+            since + (first - since) * CAUSE_SHARE_PERCENT / 100,
             frame,
         )
     })
@@ -83,7 +83,7 @@ pub(super) fn patience(frame: &Frame, since: Micros) -> Option<Phase> {
         ..Phase::scheduled(
             Stage::Timers,
             Content::Patience(first.duration()),
-            since + (first.expires_at - since) * CAUSE_SHARE / 100,
+            since + (first.expires_at - since) * CAUSE_SHARE_PERCENT / 100,
             frame,
         )
     })

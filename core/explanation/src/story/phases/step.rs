@@ -21,7 +21,7 @@ pub(super) struct Offer {
     pub(super) rank: Rank,
     pub(super) content: Content,
     pub(super) event: EventId,
-    /// What it tells, if the other nodes that do the same after one action need no phase of their own.
+    /// What the node does, if other nodes that do so after the same action need no phase of their own.
     pub(super) shared: Option<Shared>,
 }
 
@@ -52,13 +52,15 @@ impl Offer {
         }
     }
 
+    /// This offer with another caption.
     pub(super) fn saying(self, content: Content) -> Self {
         Self { content, ..self }
     }
 
-    fn shared(self, deed: Shared) -> Self {
+    /// This offer, marked so that only the first node to do this gets a phase.
+    fn shared(self, shared: Shared) -> Self {
         Self {
-            shared: Some(deed),
+            shared: Some(shared),
             ..self
         }
     }
@@ -90,7 +92,7 @@ impl Offer {
                     !matches!(subject, Subject::Empty(_)) && !subject.is_housekeeping()
                 })
         };
-        let written = match news.topic {
+        let plain_write = match news.topic {
             Topic::Write(subject, _)
                 if keeps_rules && !matches!(subject, Subject::Txn(_) | Subject::Object(_)) =>
             {
@@ -98,7 +100,8 @@ impl Offer {
             }
             _ => None,
         };
-        Some(match (news.topic, news.story_event, written) {
+        Some(match (news.topic, news.story_event, plain_write) {
+            // An election.
             (Topic::Election, E::Stood(_) | E::Polled | E::Split(_), _) => offer(Rank::Detail),
             (Topic::Election, E::Voted(_), _) if news.is_first && !keeps_rules => {
                 offer(Rank::Detail).saying(Content::Sentence)
@@ -108,6 +111,7 @@ impl Offer {
                 offer(Rank::Election).saying(Content::Sentence)
             }
 
+            // A node catches up.
             (Topic::Recovery(_), E::Followed(_), _) if news.is_first => {
                 offer(Rank::Detail).shared(Shared::Following)
             }
@@ -123,6 +127,7 @@ impl Offer {
                 offer(Rank::Detail).shared(Shared::CatchingUp)
             }
 
+            // A write, a read or a membership change, from its request to its response.
             (_, E::Appended(_), Some(subject)) if comes_with(&E::Asked) => offer(Rank::Result)
                 .saying(Content::Request {
                     leader: news.node,

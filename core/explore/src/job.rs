@@ -18,7 +18,7 @@ pub struct Job<'a> {
     /// The bound on delayed messages.
     pub(crate) messages: u32,
     pub(crate) groups: Range<usize>,
-    /// The work after which it leaves out the remaining groups.
+    /// The work after which the job leaves out the remaining groups.
     pub(crate) max_work: usize,
     pub(crate) found: Found,
 }
@@ -26,7 +26,7 @@ pub struct Job<'a> {
 /// What a job has found out.
 #[derive(Default)]
 pub(crate) struct Found {
-    /// The states that had not been seen when it began.
+    /// The states that had not been seen when the job began.
     pub(crate) successors: Vec<Successor>,
     pub(crate) new_clusters: Vec<Cluster>,
     /// For each group, where its successors are; `None` if the model had a gap.
@@ -139,7 +139,7 @@ impl Visitor for Collector<'_> {
 }
 
 impl Job<'_> {
-    /// Does the work.
+    /// Finds the successors of the job's groups.
     pub fn run(&mut self) {
         let Self {
             model,

@@ -50,7 +50,7 @@ impl<T> Memo<T> {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Form {
     pub(crate) cluster: Cluster,
-    /// A bit for each renaming that leads to it.
+    /// A bit for each renaming that leads to this form.
     renamings: u128,
 }
 
@@ -79,7 +79,7 @@ pub(crate) struct Outlook {
     /// A further move once a term has had two leaders, so that their entries can differ.
     pub(crate) rival_move: Option<Id>,
     pub(crate) lowest_term_to_lead: u32,
-    /// A number for its term and its role together.
+    /// A number for the node's term and its role together.
     pub(crate) stance: Id,
     pub(crate) is_up: bool,
     /// A changed rule can let a log outgrow the bounds. Such a state is checked, but has no successors.
@@ -90,7 +90,7 @@ pub(crate) struct Outlook {
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Address {
     pub(crate) to: usize,
-    /// Its term, if it is a reply.
+    /// The message's term, if it is a reply.
     pub(crate) reply_term: Option<u64>,
 }
 

@@ -9,19 +9,19 @@ use crate::question::Bounds;
 /// The result of a search.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
-    /// Why it has ended.
+    /// Why the search has ended.
     pub ending: Ending,
     /// The number of states. Those that differ only in the names of the nodes count once.
     pub states: u64,
-    /// The number of steps to the last of them.
+    /// The number of steps to the last state that was reached.
     pub depth: u32,
     /// The bounds of the question.
     pub bounds: Bounds,
     /// The highest bound on delayed messages within which all states have been searched.
     pub searched_messages: Option<u8>,
-    /// See [`unseen`](crate::unseen).
+    /// The changed rules about which the search says nothing; see [`unseen`](crate::unseen).
     pub unseen: RuleChanges,
-    /// See [`untimed`](crate::untimed).
+    /// The changed rules that affect only timing, so that the search covers only their safety; see [`untimed`](crate::untimed).
     pub untimed: RuleChanges,
 }
 
@@ -32,18 +32,18 @@ pub enum Ending {
     Violation(Promise, Box<Way>),
     /// The goal holds.
     Reached(Box<Way>),
-    /// It has found nothing in any state within the bounds.
+    /// The search has found nothing in any state within the bounds.
     Exhausted,
     /// There are more states than the budget allows.
     OutOfStates,
-    /// They need more memory than it allows.
+    /// The states need more memory than the budget allows.
     OutOfMemory,
 }
 
 /// The shortest of the runs that need the lowest bound on delayed messages.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Way {
-    /// The table from which it starts, in manual mode and with any seed.
+    /// The table from which the run starts, in manual mode and with any seed.
     pub start: Table,
     /// The console lines of each step, separated by `; `.
     pub steps: Vec<String>,
@@ -54,11 +54,11 @@ pub struct Way {
 /// How far a search has come.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Progress {
-    /// The states that it has reached.
+    /// The states that the search has reached.
     pub states: u64,
-    /// Those whose successors it has yet to look at.
+    /// The states whose successors the search has yet to look at.
     pub waiting: u64,
-    /// The number of steps to the last of them.
+    /// The number of steps to the last state that was reached.
     pub depth: u32,
     /// The current bound on delayed messages, which rises from 0.
     pub messages: u8,

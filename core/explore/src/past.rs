@@ -20,13 +20,13 @@ pub(crate) const PROPERTIES: [Promise; 5] = [
 /// What a node has done that its later states may no longer show.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Evidence {
-    /// The term that it has begun to lead, and its name.
+    /// The term that the node has begun to lead, and the node's name.
     won: Option<(u64, NodeId)>,
-    /// If its commitIndex has risen, the entries up to there, each with the node's term.
+    /// If the node's commitIndex has risen, the entries up to there, each with the node's term.
     committed: Vec<(EntryId, u64)>,
-    /// The entries that it has applied, by their index.
+    /// The entries that the node has applied, by their index.
     applied: Vec<(u64, EntryId)>,
-    /// Whether it has changed one of its entries as a leader.
+    /// Whether the node has changed one of its entries as a leader.
     has_overwritten: bool,
     /// The index and the term of each new entry about whose loss the goal asks.
     watched: Vec<(u64, u64)>,

@@ -212,9 +212,9 @@ impl fmt::Display for Bounds {
 /// When a search gives up.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Budget {
-    /// The most states that it keeps.
+    /// The most states that the search keeps.
     pub states: u64,
-    /// The most memory for them and for the nodes' reactions.
+    /// The most memory for the states and for the nodes' reactions.
     pub bytes: u64,
 }
 
@@ -236,7 +236,7 @@ pub struct SearchProblem {
     pub changes: RuleChanges,
     /// What ends the search; `None` for a violation of any property.
     pub goal: Option<Goal>,
-    /// The states that it covers.
+    /// The states that the search covers.
     pub bounds: Bounds,
 }
 

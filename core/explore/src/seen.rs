@@ -72,7 +72,7 @@ impl<T> IndexMut<Id> for Rows<T> {
 
 /// The sets of delayed messages with which a cluster has been reached.
 pub(crate) struct Variants {
-    /// Those other than the empty one, in ascending order.
+    /// The sets other than the empty one, in ascending order.
     sets: Vec<Delayed>,
     has_empty: bool,
     newest_group: Id,
@@ -95,23 +95,23 @@ pub(crate) struct Group {
     pub(crate) cluster: Id,
     pub(crate) size: u32,
     newest: Id,
-    /// The first of its states. Those of later groups have higher numbers.
+    /// The first of the group's states. Those of later groups have higher numbers.
     oldest: Id,
 }
 
 /// A state, as a member of its group.
 pub(crate) struct Member {
     delayed: Delayed,
-    /// The state from which it was reached.
+    /// The state from which this one was reached.
     pub(crate) parent: Id,
-    /// The member that joined the group before it.
+    /// The member that joined the group before this one.
     previous: Id,
 }
 
 pub(crate) struct Seen {
     tables: Vec<HashTable<Id>>,
     clusters: Rows<Id>,
-    /// One for each cluster.
+    /// The variants of each cluster.
     pub(crate) variants: Rows<Variants>,
     pub(crate) groups: Rows<Group>,
     pub(crate) states: Rows<Member>,

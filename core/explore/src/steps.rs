@@ -16,7 +16,7 @@ pub(crate) enum Part {
     },
     /// A delayed message is about to arrive.
     Released(Id),
-    /// So is one that was in flight at the start.
+    /// A message that was in flight at the start is about to arrive.
     Earlier(Id),
     Lost(Id),
     Delayed(Id),
@@ -24,7 +24,7 @@ pub(crate) enum Part {
 
 /// What becomes of the steps.
 pub(crate) trait Visitor {
-    /// Whether it wants to know the parts of each step. Otherwise they are left empty, which is faster.
+    /// Whether the visitor wants to know the parts of each step. Otherwise they are left empty, which is faster.
     const WANTS_PARTS: bool;
 
     /// A step leads to this state.

@@ -122,7 +122,7 @@ impl<T: Clone + Ord> Pool<T> {
         self.images[value as usize * self.renamings + renaming]
     }
 
-    /// An estimate of its memory, without long lists in the values.
+    /// An estimate of the pool's memory, without long lists in the values.
     pub(crate) fn bytes(&self) -> u64 {
         (6 * size_of::<T>() + 4 * self.renamings) as u64 * self.values.len() as u64
     }

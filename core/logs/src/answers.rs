@@ -183,7 +183,7 @@ impl Answers {
         }
     }
 
-    /// What qualifies the first answer, in whole sentences.
+    /// What qualifies the answer to whether Raft can reach the table, in whole sentences.
     #[doc(hidden)]
     #[must_use]
     pub fn caveats(&self) -> Vec<Wording> {
@@ -247,7 +247,7 @@ impl Answers {
         &self.applications
     }
 
-    /// One for each node, or none if the table violates a property other than [`Property::Membership`].
+    /// How each node would fare in an election. It is empty if the table violates a property other than [`Property::Membership`].
     #[must_use]
     pub fn candidates(&self) -> &[Candidate] {
         &self.candidates

@@ -13,11 +13,11 @@ use crate::table::node;
 /// An answer that unknown logs may leave open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
-    /// It holds whatever the unknown logs are.
+    /// The claim holds whatever the unknown logs are.
     Yes,
-    /// It fails whatever the unknown logs are.
+    /// The claim fails whatever the unknown logs are.
     No,
-    /// The known logs do not decide it.
+    /// The known logs do not decide the claim.
     Unknown,
 }
 
@@ -30,12 +30,12 @@ pub struct Candidate {
     example: Option<Example>,
     majorities: Vec<Majority>,
     may_stand: bool,
-    /// Whether it is up in a table with configurations, so that its verdict needs more than a count.
+    /// Whether the node is up in a table with configurations, so that its verdict needs more than a count.
     has_reason: bool,
 }
 
 impl Candidate {
-    /// `filled` has a log for each node, unless none was found that fits the settings.
+    /// How each node would fare. `filled` has a log for each node, unless none was found that fits the settings.
     pub(crate) fn all(
         state: &State<'_>,
         filled: Option<&[Vec<u64>]>,
@@ -127,32 +127,32 @@ impl Candidate {
         }
     }
 
-    /// The node.
+    /// The node that would stand.
     #[must_use]
     pub fn node(&self) -> NodeId {
         self.node
     }
 
-    /// Whether a majority would vote for it. A node that is down neither stands nor votes.
+    /// Whether a majority would vote for the node. One that is down neither stands nor votes.
     #[must_use]
     pub fn can_win(&self) -> Verdict {
         self.can_win
     }
 
-    /// The other nodes that would certainly vote for it, even if they are too few.
+    /// The other nodes that would certainly vote for the candidate, even if they are too few.
     #[must_use]
     pub fn voters(&self) -> &[NodeId] {
         &self.voters
     }
 
-    /// The majorities that it needs, with the votes that it certainly gets. There are two in a joint configuration.
+    /// The majorities that the candidate needs, with the votes that it certainly gets. There are two in a joint configuration.
     #[doc(hidden)]
     #[must_use]
     pub fn majorities(&self) -> &[Majority] {
         &self.majorities
     }
 
-    /// Whether its configuration lets it start an election.
+    /// Whether the candidate's configuration lets it start an election.
     #[doc(hidden)]
     #[must_use]
     pub fn may_stand(&self) -> bool {
@@ -181,7 +181,7 @@ impl Candidate {
         Some(Majority::after(claim, &self.majorities))
     }
 
-    /// The election that it wins.
+    /// The election that the candidate wins.
     #[must_use]
     pub fn example(&self) -> Option<Example> {
         self.example.clone()

@@ -15,9 +15,9 @@ const MAX_LISTED: usize = 6;
 pub struct Committable {
     /// The leader.
     pub leader: NodeId,
-    /// Its term.
+    /// The leader's term.
     pub term: u64,
-    /// The last entry of that term that the table shows on a majority, by matchIndex if it names any.
+    /// The last entry of the leader's term that the table shows on a majority, by matchIndex if it names any.
     pub index: Option<u64>,
 }
 

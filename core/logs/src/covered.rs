@@ -10,13 +10,13 @@ use crate::row::Row;
 /// The part of the snapshots whose terms are a guess. By default there is none.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Guess {
-    /// The last index before it.
+    /// The last index before the guessed part.
     pub after: usize,
-    /// The term and the index of the first entry after it.
+    /// The term and the index of the first entry after the guessed part.
     pub until: (u64, usize),
 }
 
-/// `hidden` entries precede the logs of the rows.
+/// Fills in the terms that the snapshots of some rows cover. `hidden` entries precede the logs of the rows.
 pub(crate) fn fill(rows: &mut [Row], hidden: usize, changes: &Changes) -> Guess {
     let end = |row: &Row| {
         let count = length(row.snapshot)

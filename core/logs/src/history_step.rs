@@ -11,20 +11,20 @@ pub enum HistoryStep {
         node: NodeId,
         /// The term.
         term: u64,
-        /// The nodes that its requests reach at once.
+        /// The nodes that the candidate's requests reach at once.
         asks: Vec<NodeId>,
-        /// Whether their replies arrive.
+        /// Whether the replies to the requests arrive.
         is_answered: bool,
     },
     /// A RequestVote that was sent earlier arrives, and so does the reply.
     LateRequest {
-        /// The node that sent it.
+        /// The node that sent the request.
         from: NodeId,
         /// The receiver.
         to: NodeId,
         /// The term of the request.
         term: u64,
-        /// Its lastLogTerm and lastLogIndex.
+        /// The request's lastLogTerm and lastLogIndex.
         last: (u64, usize),
     },
     /// A leader appends entries.
@@ -40,7 +40,7 @@ pub enum HistoryStep {
         leader: NodeId,
         /// The follower.
         to: NodeId,
-        /// The last index that it may send.
+        /// The last index that the leader may send.
         through: usize,
         /// Whether replies arrive, so that the leader retries until the follower accepts. Otherwise it sends one request.
         is_answered: bool,
@@ -55,7 +55,7 @@ pub enum HistoryStep {
         leader: NodeId,
         /// The configuration.
         configuration: Configuration,
-        /// The node that it adds or removes, if this is a single-server change.
+        /// The node that the configuration adds or removes, if this is a single-server change.
         single: Option<NodeId>,
     },
     /// A follower refuses requests, so that its leader lowers nextIndex without raising matchIndex.
@@ -87,34 +87,34 @@ pub enum Duty {
 /// What a node holds at one moment of a history.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Held {
-    /// The terms of its entries, from index 1.
+    /// The terms of the node's entries, from index 1.
     pub log: Vec<u64>,
-    /// Its currentTerm.
+    /// The node's currentTerm.
     pub term: u64,
-    /// Its votedFor.
+    /// The node's votedFor.
     pub vote: Option<NodeId>,
-    /// Its commitIndex.
+    /// The node's commitIndex.
     pub commit: usize,
-    /// Whether it is a leader.
+    /// Whether the node is a leader.
     pub leads: bool,
-    /// Whether it has crashed. The other fields then say what it held just before.
+    /// Whether the node has crashed. The other fields then say what it held just before.
     pub is_down: bool,
-    /// Its configuration entries, with their indexes.
+    /// The node's configuration entries, with their indexes.
     pub configurations: Vec<(u64, Configuration)>,
-    /// The last index that its snapshot covers. The log and the configurations include these entries.
+    /// The last index that the node's snapshot covers. The log and the configurations include these entries.
     pub snapshot: usize,
-    /// Its lastApplied.
+    /// The node's lastApplied.
     pub applied: usize,
-    /// Whether it is a candidate.
+    /// Whether the node is a candidate.
     pub is_candidate: bool,
-    /// While it leads, its matchIndex for each node.
+    /// While the node leads, its matchIndex for each node.
     pub matched: Vec<usize>,
 }
 
 /// Something that the story of an example says. The app and the program have their own words for most kinds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Sentence {
-    /// A sentence that both print alike.
+    /// A sentence that the app and the program print alike.
     Worded(Wording),
     /// These nodes restart first.
     Restarts(Vec<NodeId>),
@@ -146,7 +146,7 @@ pub struct Passage {
     pub leader: Option<NodeId>,
     /// What happens.
     pub history_steps: Vec<HistoryStep>,
-    /// The same in whole sentences, with what follows from it.
+    /// What happens and what follows from it, in whole sentences.
     pub sentences: Vec<Sentence>,
     /// The nodes afterwards. An example that is told by rounds fills in only `log`, `leads` and `is_down`.
     pub nodes: Vec<Held>,

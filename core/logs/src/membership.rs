@@ -27,7 +27,7 @@ impl Membership {
             .collect()
     }
 
-    /// The same as nodes hold them.
+    /// The configuration entries of a log, in the form in which nodes hold them.
     pub(crate) fn held(&self, log: &[u64]) -> Vec<(u64, Configuration)> {
         self.entries(log)
             .into_iter()
@@ -170,12 +170,12 @@ pub(crate) fn joined(nodes: &[NodeId], separator: &str) -> String {
     Vec::from_iter(nodes.iter().map(NodeId::to_string)).join(separator)
 }
 
-/// `{n1, n2, n3}`.
+/// A set of nodes as text, such as `{n1, n2, n3}`.
 pub(crate) fn braced(nodes: &[NodeId]) -> String {
     format!("{{{}}}", joined(nodes, ", "))
 }
 
-/// `{n1, n2, n3}`, or `{n1, n2, n3} + {n3, n4, n5}` for a joint configuration.
+/// A configuration as text: `{n1, n2, n3}`, or `{n1, n2, n3} + {n3, n4, n5}` for a joint one.
 #[must_use]
 pub fn configuration_text(configuration: &Configuration) -> String {
     Vec::from_iter(sides(configuration).map(|side| braced(side))).join(" + ")
@@ -186,7 +186,7 @@ pub fn configuration_text(configuration: &Configuration) -> String {
 pub struct Majority {
     /// The nodes that count.
     pub members: Vec<NodeId>,
-    /// Those of them that certainly agree.
+    /// The members that certainly agree.
     pub present: Vec<NodeId>,
 }
 
@@ -210,7 +210,7 @@ impl Majority {
         majority(self.members.len())
     }
 
-    /// Whether enough of them agree.
+    /// Whether enough members agree.
     #[must_use]
     pub fn is_reached(&self) -> bool {
         self.present.len() >= self.needed()

@@ -31,49 +31,49 @@ impl Row {
         Self::default().with_log(log)
     }
 
-    /// The terms of its entries from the table's first index on; `None` if the log is unknown.
+    /// The terms of the node's entries from the table's first index on; `None` if the log is unknown.
     #[must_use]
     pub fn log(&self) -> Option<&[u64]> {
         self.log.as_deref()
     }
 
-    /// Its current term, if the table names it.
+    /// The node's current term, if the table names it.
     #[must_use]
     pub fn term(&self) -> Option<u64> {
         self.term
     }
 
-    /// Its vote, if the table names it. `Some(None)` says that it has not voted.
+    /// The node's vote, if the table names it. `Some(None)` says that it has not voted.
     #[must_use]
     pub fn vote(&self) -> Option<Option<NodeId>> {
         self.vote
     }
 
-    /// Its commit index, if the table names it.
+    /// The node's commit index, if the table names it.
     #[must_use]
     pub fn commit(&self) -> Option<u64> {
         self.commit
     }
 
-    /// Whether it is the leader of its term.
+    /// Whether the node is the leader of its term.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.leads
     }
 
-    /// Whether it has crashed.
+    /// Whether the node has crashed.
     #[must_use]
     pub fn is_down(&self) -> bool {
         self.is_down
     }
 
-    /// Its nextIndex for a peer, if the table names it.
+    /// The node's nextIndex for a peer, if the table names it.
     #[must_use]
     pub fn next_index(&self, peer: NodeId) -> Option<u64> {
         self.next_indexes.get(&peer).copied()
     }
 
-    /// The same node with another log.
+    /// This row with another log.
     #[must_use]
     pub fn with_log(self, log: Option<Vec<u64>>) -> Self {
         Self {
@@ -83,25 +83,25 @@ impl Row {
         }
     }
 
-    /// The same node with another current term.
+    /// This row with another current term.
     #[must_use]
     pub fn with_term(self, term: Option<u64>) -> Self {
         Self { term, ..self }
     }
 
-    /// The same node with another vote.
+    /// This row with another vote.
     #[must_use]
     pub fn with_vote(self, vote: Option<Option<NodeId>>) -> Self {
         Self { vote, ..self }
     }
 
-    /// The same node with another commit index.
+    /// This row with another commit index.
     #[must_use]
     pub fn with_commit(self, commit: Option<u64>) -> Self {
         Self { commit, ..self }
     }
 
-    /// The same node as a leader, or as a follower, which has no nextIndex.
+    /// This row as a leader, or as a follower, which has no nextIndex.
     #[must_use]
     pub fn with_leading(mut self, leads: bool) -> Self {
         self.next_indexes.retain(|_, _| leads);
@@ -110,13 +110,13 @@ impl Row {
         Self { leads, ..self }
     }
 
-    /// The same node, down or up.
+    /// This row, down or up.
     #[must_use]
     pub fn with_down(self, is_down: bool) -> Self {
         Self { is_down, ..self }
     }
 
-    /// The same node with another nextIndex for a peer.
+    /// This row with another nextIndex for a peer.
     #[must_use]
     pub fn with_next_index(mut self, peer: NodeId, index: Option<u64>) -> Self {
         match index {
@@ -126,35 +126,35 @@ impl Row {
         self
     }
 
-    /// The last index that its snapshot covers, or 0. [`Row::log`] includes the covered entries.
+    /// The last index that the node's snapshot covers, or 0. [`Row::log`] includes the covered entries.
     #[doc(hidden)]
     #[must_use]
     pub fn snapshot(&self) -> u64 {
         self.snapshot
     }
 
-    /// Its lastApplied, if the table names it.
+    /// The node's lastApplied, if the table names it.
     #[doc(hidden)]
     #[must_use]
     pub fn applied(&self) -> Option<u64> {
         self.applied
     }
 
-    /// Its matchIndex for a peer, if the table names it.
+    /// The node's matchIndex for a peer, if the table names it.
     #[doc(hidden)]
     #[must_use]
     pub fn match_index(&self, peer: NodeId) -> Option<u64> {
         self.match_indexes.get(&peer).copied()
     }
 
-    /// Whether it is a candidate in its term.
+    /// Whether the node is a candidate in its term.
     #[doc(hidden)]
     #[must_use]
     pub fn is_candidate(&self) -> bool {
         self.is_candidate
     }
 
-    /// The same node with a snapshot up to another index. Before that index, its log may have 0 for unknown terms.
+    /// This row with a snapshot up to another index. Before that index, its log may have 0 for unknown terms.
     #[doc(hidden)]
     #[must_use]
     pub fn with_snapshot(self, snapshot: u64) -> Self {
@@ -165,14 +165,14 @@ impl Row {
         }
     }
 
-    /// The same node with another lastApplied.
+    /// This row with another lastApplied.
     #[doc(hidden)]
     #[must_use]
     pub fn with_applied(self, applied: Option<u64>) -> Self {
         Self { applied, ..self }
     }
 
-    /// The same node with another matchIndex for a peer.
+    /// This row with another matchIndex for a peer.
     #[doc(hidden)]
     #[must_use]
     pub fn with_match_index(mut self, peer: NodeId, index: Option<u64>) -> Self {
@@ -183,7 +183,7 @@ impl Row {
         self
     }
 
-    /// The same node as a candidate, which does not lead, or no longer as one.
+    /// This row as a candidate, which does not lead, or no longer as one.
     #[doc(hidden)]
     #[must_use]
     pub fn with_candidacy(self, is_candidate: bool) -> Self {
@@ -194,7 +194,7 @@ impl Row {
         }
     }
 
-    /// The same log and snapshot, and nothing else.
+    /// A row with only this one's log and snapshot.
     pub(crate) fn bare(&self) -> Self {
         Self {
             snapshot: self.snapshot,

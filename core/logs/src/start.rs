@@ -31,37 +31,37 @@ pub struct NodeStart {
 }
 
 impl NodeStart {
-    /// The terms of its entries from index 1, including those before the table's first index.
+    /// The terms of the node's entries from index 1, including those before the table's first index.
     #[must_use]
     pub fn log(&self) -> &[u64] {
         &self.log
     }
 
-    /// Its current term, which is at least that of its last entry.
+    /// The node's current term, which is at least that of its last entry.
     #[must_use]
     pub fn term(&self) -> u64 {
         self.term
     }
 
-    /// Its vote in that term.
+    /// The node's vote in that term.
     #[must_use]
     pub fn vote(&self) -> Option<NodeId> {
         self.vote
     }
 
-    /// Its commit index, which is at most its last index.
+    /// The node's commit index, which is at most its last index.
     #[must_use]
     pub fn commit(&self) -> u64 {
         self.commit
     }
 
-    /// Whether it leads its term. A node that is down does not.
+    /// Whether the node leads its term. A node that is down does not.
     #[must_use]
     pub fn leads(&self) -> bool {
         self.leads
     }
 
-    /// Whether it has crashed.
+    /// Whether the node has crashed.
     #[must_use]
     pub fn is_down(&self) -> bool {
         self.is_down
@@ -88,28 +88,28 @@ impl NodeStart {
         self.members.as_deref()
     }
 
-    /// Its configuration entries with their indexes, including those that its snapshot covers.
+    /// The node's configuration entries with their indexes, including those that its snapshot covers.
     #[doc(hidden)]
     #[must_use]
     pub fn configurations(&self) -> &[(u64, Configuration)] {
         &self.configurations
     }
 
-    /// The last index that its snapshot covers, or 0.
+    /// The last index that the node's snapshot covers, or 0.
     #[doc(hidden)]
     #[must_use]
     pub fn snapshot(&self) -> u64 {
         self.snapshot
     }
 
-    /// Its lastApplied, from the end of its snapshot to its commit index.
+    /// The node's lastApplied, from the end of its snapshot to its commit index.
     #[doc(hidden)]
     #[must_use]
     pub fn applied(&self) -> u64 {
         self.applied.unwrap_or(self.commit)
     }
 
-    /// Whether it is a candidate, which has counted no vote but its own. A node that is down is not.
+    /// Whether the node is a candidate, which has counted no vote but its own. A node that is down is not.
     #[doc(hidden)]
     #[must_use]
     pub fn is_candidate(&self) -> bool {

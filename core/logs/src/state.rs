@@ -16,7 +16,7 @@ pub(crate) enum Rules {
     EarlySending,
     /// A node keeps its commit index when it restarts.
     DurableCommit,
-    /// Both departures.
+    /// Both departures from Figure 2: early sending, and a durable commit index.
     Lenient,
 }
 
@@ -33,7 +33,7 @@ impl Rules {
 #[derive(Clone, Debug)]
 pub(crate) struct State<'a> {
     pub table: &'a Table,
-    /// From index 1.
+    /// The log of each node from index 1; `None` if it is unknown.
     pub logs: Vec<Option<Vec<u64>>>,
     /// The current term of each node.
     pub terms: Vec<u64>,

@@ -15,13 +15,13 @@ use crate::violation::Cell;
 /// What becomes of an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Fate {
-    /// Every future leader has it.
+    /// Every future leader has the entry.
     Certain,
-    /// No future leader has it.
+    /// No future leader has the entry.
     Doomed,
-    /// Some future leaders have it, and some do not.
+    /// Some future leaders have the entry, and some do not.
     Depends,
-    /// The known logs do not decide it.
+    /// The known logs do not decide the entry's fate.
     Unknown,
 }
 

@@ -229,7 +229,7 @@ impl Table {
         self.rows.iter().any(|row| *row != row.bare())
     }
 
-    /// The same logs, with the same first index, configurations and snapshots, and nothing else.
+    /// A table with only this one's logs, first index, configurations and snapshots.
     #[must_use]
     pub fn logs_only(&self) -> Self {
         let mut bare = Self {
@@ -435,7 +435,7 @@ impl Table {
         length(self.rows.iter().map(Row::snapshot).max().unwrap_or(0))
     }
 
-    /// Whether it has configurations, snapshots, a matchIndex, a lastApplied or a candidate.
+    /// Whether the table has configurations, snapshots, a matchIndex, a lastApplied or a candidate.
     pub(crate) fn is_detailed(&self) -> bool {
         let has_details = |row: &Row| {
             row.snapshot > 0

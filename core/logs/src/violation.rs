@@ -49,7 +49,7 @@ pub enum Property {
 }
 
 impl Property {
-    /// Its name for programs, such as `log-matching`.
+    /// The property's name for programs, such as `log-matching`.
     #[must_use]
     pub fn key(self) -> &'static str {
         match self {
@@ -71,7 +71,7 @@ impl Property {
         }
     }
 
-    /// Its name for people.
+    /// The property's name for people.
     #[must_use]
     pub fn name(self) -> Wording {
         match self {
@@ -93,7 +93,7 @@ impl Property {
         }
     }
 
-    /// The section of the Raft paper that explains it, such as `5.3`.
+    /// The section of the Raft paper that explains the property, such as `5.3`.
     #[must_use]
     pub fn section(self) -> &'static str {
         match self {
@@ -114,7 +114,7 @@ impl Property {
         }
     }
 
-    /// The rule that upholds it, in one sentence.
+    /// The rule that upholds the property, in one sentence.
     #[must_use]
     pub fn rule(self) -> Wording {
         match self {
@@ -210,7 +210,7 @@ impl Violation {
         &self.cells
     }
 
-    /// The entries that they contradict.
+    /// The entries that the offending cells contradict.
     #[must_use]
     pub fn context(&self) -> &[Cell] {
         &self.context

@@ -18,7 +18,7 @@ pub(super) enum Condition {
     Number(Field, Comparison, Place),
     /// A node has entries of exactly these terms.
     Log(NodeId, Vec<u64>),
-    /// All nodes do, where `None` is any log.
+    /// Each node has entries of exactly these terms, where `None` stands for any log.
     Logs(Vec<Option<Vec<u64>>>),
     /// A node uses this configuration, or any joint one.
     Members(Option<Configuration>, Place),
@@ -56,7 +56,7 @@ pub(super) enum Place {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Entry {
     pub(super) index: u64,
-    /// `None` for any term.
+    /// The entry's term; `None` for any term.
     pub(super) term: Option<u64>,
     /// The node whose log at the start tells the term.
     pub(super) holder: Option<NodeId>,
@@ -169,7 +169,7 @@ impl Condition {
         }
     }
 
-    /// A highest term and a longest log below which it cannot hold.
+    /// A highest term and a longest log below which the condition cannot hold.
     pub(super) fn needs(&self) -> (u64, u64) {
         let of_log =
             |terms: &Vec<u64>| (terms.iter().copied().fold(0, u64::max), terms.len() as u64);
@@ -185,7 +185,7 @@ impl Condition {
         }
     }
 
-    /// The nodes that it tells apart from the others.
+    /// The nodes that the condition tells apart from the others.
     pub(super) fn nodes(&self) -> Vec<NodeId> {
         match self {
             Self::Leader(Some(node))

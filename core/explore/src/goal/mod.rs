@@ -68,34 +68,34 @@ impl Goal {
         Ok(goal)
     }
 
-    /// A highest term and a longest log below which it cannot hold.
+    /// A highest term and a longest log below which the goal cannot hold.
     pub(crate) fn needs(&self) -> (u64, u64) {
         let wanted = self.conditions.iter().filter(|(is_wanted, _)| *is_wanted);
         highest(wanted.map(|(_, condition)| condition.needs()))
     }
 
-    /// Whether it asks about configurations.
+    /// Whether the goal asks about configurations.
     pub(crate) fn names_members(&self) -> bool {
         self.conditions
             .iter()
             .any(|(_, condition)| matches!(condition, Condition::Members(..)))
     }
 
-    /// Whether it asks about snapshots.
+    /// Whether the goal asks about snapshots.
     pub(crate) fn names_snapshots(&self) -> bool {
         self.conditions
             .iter()
             .any(|(_, condition)| matches!(condition, Condition::Number(Field::Snapshot, ..)))
     }
 
-    /// The nodes that it tells apart from the others.
+    /// The nodes that the goal tells apart from the others.
     pub(crate) fn nodes(&self) -> impl Iterator<Item = NodeId> {
         self.conditions
             .iter()
             .flat_map(|(_, condition)| condition.nodes())
     }
 
-    /// Whether it needs to know that an entry has existed.
+    /// Whether the goal needs to know that an entry has existed.
     pub(crate) fn watches(&self, index: u64, term: u64) -> bool {
         let mut all = self.conditions.iter();
         all.any(

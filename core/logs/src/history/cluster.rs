@@ -12,7 +12,7 @@ pub(super) struct Cluster {
     pub nodes: Vec<Held>,
     /// For each leader and each follower, the index before nextIndex.
     previous: Vec<Vec<usize>>,
-    /// With the configuration entries so far.
+    /// The first configuration, and the configuration entries so far.
     pub membership: Membership,
     deferred: Vec<(NodeId, Duty)>,
     /// Each RequestVote so far: its sender, its term, and the rank of the sender's log.
@@ -112,7 +112,7 @@ impl Cluster {
         self.previous[leader][follower]
     }
 
-    /// `None` if the step cannot happen now.
+    /// Plays a step; `None` if it cannot happen now.
     pub(super) fn play(&mut self, history_step: &HistoryStep) -> Option<()> {
         match *history_step {
             HistoryStep::Stand {

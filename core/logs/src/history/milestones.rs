@@ -12,7 +12,7 @@ use crate::table::node;
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Replies {
     All,
-    /// Those that leave the commit index as it is.
+    /// The acknowledgements that leave the commit index as it is.
     Harmless,
     None,
 }

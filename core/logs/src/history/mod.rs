@@ -68,9 +68,9 @@ impl Effort {
 /// Whether Raft can reach a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Possibility {
-    /// It can, for example in this way.
+    /// Raft can reach the table, for example in this way.
     Yes(History),
-    /// It certainly cannot.
+    /// Raft certainly cannot reach the table.
     No(Violation),
     /// The table violates no invariant, but no history was found.
     Undecided {

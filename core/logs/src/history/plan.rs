@@ -19,7 +19,7 @@ enum Choice {
     Leader,
     Commit,
     Learning(usize),
-    /// For the milestone that is so many before the last.
+    /// The acknowledgements for the milestone that is so many before the last.
     Acknowledgements(usize),
     Election,
     Vote(usize),
@@ -36,7 +36,7 @@ pub(super) struct Planner<'a> {
     terms: &'a [u64],
     rules: Rules,
     choices: Vec<Choice>,
-    /// Equal for nodes that the settings do not tell apart.
+    /// A number for each node, which is equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
     /// For each dead end, how many spare leaders were not enough.
     failed: BTreeMap<Position, usize>,

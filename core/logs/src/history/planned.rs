@@ -9,13 +9,13 @@ use crate::membership::quorums;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Demand {
     pub logs: Set,
-    /// Its commit index. Zero demands nothing, because a restart brings that about.
+    /// The node's commit index. Zero demands nothing, because a restart brings that about.
     pub commit: usize,
     /// Whether a higher commit index will do.
     pub is_least: bool,
-    /// Whether it has been a candidate, so that a late reply can tell it of a term.
+    /// Whether the node has been a candidate, so that a late reply can tell it of a term.
     pub has_stood: bool,
-    /// Whether it stands in the next term and keeps its commit index, which a leader cannot do.
+    /// Whether the node stands in the next term and keeps its commit index, which a leader cannot do.
     pub stands_next: bool,
 }
 
@@ -33,14 +33,14 @@ impl Demand {
 /// What a follower has to do with the leader's commit index.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Learning {
-    /// It keeps its own, or none is demanded of it.
+    /// The follower keeps its own commit index, or none is demanded of it.
     #[default]
     Nothing,
-    /// It must not hear from the leader, whose commit index is too high.
+    /// The follower must not hear from the leader, whose commit index is too high.
     Unreached,
-    /// It hears from the leader when that has the demanded commit index.
+    /// The follower hears from the leader when that has the demanded commit index.
     Whole,
-    /// It gets a request that ends at the demanded index, which is below the leader's.
+    /// The follower gets a request that ends at the demanded index, which is below the leader's.
     Part,
 }
 
@@ -50,14 +50,14 @@ pub(super) enum Ballot {
     #[default]
     Open,
     Stands,
-    /// It is in the majority that elects the leader.
+    /// The node is in the majority that elects the leader.
     Elects,
-    /// It votes for this candidate, if need be after the leader has cut its log.
+    /// The node votes for this candidate, if need be after the leader has cut its log.
     Grants(usize),
     Refuses(usize),
-    /// It learns of the term from the leader.
+    /// The node learns of the term from the leader.
     Follows,
-    /// It learns of the term from the reply to an old request.
+    /// The node learns of the term from the reply to an old request.
     IsTold,
 }
 
@@ -68,7 +68,7 @@ pub(super) struct Part {
     pub end: Demand,
     pub ballot: Ballot,
     pub learning: Learning,
-    /// Whether the leader counts its acknowledgements in order to commit.
+    /// Whether the leader counts the node's acknowledgements in order to commit.
     pub acknowledges: bool,
 }
 
@@ -78,7 +78,7 @@ pub(super) struct Reign {
     pub leader: usize,
     pub base: usize,
     pub tip: usize,
-    /// The index of its own term up to which it commits, or 0.
+    /// The index of its own term up to which the leader commits, or 0.
     pub commits: usize,
 }
 
@@ -86,9 +86,9 @@ pub(super) struct Reign {
 #[derive(Clone, Debug)]
 pub(super) struct Milestone {
     pub index: usize,
-    /// The length of the leader's log at that moment, which decides its configuration.
+    /// The length of the leader's log at the milestone, which decides its configuration.
     pub length: usize,
-    /// The followers that it counts.
+    /// The followers that the leader counts.
     pub rows: Vec<usize>,
 }
 
@@ -100,7 +100,7 @@ pub(super) struct Plan {
     pub parts: Vec<Part>,
     /// How many earlier terms may have a leader that the table does not show.
     pub spare: usize,
-    /// Earliest first.
+    /// The milestones of the term, earliest first.
     pub milestones: Vec<Milestone>,
 }
 

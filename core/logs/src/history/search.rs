@@ -34,15 +34,15 @@ pub(super) struct Election {
 pub(super) struct Search<'a> {
     state: &'a State<'a>,
     tree: &'a Tree<'a>,
-    /// With their terms, earliest first.
+    /// The events with their terms, earliest first.
     events: &'a [(u64, Event)],
-    /// Equal for nodes that the settings do not tell apart.
+    /// A number for each node, which is equal for nodes that the settings do not tell apart.
     kinds: Vec<usize>,
     /// For each dead end, how many leaders in gaps were not enough.
     failed: BTreeMap<(usize, Vec<(usize, Set)>), usize>,
     /// How many more steps the search may take.
     pub budget: usize,
-    /// Earliest first.
+    /// The elections that have been found, earliest first.
     pub elections: Vec<Election>,
 }
 

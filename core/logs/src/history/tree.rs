@@ -32,7 +32,7 @@ pub(super) struct Tree<'a> {
 }
 
 impl<'a> Tree<'a> {
-    /// `None` if a set cannot hold so many logs.
+    /// Builds the tree; `None` if a set cannot hold so many logs.
     pub(super) fn new(ends: &[&'a [u64]]) -> Option<Self> {
         let mut logs: Vec<&[u64]> = vec![&[]];
         for log in ends {

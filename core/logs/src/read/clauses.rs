@@ -25,17 +25,17 @@ pub(super) enum Fact {
     /// The node is up, or a follower, as it would be anyway.
     Usual,
     Term(u64),
-    /// Without an index, the whole log is committed.
+    /// The commit index. Without one, the whole log is committed.
     Commit(Option<u64>),
     Vote(Option<Token>),
-    /// Without a peer, it holds for all.
+    /// A nextIndex for a peer, or for all if none is named.
     NextIndex(Option<Token>, u64),
     FirstIndex(u64),
     Candidate,
     Applied(u64),
-    /// The index of its last entry, and maybe the term.
+    /// A snapshot, with the index of its last entry and maybe the term.
     Snapshot(u64, Option<u64>),
-    /// Values without peers are in the order of the rows.
+    /// The matchIndex for some peers. Values without peers are in the order of the rows.
     MatchIndexes(Vec<(Option<Token>, u64)>),
     Members(Members),
 }
@@ -43,7 +43,7 @@ pub(super) enum Fact {
 /// What a cell holds besides a term.
 #[derive(Clone, Debug)]
 pub(super) enum Mark {
-    /// It is the last entry of a snapshot, with this index and term.
+    /// The cell is the last entry of a snapshot, with this index and term.
     Snapshot(u64, u64),
     Change(Change),
 }
@@ -52,14 +52,14 @@ pub(super) enum Mark {
 pub(super) struct Clause {
     pub place: Place,
     pub names: Vec<Token>,
-    /// The role by which it names its nodes instead, as in `the followers are in term 2`.
+    /// The role by which the clause names its nodes instead, as in `the followers are in term 2`.
     pub role: Option<Role>,
     pub facts: Vec<Fact>,
     pub body: Vec<Token>,
     pub has_colon: bool,
-    /// Whether it calls its numbers indexes.
+    /// Whether the clause calls its numbers indexes.
     pub has_indexes: bool,
-    /// Each with the place of a number in the body, and the digit of that number which it belongs to.
+    /// The marks, each with the place of a number in the body, and the digit of that number which it belongs to.
     pub marks: Vec<(Place, usize, Mark)>,
 }
 
@@ -77,7 +77,7 @@ impl Clause {
         }
     }
 
-    /// Whether it shows a log, even an empty or unknown one.
+    /// Whether the clause shows a log, even an empty or unknown one.
     pub(super) fn has_log(&self) -> bool {
         (self.body.iter()).any(|token| token.is_number() || token.is_sign("-?["))
     }

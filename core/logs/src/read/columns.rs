@@ -11,7 +11,7 @@ use crate::error::TableError;
 const LABELS: &str = "server node peer replica name id serverid nodeid member process";
 const LOGS: &str = "log logs entries logentries logterms terms";
 const ROLES: &str = "role state status";
-/// Each is also the word of its setting.
+/// The headings of the columns of state. Each is also the word of its setting.
 const SETTINGS: &str = "term currentterm vote votedfor commit commitindex applied lastapplied nextindex matchindex snapshot";
 
 /// What stands between two cells.
@@ -59,10 +59,10 @@ impl Divider {
     }
 }
 
-/// The head of such a table.
+/// The head of a table that has columns of state beside its logs.
 pub(super) struct Columns {
     divider: Divider,
-    /// Without spaces and remarks.
+    /// The headings, without spaces and remarks.
     headings: Vec<String>,
     /// The column of the log, or one for each index.
     log: Range<usize>,
@@ -121,7 +121,7 @@ pub(super) fn check_numbers(head: &[Token], row: &[Token]) -> Result<(), TableEr
 }
 
 impl Columns {
-    /// `None` if the line is no such head.
+    /// Reads a line as the head of a table with columns of state; `None` if it is none.
     pub(super) fn of(line: &[Token]) -> Option<Result<Self, TableError>> {
         match dividing_sign(line) {
             Some(found) => Self::divided(line, Divider::Sign(found)),

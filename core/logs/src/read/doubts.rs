@@ -30,7 +30,7 @@ pub(super) enum Doubt {
 
 #[derive(Default)]
 pub(super) struct Doubts {
-    /// The one that gets the other answer in this attempt.
+    /// The doubt that gets the other answer in this attempt.
     reversed: Option<Doubt>,
     met: RefCell<BTreeSet<Doubt>>,
 }

@@ -10,7 +10,7 @@ use crate::error::Place;
 const NODE: &str =
     "server node peer replica raft rf me id nodeid serverid s n p follower leader candidate";
 
-/// The names under which it prints the log, and other numbers.
+/// The names under which a program prints the log, and other numbers.
 const LOG: &str = "log logs entries";
 const OTHER: &str = "term currentterm commit commitindex index next nextindex match matchindex applied lastapplied votedfor \
     len length peers state id me node server peer";

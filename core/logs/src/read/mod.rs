@@ -59,7 +59,7 @@ impl Reading {
         &self.table
     }
 
-    /// The table, without the rest.
+    /// The table, without the remarks on its text.
     #[must_use]
     pub fn into_table(self) -> Table {
         self.table
@@ -156,7 +156,7 @@ struct Attempt<'a> {
     /// The text as it was given.
     original: &'a Source,
     lines: Vec<Vec<Token>>,
-    /// The parts of that text which the lines lack.
+    /// The parts of the original text which the lines lack.
     skipped: Vec<Range<Place>>,
     /// Whether the logs had more than terms.
     has_entries: bool,

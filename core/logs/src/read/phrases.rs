@@ -15,7 +15,7 @@ pub(super) type Names = Vec<Token>;
 pub(super) enum Change {
     Joint(Option<Names>, Option<Names>),
     Plain(Option<Names>),
-    /// It holds the first members.
+    /// The entry holds the first members.
     Old(Option<Names>),
     Add(Names),
     Remove(Names),
@@ -52,7 +52,7 @@ impl<'a> Cursor<'a> {
         self.take(&|next| next.is_word(words) || next.is_sign(signs))
     }
 
-    /// Takes all of them that follow, and says whether there were any.
+    /// Takes all of these words and signs that follow, and says whether there were any.
     fn skip(&mut self, words: &str, signs: &str) -> bool {
         std::iter::from_fn(|| self.one(words, signs)).count() > 0
     }
@@ -66,7 +66,7 @@ impl<'a> Cursor<'a> {
         self.take(&|next| next.is_number() || next.kind == Kind::Word && is_plain_name(next))
     }
 
-    /// `n1 n2 n3`, `{1,2,3}`, `123`, `S1-S3` or `a, b and c`.
+    /// Reads names such as `n1 n2 n3`, `{1,2,3}`, `123`, `S1-S3` or `a, b and c`.
     fn names(&mut self) -> Option<Names> {
         let is_enclosed = self.one("", "([").is_some();
         let mut names: Names = Vec::new();

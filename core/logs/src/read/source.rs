@@ -14,9 +14,9 @@ const MAX_QUOTATIONS: usize = 9;
 
 #[derive(Default)]
 pub(super) struct Source {
-    /// Each line ends with `\n`.
+    /// The characters of the text. Each line ends with `\n`.
     pub chars: Vec<char>,
-    /// One for each character.
+    /// The place of each character.
     pub places: Vec<Place>,
 }
 

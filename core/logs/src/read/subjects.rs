@@ -67,7 +67,7 @@ fn empty_statement<'a>(clause: &Clause, tokens: &'a [Token]) -> Option<&'a Token
     gap.iter().rfind(|token| !joins(token))
 }
 
-/// As in `n1 leads, and the followers are down`.
+/// Whether a later part of a line has a subject of its own, as in `n1 leads, and the followers are down`.
 fn has_later_subject(clause: &Clause, words: &[&Token]) -> bool {
     let leads = clause
         .facts
@@ -84,7 +84,8 @@ fn has_later_subject(clause: &Clause, words: &[&Token]) -> bool {
     })
 }
 
-/// As in `the leader and n2 are down`, or `commit 2, n1 is down`. But `in term 2, n1 leads` is one statement.
+/// Whether an earlier part of a line has a subject of its own, as in `the leader and n2 are down`, or `commit 2, n1 is down`.
+/// But `in term 2, n1 leads` is one statement.
 fn has_earlier_subject(clause: &Clause, words: &[&Token]) -> bool {
     let Some(name) = clause.names.first() else {
         return false;

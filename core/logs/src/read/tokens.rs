@@ -25,7 +25,7 @@ pub(super) struct Token {
     pub kind: Kind,
     pub text: String,
     pub place: Place,
-    /// Whether a space precedes it.
+    /// Whether a space precedes the token.
     pub is_apart: bool,
 }
 
@@ -38,7 +38,7 @@ impl Token {
         matches!(self.kind, Kind::Sign(sign) if signs.contains(sign))
     }
 
-    /// Whether it is `{`, which otherwise counts as `(`.
+    /// Whether the token is `{`, which otherwise counts as `(`.
     pub(super) fn is_brace(&self) -> bool {
         self.text == "{"
     }
@@ -47,12 +47,12 @@ impl Token {
         self.kind == Kind::Word && is_among(&self.text, words)
     }
 
-    /// Whether it ends a cell of a spreadsheet, of Markdown or of a list.
+    /// Whether the token ends a cell of a spreadsheet, of Markdown or of a list.
     pub(super) fn is_separator(&self) -> bool {
         self.is_sign("\t,;|/&")
     }
 
-    /// A number too large for its type is too large for every limit, too.
+    /// The token's number. One that is too large for its type is too large for every limit, too.
     pub(super) fn value(&self) -> u64 {
         self.text.parse().unwrap_or(u64::MAX)
     }

@@ -40,10 +40,10 @@ struct Column {
     highest: u64,
     rises: bool,
     counts: bool,
-    /// Whether it has the same value in the first entry of each log.
+    /// Whether the field has the same value in the first entry of each log.
     starts_alike: bool,
     is_marked_as_term: bool,
-    /// Whether it may be the argument of a command, as in `{1 set x 5}`.
+    /// Whether the field may be the argument of a command, as in `{1 set x 5}`.
     follows_word: bool,
 }
 
@@ -74,7 +74,7 @@ impl Column {
         })
     }
 
-    /// The greater, the more it looks like an index.
+    /// A score that is the greater, the more the field looks like an index.
     fn as_index(&self) -> [bool; 3] {
         [true, self.starts_alike, self.lowest <= 1].map(|sign| sign && self.counts)
     }
@@ -86,7 +86,7 @@ pub(super) struct Fields {
 }
 
 impl Fields {
-    /// `None` if no field can be the term, or if mere pairs of numbers have no index.
+    /// Finds the fields for the term and the index. `None` if no field can be the term, or if mere pairs of numbers have no index.
     pub(super) fn of(all: &[Series]) -> Option<Self> {
         let (shape, width) = (all[0].shape(), all[0].entries[0].fields.len());
         if shape == Shape::Named {

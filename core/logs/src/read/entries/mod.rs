@@ -18,10 +18,10 @@ use super::tokens::plain;
 use crate::error::TableError;
 use crate::table::{MAX_ENTRIES, MAX_FIRST_INDEX, first_index_out_of_range, too_many_entries};
 
-/// The logs of such entries in a text.
+/// The logs in a text whose entries have indexes or commands.
 pub(super) struct Entries<'a> {
     source: &'a Source,
-    /// There is at least one.
+    /// The series of entries; never empty.
     all: Vec<Series>,
 }
 
@@ -57,12 +57,12 @@ impl<'a> Entries<'a> {
         self.all.iter().all(Series::has_only_numbers)
     }
 
-    /// Whether they are worth reading as entries if the text makes no sense otherwise.
+    /// Whether the series are worth reading as entries if the text makes no sense otherwise.
     pub(super) fn are_likely(&self) -> bool {
         self.all.iter().any(Series::is_telling)
     }
 
-    /// Whether they are entries even if the text can also be read as the terms of nodes with these labels.
+    /// Whether the series are entries even if the text can also be read as the terms of nodes with these labels.
     pub(super) fn are_certain(&self, labels: &[Option<String>]) -> bool {
         let has_several = self.all.iter().any(|series| series.entries.len() > 1);
         // On one line, `(1,1) (1,2)` are two logs, but no log has falling terms.
@@ -110,7 +110,7 @@ impl<'a> Entries<'a> {
         Fields::of(&self.all).is_some_and(|fields| fields.index(&self.all[0].entries[0]).is_some())
     }
 
-    /// What to say if they were read as so many logs, although each could be an index and a term.
+    /// What to say if the entries were read as so many logs, although each could be an index and a term.
     pub(super) fn doubt(&self, logs: usize) -> Option<Wording> {
         let (fields, first) = (Fields::of(&self.all)?, &self.all[0].entries[0]);
         let is_usual = matches!(first.shape, Shape::Tuple('[') | Shape::Joined(',' | ':'))
@@ -220,7 +220,7 @@ impl<'a> Entries<'a> {
         Ok(Some(first))
     }
 
-    /// A table has no commands, so it would call such logs possible.
+    /// Compares the commands of the logs. A table has none, so it would call logs possible whose commands contradict each other.
     fn compare_commands(&self, logs: &[&[Entry]], fields: &Fields) -> Result<(), TableError> {
         let mut seen: Vec<(usize, u64, &Entry)> = Vec::new();
         for (at, entry) in logs.iter().flat_map(|log| log.iter().enumerate()) {

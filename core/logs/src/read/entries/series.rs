@@ -11,13 +11,13 @@ const SETTINGS: &str = "members membership voters config configuration conf cfg 
 
 /// Entries of one shape that follow each other.
 pub(super) struct Series {
-    /// It includes the brackets of a list.
+    /// Where the series stands in the text, including the brackets of a list.
     pub span: Range<usize>,
-    /// There is at least one.
+    /// The entries; never empty.
     pub entries: Vec<Entry>,
-    /// Whether brackets enclose them all.
+    /// Whether brackets enclose all the entries.
     pub is_list: bool,
-    /// Whether that list begins with `None` or `null`, so that its entries count from 1.
+    /// Whether the list in brackets begins with `None` or `null`, so that its entries count from 1.
     pub has_placeholder: bool,
 }
 
@@ -33,7 +33,7 @@ impl Series {
             .all(|field| number(field).is_some())
     }
 
-    /// Whether it is more than a single pair, which could as well be a log of two terms or a setting.
+    /// Whether the series is more than a single pair, which could as well be a log of two terms or a setting.
     pub(super) fn is_telling(&self) -> bool {
         let first = &self.entries[0];
         self.entries.len() > 1

@@ -18,11 +18,11 @@ const MAX_DEPTH: usize = 8;
 /// How the parts of an entry are held together. All entries of a table have the same shape.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shape {
-    /// By this sign between them, as in `2.3` or `1:add`.
+    /// This sign joins the parts, as in `2.3` or `1:add`.
     Joined(char),
-    /// By this opening bracket, as in `{1 100}` or `(1, 'x')`.
+    /// This bracket opens the parts, as in `{1 100}` or `(1, 'x')`.
     Tuple(char),
-    /// By a record with named fields, which are then the term, the index and the command.
+    /// The entry is a record with named fields, which are then the term, the index and the command.
     Named,
 }
 
@@ -51,7 +51,7 @@ pub(super) fn closer(opener: char) -> Option<char> {
 pub(super) struct Text<'a>(pub &'a [char]);
 
 impl Text<'_> {
-    /// Beyond its ends, the text consists of line breaks.
+    /// The character at an offset. Beyond its ends, the text consists of line breaks.
     pub(super) fn at(self, offset: usize) -> char {
         self.0.get(offset).copied().unwrap_or('\n')
     }
@@ -144,7 +144,7 @@ impl Text<'_> {
         number(&self.string(from..end)).map(|_| end)
     }
 
-    /// `2.3`, `3:2:add`, `2:add`, `2(x←1)` or `2 x←1`.
+    /// Reads an entry such as `2.3`, `3:2:add`, `2:add`, `2(x←1)` or `2 x←1`.
     fn joined(self, from: usize, is_listed: bool) -> Option<Entry> {
         let mut end = self.after_number(from)?;
         let mut fields = vec![self.string(from..end)];
@@ -242,7 +242,7 @@ impl Text<'_> {
         }
     }
 
-    /// `add:2` or `x=1@2`.
+    /// Reads an entry that begins with its command, such as `add:2` or `x=1@2`.
     fn command_first(self, from: usize) -> Option<Entry> {
         let joint = self
             .until(from, ":@ \t\n,;|)]}")
@@ -260,7 +260,7 @@ impl Text<'_> {
         })
     }
 
-    /// `{1 100}`, `(1, 'x')`, `{'term': 1}` or `Entry[term=1, command=x]`.
+    /// Reads an entry in brackets, such as `{1 100}`, `(1, 'x')`, `{'term': 1}` or `Entry[term=1, command=x]`.
     fn record(self, from: usize, is_listed: bool) -> Option<Entry> {
         let name = self.string(from..self.after_name(from));
         let open = if is_listed {

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::model::{Form, Gap, Model};
-use crate::seen::Seen;
+use crate::seen_states::Seen;
 use crate::state::{Cluster, Delayed, State, agree, hash};
 use crate::steps::{Part, Steps, Visitor};
 use crate::symmetry::{Id, id};

@@ -18,12 +18,12 @@
 //! in slices, and it uses symmetry only in a depth-first search, which does not find the shortest run.
 //!
 //! - `question.rs`, `goal/`, `error.rs`, `outcome.rs`: what is asked, and the answer;
-//! - `reach.rs`: what a search can tell about each changed rule;
+//! - `rule_coverage.rs`: what a search can tell about each changed rule;
 //! - `start.rs`: the messages that are in flight at a table;
 //! - `past.rs`: the properties, and what they need to know about earlier states;
 //! - `symmetry.rs`, `model.rs`, `learner.rs`: the numbered values, the table of reactions, and how real nodes fill it;
 //! - `state.rs`, `steps.rs`: a state, and its successors;
-//! - `seen.rs`, `job.rs`, `search.rs`: the set of states, and the search;
+//! - `seen_states.rs`, `job.rs`, `search.rs`: the set of states, and the search;
 //! - `way.rs`: a finding as console lines.
 
 mod error;
@@ -34,9 +34,9 @@ mod model;
 mod outcome;
 mod past;
 mod question;
-mod reach;
+mod rule_coverage;
 mod search;
-mod seen;
+mod seen_states;
 mod start;
 mod state;
 mod steps;
@@ -49,5 +49,5 @@ pub use goal::Goal;
 pub use job::Job;
 pub use outcome::{Ending, Outcome, Progress, Way};
 pub use question::{Bounds, Budget, SearchProblem};
-pub use reach::{needs_reconfiguration, needs_snapshot, unseen, untimed};
+pub use rule_coverage::{needs_reconfiguration, needs_snapshot, unseen, untimed};
 pub use search::Search;

@@ -8,7 +8,7 @@ use glassraft_raft::{Members, NodeState, Room, RuleChange, RuleChanges};
 
 use crate::error::ExploreError;
 use crate::goal::Goal;
-use crate::reach::{needs_reconfiguration, needs_snapshot};
+use crate::rule_coverage::{needs_reconfiguration, needs_snapshot};
 
 /// The states that a search covers. Restarts and lost messages are not limited.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -11,7 +11,7 @@ mod answers;
 mod candidate;
 mod committable;
 mod consistency;
-mod covered;
+mod snapshot_terms;
 mod details;
 mod error;
 mod example;

@@ -2,7 +2,7 @@
 
 use glassraft_base::{Configuration, NodeId, Wording, wording};
 
-use crate::covered::{self, Guess};
+use crate::snapshot_terms::{self, Guess};
 use crate::error::TableError;
 use crate::membership::{Changes, Membership, plain, sides};
 use crate::rank::length;
@@ -117,7 +117,7 @@ impl Table {
         }
         let hidden = self.hidden();
         loop {
-            self.guess = covered::fill(&mut self.rows, hidden, &self.changes);
+            self.guess = snapshot_terms::fill(&mut self.rows, hidden, &self.changes);
             let is_gone = |&(term, index): &(u64, usize)| {
                 self.nodes().all(|node| {
                     self.term_at(Cell {
@@ -236,7 +236,7 @@ impl Table {
             rows: self.rows.iter().map(Row::bare).collect(),
             ..self.clone()
         };
-        bare.guess = covered::fill(&mut bare.rows, self.hidden(), &self.changes);
+        bare.guess = snapshot_terms::fill(&mut bare.rows, self.hidden(), &self.changes);
         bare
     }
 

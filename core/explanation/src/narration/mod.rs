@@ -5,7 +5,7 @@
 //! event list. A [`Situation`] is the state of the cluster in a few words.
 
 mod background;
-mod changed;
+mod changed_rules;
 mod describe;
 mod elections;
 mod entries;

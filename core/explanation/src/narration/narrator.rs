@@ -11,7 +11,7 @@ use glassraft_world::{
 };
 
 use super::background::is_background;
-use super::changed::without_reasons;
+use super::changed_rules::without_reasons;
 use super::describe::describe;
 use super::elections::{
     is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal, reports_candidacy,

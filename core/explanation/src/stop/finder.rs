@@ -21,7 +21,7 @@ use super::acknowledgements::beginning_with;
 use super::alternatives::{is_repetition, is_told};
 use super::instant::{arrival, effects, is_boundary, node_event, produced, span};
 use super::reads::ReadStep;
-use super::tampered::Tampered;
+use super::tampered_message::Tampered;
 use crate::fact::{Fact, milestones};
 use crate::quorum::reaches;
 

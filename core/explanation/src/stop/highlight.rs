@@ -9,7 +9,7 @@ use glassraft_world::{Action, EventId, Milestone, Packet};
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
 use super::refused_write::RefusedWrite;
-use super::tampered::Tampered;
+use super::tampered_message::Tampered;
 use crate::narration::{Sentence, Subject, Tally};
 
 /// One thing that has happened at a stop. “The node” is [that of the stop](super::Stop::node).

@@ -20,7 +20,7 @@ mod reads;
 mod refused_write;
 mod replication;
 mod subject;
-mod tampered;
+mod tampered_message;
 mod votes;
 
 pub(crate) use acknowledgements::beginning_with;
@@ -36,6 +36,6 @@ pub use read_result::ReadResult;
 pub use reads::ReadStep;
 pub use refused_write::RefusedWrite;
 pub use subject::{Meter, Stop};
-pub use tampered::{Effect, Tampered};
+pub use tampered_message::{Effect, Tampered};
 pub(crate) use votes::answer_to;
 pub use votes::split_vote;

@@ -13,7 +13,7 @@ use super::highlight::Highlight;
 use super::instant::{action, produced};
 use super::read_result::ReadResult;
 use super::reads::ReadStep;
-use super::tampered::{Effect, Tampered};
+use super::tampered_message::{Effect, Tampered};
 use crate::fact::Fact;
 use crate::narration::{Sentence, Subject, Tally, describe, last_written};
 use crate::quorum::{has_quorum, reaches, with_quorum};

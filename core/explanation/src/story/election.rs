@@ -4,7 +4,7 @@ use glassraft_base::NodeId;
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Packet, SystemKind};
 
-use super::recorded::RecordedStory;
+use super::recorded_story::RecordedStory;
 use super::story_event::StoryEvent;
 use crate::fact::Fact;
 use crate::quorum::has_quorum;

@@ -5,7 +5,7 @@ use std::ops::Range;
 
 use glassraft_world::{Action, Event, EventKind, ProgramEvent, SystemKind};
 
-use super::recorded::{RecordedStory, Story};
+use super::recorded_story::{RecordedStory, Story};
 use super::story_event::Topic;
 
 /// How many of the stories with the latest news are considered.

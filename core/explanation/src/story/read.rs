@@ -6,7 +6,7 @@ use glassraft_run::{Frame, Trace};
 use glassraft_world::EventId;
 use glassraft_world::raft_log::LogEntry;
 
-use super::recorded::RecordedStory;
+use super::recorded_story::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
 use crate::fact::Fact;
 use crate::stop::{Acknowledgement, ReadResult, ReadStep};

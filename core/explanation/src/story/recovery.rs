@@ -4,7 +4,7 @@ use glassraft_base::{Contents, NodeId};
 use glassraft_run::{Frame, NodeFrame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind};
 
-use super::recorded::RecordedStory;
+use super::recorded_story::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
 use crate::fact::Fact;
 use crate::stop::{backs_up, catalog_lags, is_new_rejection};

@@ -12,7 +12,7 @@ use glassraft_world::{Event, EventId, EventKind, Milestone, ProgramEvent, System
 use super::ahead::is_called_off;
 use super::phases::Phases;
 use super::read::Read;
-use super::recorded::{RecordedStory, Story};
+use super::recorded_story::{RecordedStory, Story};
 use super::recovery::Recovery;
 use super::stage::Stage;
 use super::story_event::{StoryEvent, Topic};

@@ -8,7 +8,7 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Action, Event, EventKind, MessageKind, SystemKind};
 
-use super::recorded::RecordedStory;
+use super::recorded_story::RecordedStory;
 use super::story_event::{StoryEvent, Topic};
 use crate::fact::{Fact, is_left_behind, rules_out};
 use crate::stop::Acknowledgement;

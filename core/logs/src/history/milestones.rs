@@ -3,7 +3,7 @@
 
 use std::collections::BTreeSet;
 
-use super::planned::{Ballot, Learning, Plan, Reign};
+use super::term_plan::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
 use crate::history_step::{Duty, HistoryStep};
 use crate::table::node;

@@ -14,7 +14,7 @@ mod milestones;
 mod narrate;
 mod perform;
 mod plan;
-mod planned;
+mod term_plan;
 mod search;
 mod sequel;
 mod stage;
@@ -24,7 +24,7 @@ use std::collections::BTreeSet;
 
 use self::cluster::Cluster;
 use self::plan::Planner;
-use self::planned::{Demand, Plan};
+use self::term_plan::{Demand, Plan};
 use self::search::{Election, Event, Search};
 pub(crate) use self::sequel::sequel;
 use self::tree::{Set, Tree, members};

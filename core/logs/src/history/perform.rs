@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 
 use super::cluster::Cluster;
-use super::planned::{Ballot, Learning, Plan, Reign};
+use super::term_plan::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
 use super::tree::{Tree, members};
 use crate::example::{Move, Round};

@@ -6,7 +6,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::planned::{Ballot, Demand, Learning, Milestone, Part, Plan, Reign};
+use super::term_plan::{Ballot, Demand, Learning, Milestone, Part, Plan, Reign};
 use super::tree::{Set, Tree, members, up_to};
 use crate::membership::{is_member, sides};
 use crate::rank::{before, shared};

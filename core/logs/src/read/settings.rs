@@ -7,7 +7,7 @@ use super::doubts::{Doubt, Doubts};
 use super::phrases::Members;
 use super::terms::Marked;
 use super::tokens::{Token, is_among, is_plain_name};
-use crate::covered;
+use crate::snapshot_terms;
 use crate::error::{Place, TableError};
 use crate::membership::Changes;
 use crate::rank::length;
@@ -269,7 +269,7 @@ impl Draft<'_> {
         log.push(term);
         log.extend(own.log.iter().flatten().skip(1));
         (own.log, own.snapshot, own.is_folded) = (Some(log), index, true);
-        covered::fill(
+        snapshot_terms::fill(
             &mut self.rows,
             length(self.first_index - 1),
             &Changes::new(),

@@ -14,7 +14,7 @@
 //! - `candidate.rs`, `replication.rs`: whom a candidate asks, and when a leader sends what;
 //! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
-//! - `settings.rs`, `order.rs`, `words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
+//! - `settings.rs`, `order.rs`, `order_words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
 //! - `row.rs`, `hand_made.rs`, `manual_mode.rs`: the rows of tables, hand-made messages, and what a node does only when told to;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
@@ -55,7 +55,7 @@ mod stepper;
 mod store;
 mod system;
 mod timers;
-mod words;
+mod order_words;
 
 pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
 pub use commands::{command_in, is_local_read, is_request_name, redirection_in};

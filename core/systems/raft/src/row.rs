@@ -5,7 +5,7 @@ use glassraft_logs::{Table, TableError};
 
 use crate::configuration::encode;
 use crate::store::Proposal;
-use crate::words::{list, number, read_list, read_optional};
+use crate::order_words::{list, number, read_list, read_optional};
 
 /// A node in a table, with nothing left open.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -6,7 +6,7 @@ use glassraft_world::{Event, EventId, MessageKind, Packet};
 
 use super::phase::{Ballots, Content, Phase, arriving};
 use crate::narration::{Refusal, Subject, Tally, refusal};
-use crate::story::recorded::News;
+use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::StoryEvent;
 

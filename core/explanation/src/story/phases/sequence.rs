@@ -15,7 +15,7 @@ use crate::fact::{Fact, sets_timeouts};
 use crate::quorum::{has_quorum, with_quorum};
 use crate::stop::split_vote;
 use crate::story::milestones::notable;
-use crate::story::recorded::News;
+use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::{StoryEvent, Topic};
 

@@ -10,7 +10,7 @@ use super::phase::{Content, Rank};
 use crate::fact::Fact;
 use crate::narration::{Sentence, Subject, describe};
 use crate::stop::{ReadStep, Tampered};
-use crate::story::recorded::News;
+use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::{StoryEvent, Topic};
 

@@ -158,7 +158,7 @@ impl Console {
         }
         if is_commented_command(system, line) {
             let hint = "glassraft: this line is a comment and did not run; if `#' is root's prompt, replace it with `$'";
-            return Started::Ended(CommandOutput::failure(hint.to_owned(), 0));
+            return Started::Ended(CommandOutput::failure(hint, 0));
         }
         let parsed = match Line::parse(line) {
             Ok(parsed) => parsed,

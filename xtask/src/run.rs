@@ -22,7 +22,7 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
 
 /// Like [`command`], for a program that only gets the processors that others leave idle.
 pub(crate) fn patient_command(program: impl AsRef<OsStr>) -> Command {
-    let mut command = glassraft_launcher::patient_command(program);
+    let mut command = glassraft_launcher::low_priority_command(program);
     command.current_dir(crate::root());
     command
 }

@@ -6,7 +6,7 @@ use std::process::{Command, ExitStatus, Stdio};
 
 use anstream::adapter::strip_str;
 
-/// A longer line is passed on in parts.
+/// A line of cargo's output that is longer than this is passed on in parts.
 const MAX_LINE_BYTES: usize = 16 * 1024;
 
 /// The width of cargo's progress bar. Cargo cannot measure the terminal through a pipe.
@@ -60,13 +60,13 @@ fn pass_on(line: &[u8], report: impl Fn(Line<'_>)) {
     }
     if !is_bar {
         report(Line::Message(&plain));
-    } else if let Some(compiled) = read_bar(&plain) {
+    } else if let Some(compiled) = parse_progress_bar(&plain) {
         report(Line::Progress(compiled));
     }
 }
 
 /// Reads a bar such as `Building [=>   ] 12/345: serde, syn`.
-fn read_bar(bar: &str) -> Option<Compiled> {
+fn parse_progress_bar(bar: &str) -> Option<Compiled> {
     let (_, rest) = bar.trim().strip_prefix("Building [")?.split_once("] ")?;
     let (done, total) = rest.split(':').next()?.split_once('/')?;
     Some(Compiled {

@@ -1,4 +1,4 @@
-//! Brings the app to the screen.
+//! Serves the app and opens it in the browser, building it first if necessary.
 
 use std::io;
 use std::process::{Command, ExitStatus};
@@ -13,7 +13,7 @@ use crate::progress::Progress;
 use crate::{cargo_output, waiting_page};
 
 /// Serves the app, and prints its address once it is ready. If it has to be built first, the browser shows the progress.
-pub fn launch(app: &App, port: Option<u16>, opens: bool, tell: fn(&str)) -> Result<Server> {
+pub fn launch(app: &App, port: Option<u16>, opens_browser: bool, tell: fn(&str)) -> Result<Server> {
     let listener = local::listen(port)?;
     let url = format!("http://{}/", listener.local_addr()?);
     let needs_build = !app.is_current();
@@ -26,7 +26,7 @@ pub fn launch(app: &App, port: Option<u16>, opens: bool, tell: fn(&str)) -> Resu
     };
     if needs_build {
         tell(&format!("you can follow the build at {url}"));
-        let has_browser = opens && local::open_browser(&url);
+        let has_browser = opens_browser && local::open_browser(&url);
         if let Err(error) = app.update(&PageAndTerminal {
             progress: &progress,
             print: tell,
@@ -38,7 +38,7 @@ pub fn launch(app: &App, port: Option<u16>, opens: bool, tell: fn(&str)) -> Resu
     }
     progress.succeed();
     println!("{}", local::announcement(&url));
-    if opens && !needs_build {
+    if opens_browser && !needs_build {
         local::open_browser(&url);
     }
     Ok(server)

@@ -2,16 +2,23 @@
 //!
 //! A newcomer waits for this crate before anything else happens, so it has few dependencies, and leaves the work to cargo and
 //! to `web/bundler/`.
+//!
+//! [`launch()`] is what `cargo run` does. It serves a waiting page while an [`App`] is built for its [`Purpose`], and an [`Observer`]
+//! passes the progress on to that page and to the terminal.
 
 mod app;
 mod cargo_output;
 mod launch;
 mod observer;
 mod progress;
+mod purpose;
 mod toolchain;
 mod waiting_page;
 
-pub use app::{App, Purpose};
+pub use app::App;
 pub use launch::launch;
 pub use observer::Observer;
-pub use toolchain::{WASM, command, ensure_wasm_target, patient_command, remove_native_settings};
+pub use purpose::Purpose;
+pub use toolchain::{
+    WASM, command, ensure_wasm_target, low_priority_command, remove_native_settings,
+};

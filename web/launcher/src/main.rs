@@ -10,35 +10,44 @@ use glassraft_hosting::local::PORT;
 use glassraft_launcher::{App, Purpose, launch};
 use lexopt::{Arg, Parser};
 
-const PROGRAM: &str = "\
+const INSTALLATION_HINT: &str = "\
 Class voting and the command line need the program `glassraft', which
 `cargo install --locked --profile installation --path cli' installs.";
 
 /// The exit status for a mistake on the command line, as in the program.
-const MISUSED: u8 = 2;
+const USAGE_ERROR: u8 = 2;
 
-enum Wish {
+/// What the command line asks for.
+enum Arguments {
     Help,
-    Launch { port: Option<u16>, opens: bool },
+    Launch {
+        port: Option<u16>,
+        opens_browser: bool,
+    },
 }
 
 fn main() -> ExitCode {
-    let (error, status) = match read(Parser::from_env()) {
-        Ok(Wish::Help) => {
+    let (error, status) = match parse_arguments(Parser::from_env()) {
+        Ok(Arguments::Help) => {
             println!("{}", help());
             return ExitCode::SUCCESS;
         }
-        Ok(Wish::Launch { port, opens }) => {
-            match app().and_then(|app| launch(&app, port, opens, tell)) {
+        Ok(Arguments::Launch {
+            port,
+            opens_browser,
+        }) => {
+            match app_of_this_clone()
+                .and_then(|app| launch(&app, port, opens_browser, print_message))
+            {
                 Ok(_server) => loop {
                     thread::park();
                 },
                 Err(error) => (format!("{error:#}"), ExitCode::FAILURE),
             }
         }
-        Err(error) => (format!("{error}\n\n{}", help()), MISUSED.into()),
+        Err(error) => (format!("{error}\n\n{}", help()), USAGE_ERROR.into()),
     };
-    tell(&error);
+    print_message(&error);
     status
 }
 
@@ -53,18 +62,18 @@ Builds the app, serves it on this machine and opens it in your browser.
              if that one is taken.
   --no-open  Print the app's URL without opening a browser.
 
-{PROGRAM}"
+{INSTALLATION_HINT}"
     )
 }
 
-fn read(mut arguments: Parser) -> Result<Wish> {
-    let (mut port, mut opens) = (None, true);
-    while let Some(argument) = arguments.next()? {
+fn parse_arguments(mut parser: Parser) -> Result<Arguments> {
+    let (mut port, mut opens_browser) = (None, true);
+    while let Some(argument) = parser.next()? {
         match argument {
-            Arg::Short('h') | Arg::Long("help") => return Ok(Wish::Help),
-            Arg::Long("no-open") => opens = false,
+            Arg::Short('h') | Arg::Long("help") => return Ok(Arguments::Help),
+            Arg::Long("no-open") => opens_browser = false,
             Arg::Long("port" | "app-port") => {
-                let given = arguments.value()?;
+                let given = parser.value()?;
                 match given.to_str().and_then(|text| text.parse().ok()) {
                     Some(number) => port = Some(number),
                     None => bail!("--port needs a number from 0 to 65535, not {given:?}"),
@@ -73,23 +82,26 @@ fn read(mut arguments: Parser) -> Result<Wish> {
             other => return Err(other.unexpected().into()),
         }
     }
-    Ok(Wish::Launch { port, opens })
+    Ok(Arguments::Launch {
+        port,
+        opens_browser,
+    })
 }
 
-fn app() -> Result<App> {
+fn app_of_this_clone() -> Result<App> {
     // Prefer the path at run time: with a shared target folder, the built-in path can be that of another clone.
     let package = env::var_os("CARGO_MANIFEST_DIR")
         .map_or_else(|| env!("CARGO_MANIFEST_DIR").into(), PathBuf::from);
     let program = env::current_exe()?;
-    let above = |path: &Path| path.ancestors().nth(2).map(Path::to_path_buf);
+    let grandparent = |path: &Path| path.ancestors().nth(2).map(Path::to_path_buf);
     Ok(App {
-        root: above(&package).context("this package is not in a clone")?,
-        target: above(&program).context("this program is not in cargo's output")?,
+        root: grandparent(&package).context("this package is not in a clone")?,
+        target: grandparent(&program).context("this program is not in cargo's output")?,
         purpose: Purpose::Run,
         bundler: None,
     })
 }
 
-fn tell(what: &str) {
-    eprintln!("glassraft: {what}");
+fn print_message(message: &str) {
+    eprintln!("glassraft: {message}");
 }

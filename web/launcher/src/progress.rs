@@ -16,7 +16,7 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(500);
 const MAX_BROWSER_START: Duration = Duration::from_secs(15);
 
 /// How long the server stays after a failure, so that every open page learns of it.
-const LAST_REPORTS: Duration = Duration::from_secs(1);
+const WAIT_AFTER_FAILURE: Duration = Duration::from_secs(1);
 
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 enum Phase {
@@ -83,7 +83,7 @@ impl Progress {
     /// Gives the pages time to show a failure before the program exits. It returns at once if there is none, and none is expected.
     pub(crate) fn wait_for_pages(&self, expects_page: bool) {
         self.wait_while(MAX_BROWSER_START, |state| expects_page && !state.is_watched);
-        self.wait_while(LAST_REPORTS, |state| state.is_watched);
+        self.wait_while(WAIT_AFTER_FAILURE, |state| state.is_watched);
     }
 
     pub(crate) fn is_ready(&self) -> bool {

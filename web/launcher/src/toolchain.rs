@@ -7,13 +7,13 @@ use std::process::Command;
 
 use anyhow::{Context as _, Result, ensure};
 
-/// The target of the app.
+/// The Rust target for which the app is compiled.
 pub const WASM: &str = "wasm32-unknown-unknown";
 
-/// How the variables begin with which cargo describes a package to its programs. They would confuse another cargo.
-const DESCRIPTIONS: [&str; 3] = ["CARGO_CFG_", "CARGO_MANIFEST_", "CARGO_PKG_"];
+/// Cargo describes a package to its programs in variables with these prefixes, which would confuse another cargo.
+const PACKAGE_VARIABLE_PREFIXES: [&str; 3] = ["CARGO_CFG_", "CARGO_MANIFEST_", "CARGO_PKG_"];
 
-/// What cargo and the user set for native programs, and not for the app.
+/// The variables that cargo and the user set for native programs, and that must not apply to the app.
 const NATIVE_SETTINGS: [&str; 4] = [
     "CARGO_BUILD_TARGET",
     "CARGO_ENCODED_RUSTFLAGS",
@@ -21,20 +21,23 @@ const NATIVE_SETTINGS: [&str; 4] = [
     "RUSTFLAGS",
 ];
 
-/// A command without the variables that describe this package.
+/// A command without the environment variables in which cargo describes the running package.
 pub fn command(program: impl AsRef<OsStr>) -> Command {
     let mut command = Command::new(program);
     for (name, _) in env::vars_os() {
         let text = name.to_string_lossy();
-        if DESCRIPTIONS.iter().any(|start| text.starts_with(start)) {
+        if PACKAGE_VARIABLE_PREFIXES
+            .iter()
+            .any(|start| text.starts_with(start))
+        {
             command.env_remove(&name);
         }
     }
     command
 }
 
-/// Like [`command`], for a program that only gets the processors that others leave idle.
-pub fn patient_command(program: impl AsRef<OsStr>) -> Command {
+/// A [`command`] that runs at the lowest priority on Unix, so that it only gets the processors that others leave idle.
+pub fn low_priority_command(program: impl AsRef<OsStr>) -> Command {
     if !cfg!(unix) {
         return command(program);
     }
@@ -43,7 +46,7 @@ pub fn patient_command(program: impl AsRef<OsStr>) -> Command {
     nice
 }
 
-/// Prepares cargo to compile the app, or a test that shares its compiled core.
+/// Removes the settings for native programs from a cargo that compiles the app, or a test that shares the app's compiled core.
 pub fn remove_native_settings(cargo: &mut Command) {
     for name in NATIVE_SETTINGS {
         cargo.env_remove(name);

@@ -13,7 +13,7 @@ use glassraft_hosting::gzip;
 
 const MODULE: &str = "app-0123456789abcdef.wasm";
 
-/// A minute of reports.
+/// The number of progress reports that the launcher sends in a minute.
 const MAX_REPORTS: usize = 120;
 
 struct Checkout(PathBuf);
@@ -98,7 +98,7 @@ impl Checkout {
     }
 }
 
-/// The process and its address.
+/// A running launcher and the address at which it serves.
 struct Running(Child, String);
 
 impl Running {

@@ -16,12 +16,12 @@ use super::layout::{Layout, banner_font};
 const GAP_EM: f64 = 0.6;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct ModifiedLabelProps {
+pub(super) struct BrokenRulesLabelProps {
     pub(super) layout: Rc<Layout>,
 }
 
 #[component]
-pub(super) fn ModifiedLabel(props: &ModifiedLabelProps) -> Html {
+pub(super) fn BrokenRulesLabel(props: &BrokenRulesLabelProps) -> Html {
     let (names, system) = use_view(|view| (view.modifications(), view.setup.system_kind()));
     let is_named = use_view(names_changes);
     if names.is_empty() {

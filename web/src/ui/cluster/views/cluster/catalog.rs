@@ -7,9 +7,9 @@ use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Source;
 use crate::ui::shared::widgets::px;
 
+use super::catalog_value::Value;
 use super::content::{Content, NodeContent};
 use super::measures::inset;
-use super::catalog_value::Value;
 
 /// The entry that has written the value below the pointer.
 pub(super) fn source_below(event: &PointerEvent) -> Option<Source> {
@@ -24,7 +24,7 @@ pub(super) fn source_below(event: &PointerEvent) -> Option<Source> {
     })
 }
 
-pub(super) fn card(
+pub(super) fn catalog(
     content: &Content,
     node: &NodeContent,
     width: f64,
@@ -32,7 +32,7 @@ pub(super) fn card(
     pointed: Option<Source>,
 ) -> Html {
     let (measures, keys) = (&content.layout.measures, &content.keys);
-    let (height, inset) = (measures.card, inset(width));
+    let (height, inset) = (measures.catalog_height, inset(width));
     let inner = width - 2.0 * inset;
     let rows = keys.rows.iter().zip(&node.values).enumerate().map(|(place, (row, value))| {
         let (top, bottom) = (row.span.0 * height, row.span.1 * height);

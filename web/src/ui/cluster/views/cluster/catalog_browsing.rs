@@ -35,7 +35,7 @@ pub(super) fn controls_em(layout: &Layout) -> f64 {
 pub(super) struct BrowsingProps {
     pub(super) content: Rc<Content>,
     pub(super) browsing: UseStateHandle<Browsing>,
-    /// The picture.
+    /// The picture that is scrolled.
     #[prop_or_default]
     pub(super) children: Html,
 }
@@ -51,7 +51,7 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
             let middle = layout
                 .rows
                 .first()
-                .map_or(0.0, |row| row.card - measures.heading / 2.0);
+                .map_or(0.0, |row| row.catalog - measures.heading / 2.0);
             set_style(
                 controls,
                 "top",
@@ -124,7 +124,7 @@ pub(super) fn Scroller(props: &BrowsingProps) -> Html {
     let (scroller, state, content) = (use_node_ref(), props.browsing.clone(), &props.content);
     let (listing, rows, is_enlarged) = (
         &content.keys.listing,
-        content.layout.measures.keys,
+        content.layout.measures.catalog_rows,
         content.layout.is_enlarged(),
     );
     use_effect_with(

@@ -14,7 +14,7 @@ use crate::ui::shared::widgets::px;
 use super::content::{Content, Listing, ShownKeys, background};
 
 #[derive(PartialEq, Properties)]
-pub(super) struct HeadingProps {
+pub(super) struct CatalogHeadingProps {
     pub(super) content: Rc<Content>,
     /// The width of the controls at the end of the line.
     pub(super) controls_em: f64,
@@ -64,7 +64,7 @@ fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<Stri
 }
 
 #[component]
-pub(super) fn Heading(props: &HeadingProps) -> Html {
+pub(super) fn CatalogHeading(props: &CatalogHeadingProps) -> Html {
     let (store, content) = (use_store(), &props.content);
     let (layout, measures) = (&content.layout, &content.layout.measures);
     let (system, has_lesson) =
@@ -117,18 +117,18 @@ pub(super) fn Heading(props: &HeadingProps) -> Html {
         .iter()
         .find(|row| layout.is_enlarged() && Some(&row.key) == content.subject_key.as_ref());
     let lines = layout.rows.iter().map(|row| {
-        let y = px(row.card - measures.heading / 2.0);
+        let y = px(row.catalog - measures.heading / 2.0);
         html! {
             <g>
                 if !layout.needs.hides_logs {
-                    <rect class="band" x={px(layout.labels - 2.0)} y={px(row.card - measures.heading + 2.0)}
+                    <rect class="band" x={px(layout.labels - 2.0)} y={px(row.catalog - measures.heading + 2.0)}
                         width={px(layout.right() - layout.labels + 4.0)} height={px(measures.heading - 4.0)} />
                 }
                 <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(title_font)}>{ title }</text>
                 <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary.clone() }</text>
                 if let Some((top, bottom)) = subject.map(|key| key.span) {
-                    <rect class="subject-key" x={px(layout.indent() - 3.0)} y={px(row.card + measures.card * top)} rx="7"
-                        width={px(layout.right() - layout.indent() + 5.0)} height={px(measures.card * (bottom - top))} />
+                    <rect class="subject-key" x={px(layout.indent() - 3.0)} y={px(row.catalog + measures.catalog_height * top)} rx="7"
+                        width={px(layout.right() - layout.indent() + 5.0)} height={px(measures.catalog_height * (bottom - top))} />
                 }
             </g>
         }

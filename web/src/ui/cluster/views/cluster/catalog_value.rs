@@ -16,14 +16,14 @@ const STRIPE_PX: f64 = 3.0;
 #[derive(PartialEq, Properties)]
 pub(super) struct ValueProps {
     pub(super) value: ShownValue,
-    /// The size of its letters.
+    /// The font size of the value.
     pub(super) font: f64,
     pub(super) width: f64,
     pub(super) height: f64,
     pub(super) tag_font: f64,
     /// The width and the size of the letters of the mark that names its entry, if there is room for that.
     pub(super) mark: Option<(f64, f64)>,
-    /// The distance from that entry in the log.
+    /// How far the value stands below the log entry that has written it.
     pub(super) below_entry: Option<f64>,
     pub(super) is_pointed: bool,
 }
@@ -31,9 +31,9 @@ pub(super) struct ValueProps {
 /// How a value has come into its row.
 #[derive(Clone, Copy, Default)]
 struct Change {
-    /// Its entry was applied while the row was in sight.
+    /// The value's entry was applied while the row was in sight.
     has_arrived: bool,
-    /// It has replaced a stale value, so that all nodes now have the same.
+    /// The value has replaced a stale one, so that all nodes now have the same.
     is_last: bool,
 }
 

@@ -9,8 +9,8 @@ use crate::ui::cluster::views::text_width::bold_em;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
-use super::layout::Layout;
 use super::free_space::Space;
+use super::layout::Layout;
 
 /// The user's client as a box if that has room, and otherwise a mark.
 pub(super) fn draw(

@@ -16,7 +16,7 @@ use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 use crate::ui::shared::widgets::px;
 
-use super::catalog::{card, source_below};
+use super::catalog::{catalog, source_below};
 use super::content::{Content, NodeContent};
 use super::layout::Layout;
 use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
@@ -27,7 +27,7 @@ use super::status::compared_entries;
 pub(super) struct ColumnsProps {
     pub(super) layout: Rc<Layout>,
     pub(super) content: Rc<Content>,
-    /// By [`NodeId::index`].
+    /// How high each node stands, by [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     /// Called with the entry that the user clicks.
     pub(super) on_entry: Callback<EntryId>,
@@ -95,26 +95,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     } else {
         row.log + layout.measures.log_height + 6.0
     };
-    let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
-    let measures = &layout.measures;
-    let is_short = column.width < 10.0 * measures.least;
-    // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
-    let keeps_all = node.keeps_catalog && node.has_applied_all;
-    let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
-        (true, ..) => texts::views::nothing_on_disk(),
-        (_, true, true) if is_short => texts::views::kept_short(),
-        (_, true, false) if is_short => texts::views::log_kept_short(),
-        (_, true, true) => texts::views::kept(),
-        (_, true, false) => texts::views::log_kept(),
-        (_, false, _) => "",
-    };
-    let sizes = (
-        measures.least,
-        (measures.heading_font() * 0.9).max(measures.least),
-    );
-    let kept_font = fitting_font(text_em(kept), column.width - 2.0, sizes);
-    let has_room = layout.has_note && (node.keeps_catalog || !content.rows.is_empty());
-    let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
+    let note = disk_note(layout, content, node, column.width);
     let log = log(props, node, column.width, shared);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))}
@@ -123,19 +104,19 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
             <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
             <g transform={format!("translate(0 {:.1})", row.log)}>{ log }</g>
             if layout.has_catalogs {
-                <g transform={format!("translate(0 {:.1})", row.card)}>
-                    { card(content, node, column.width, &props.asking, shared.pointed) }
+                <g transform={format!("translate(0 {:.1})", row.catalog)}>
+                    { catalog(content, node, column.width, &props.asking, shared.pointed) }
                 </g>
             }
-            if let Some((kept, font)) = kept.zip(kept_font) {
-                <text class="kept" x={px(column.width / 2.0)} y={px(f64::midpoint(row.card + measures.card, row.end))} dy="0.3em"
-                    font-size={px(font)}>{ kept }</text>
+            if let Some((note, font)) = note {
+                <text class="kept" x={px(column.width / 2.0)} y={px(f64::midpoint(row.catalog + layout.measures.catalog_height, row.end))}
+                    dy="0.3em" font-size={px(font)}>{ note }</text>
             }
         </g>
     }
 }
 
-/// The entries, and the mark of the last applied one.
+/// Draws a node's entries, and the mark of the last applied one.
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
     let (width, longest) = (column - 2.0 * inset(column), shared.longest);
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
@@ -153,4 +134,34 @@ fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -
             { node.applied.map(|y| applied_mark(width, y, inset(column).max(3.0))) }
         </g>
     }
+}
+
+/// The note below a crashed node that says what its disk has kept, with the font size at which the note fits.
+fn disk_note(
+    layout: &Layout,
+    content: &Content,
+    node: &NodeContent,
+    width: f64,
+) -> Option<(&'static str, f64)> {
+    let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
+    let measures = &layout.measures;
+    let is_short = width < 10.0 * measures.least;
+    // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
+    let keeps_all = node.keeps_catalog && node.has_applied_all;
+    let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
+        (true, ..) => texts::views::nothing_on_disk(),
+        (_, true, true) if is_short => texts::views::kept_short(),
+        (_, true, false) if is_short => texts::views::log_kept_short(),
+        (_, true, true) => texts::views::kept(),
+        (_, true, false) => texts::views::log_kept(),
+        (_, false, _) => "",
+    };
+    let sizes = (
+        measures.least,
+        (measures.heading_font() * 0.9).max(measures.least),
+    );
+    let kept_font = fitting_font(text_em(kept), width - 2.0, sizes);
+    let has_room = layout.has_note && (node.keeps_catalog || !content.rows.is_empty());
+    let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
+    kept.zip(kept_font)
 }

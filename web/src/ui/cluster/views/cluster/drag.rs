@@ -42,7 +42,7 @@ enum Gesture {
     Idle,
     /// A pointer went down on a node at this point.
     Pressed(NodeId, Point),
-    /// The node is now at this point.
+    /// The dragged node is now at this point.
     Dragging(NodeId, Point),
     /// The click that follows a drag must not crash the node.
     Ended,

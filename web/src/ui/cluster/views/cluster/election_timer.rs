@@ -16,15 +16,15 @@ use super::status::is_first_to_time_out;
 const SMALLEST_PX: f64 = 16.0;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct TimerProps {
+pub(super) struct ElectionTimerProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
     pub(super) lift: f64,
 }
 
 #[component]
-pub(super) fn Timer(props: &TimerProps) -> Html {
-    let TimerProps { node, layout, lift } = props;
+pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
+    let ElectionTimerProps { node, layout, lift } = props;
     let id = *node;
     let (of_timeout, is_first) =
         use_view(move |view| (passed(view, id), is_first_to_time_out(view, id)));

@@ -12,8 +12,8 @@ use crate::ui::cluster::views::text_width::bold_em;
 use crate::ui::shared::widgets::px;
 use crate::{browser, texts, words};
 
-use super::meter::has_meter;
 use super::layout::Layout;
+use super::meter::has_meter;
 
 /// The key in local storage that says that a node was crashed before.
 const DONE_KEY: &str = "glassraft.first-click";
@@ -87,7 +87,7 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
 
 /// The place of the label, and the point of its edge that has the tip.
 fn below(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
-    let room = layout.front(leader, 1.0)?;
+    let room = layout.meter_area(leader, 1.0)?;
     let font = (room.width / width_em)
         .min((room.height - TIP_PX) / HEIGHT_EM)
         .min(FONTS_PX.1);

@@ -38,7 +38,9 @@ impl Space {
         taken.extend((0..layout.sides.len()).filter_map(|side| layout.side_title(side)));
         let radius = measures.radius;
         for (node, lift) in lifts.iter().enumerate() {
-            let Some((center, front)) = layout.center(node, *lift).zip(layout.front(node, *lift))
+            let Some((center, front)) = layout
+                .center(node, *lift)
+                .zip(layout.meter_area(node, *lift))
             else {
                 continue;
             };
@@ -97,7 +99,7 @@ impl Space {
         best
     }
 
-    /// Finds such a place, keeps later things out of it, and returns its middle.
+    /// Finds the nearest free place within `reach`, keeps later things out of it, and returns its middle.
     pub(super) fn take(&mut self, wanted: Area, reach: f64) -> Option<Point> {
         let place = self.find(wanted, reach)?;
         self.taken.push(place);

@@ -12,7 +12,7 @@ use crate::ui::cluster::views::text_width::text_em;
 use super::content::has_data;
 use super::layout::{Base, Needs};
 
-/// A lesson has no catalogs until something is written or its step names them.
+/// What needs room in the view. A lesson has no catalogs until something is written or its step names them.
 #[hook]
 pub(in crate::ui::cluster::views) fn use_needs() -> Needs {
     let named = use_named();
@@ -41,8 +41,8 @@ pub(in crate::ui::cluster::views) fn use_needs() -> Needs {
     })
 }
 
-/// The same, with the sides of a partition where the user has dragged them in this run. The callback takes the nodes from
-/// left to right.
+/// What needs room in the view, with the sides of a partition where the user has dragged them in this run. The callback takes
+/// the nodes from left to right.
 #[hook]
 pub(in crate::ui::cluster::views) fn use_ordered_needs() -> (Needs, Callback<Vec<NodeId>>) {
     let mut needs = use_needs();

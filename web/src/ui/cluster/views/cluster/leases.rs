@@ -24,7 +24,7 @@ struct Lease {
     /// The place of the key.
     row: usize,
     seconds: u64,
-    /// The part of its time that is left.
+    /// The fraction of the lease's time that is left.
     part: f64,
 }
 
@@ -43,11 +43,11 @@ pub(super) fn Leases(props: &LeasesProps) -> Html {
     let drawn = leases.into_iter().filter_map(|lease| {
         let shown = content.keys.rows.get(lease.row)?;
         let (top, end) = shown.span;
-        let card = layout.measures.card;
+        let card = layout.measures.catalog_height;
         // Between the edge of the row and the value.
         let room = (card * (end - top) - shown.font * 0.8) / 2.0;
         let text = texts::views::lease(lease.seconds).text();
-        let y = row.card + card * top + (room - 7.0).clamp(-2.0, 4.0);
+        let y = row.catalog + card * top + (room - 7.0).clamp(-2.0, 4.0);
         let width = column.width - 2.0 * inset;
         let has_text = room > font * 1.1 + 8.0 && text_em(&text) * font <= width;
         Some(html! {

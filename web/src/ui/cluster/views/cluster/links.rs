@@ -18,7 +18,7 @@ use super::layout::Layout;
 #[derive(PartialEq, Properties)]
 pub(super) struct LinksProps {
     pub(super) layout: Rc<Layout>,
-    /// By [`NodeId::index`].
+    /// How high each node stands, by [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     pub(super) open_menu: Callback<OpenMenu>,
 }
@@ -31,7 +31,7 @@ struct LinkAppearance {
     is_used: bool,
     /// Whether one of the nodes is down.
     broken: bool,
-    /// Whether its settings differ from the usual ones.
+    /// Whether the link's settings differ from the usual ones.
     changed: bool,
 }
 

@@ -36,7 +36,7 @@ pub(super) struct LogCellProps {
     pub(super) width: f64,
     /// Whether a voter has compared the entry before refusing a candidate.
     pub(super) is_compared: bool,
-    /// Whether the user points at it, or at a value that it has written.
+    /// Whether the user points at the entry, or at a value that it has written.
     pub(super) is_pointed: bool,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
     pub(super) longest: f64,

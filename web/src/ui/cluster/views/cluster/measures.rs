@@ -3,129 +3,53 @@
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, LEAST_PROJECTED_PX, NARROW_PX, least_font};
 
-use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, USUAL};
+use super::proportions::{PAGE_ZOOM, PHONE_ZOOM, Proportions, RADIUS_FOR_ROLE_EM, USUAL};
 
-/// The height of a line, as a part of its letters.
+/// The height of a line, as a multiple of its font size.
 pub(super) const LINE: f64 = 1.28;
 
 /// The height of a row with room for a value and its tag, in the smallest letters.
 pub(super) const ROW_EM: f64 = 2.4;
 
+/// The largest part of a row's height that its letters take.
+pub(super) const LETTERS_IN_ROW: f64 = 0.77;
+
 /// The height of the label between a node and its log, in the smallest letters.
 const STATUS_EM: f64 = 1.8;
 
-/// Where the nodes have their roles and terms.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Details {
-    BothInside,
-    /// The term is inside the node, and the role below it.
-    RoleBelow,
-    /// Both share a line below the node.
-    OneLineBelow,
-    TwoLinesBelow,
-    /// Only the term has room, so the role is left to the shape.
-    TermInside,
-    TermBelow,
-    Neither,
-}
-
-impl Details {
-    /// The radius and the width of a column are given in the smallest letters.
-    fn new(radius_em: f64, column_em: f64, has_line_for_role: bool) -> Self {
-        match (radius_em, column_em, has_line_for_role) {
-            (2.9.., ..) => Self::BothInside,
-            (_, ..3.7, _) => Self::Neither,
-            (2.15.., _, true) | (2.15.., 9.0.., _) => Self::RoleBelow,
-            (2.15.., _, false) => Self::TermInside,
-            (_, 11.0.., _) => Self::OneLineBelow,
-            (.., true) => Self::TwoLinesBelow,
-            (.., false) => Self::TermBelow,
-        }
-    }
-
-    fn lines_below(self) -> f64 {
-        match self {
-            Self::BothInside | Self::TermInside | Self::Neither => 0.0,
-            Self::RoleBelow | Self::OneLineBelow | Self::TermBelow => 1.0,
-            Self::TwoLinesBelow => 2.0,
-        }
-    }
-}
-
-/// The sizes of a view.
+/// The font sizes and the heights that all columns share.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Measures {
-    /// The letters of the first value in a catalog, and of the others.
+    /// The font size of the first value in a catalog.
     pub(super) value: f64,
+    /// The font size of the further values in a catalog.
     pub(super) second: f64,
-    /// The letters in a log.
+    /// The font size of a log entry.
     pub(super) log: f64,
-    /// The letters of `Log` and `Catalog`.
+    /// The font size of the titles `Log` and `Catalog`.
     pub(super) title: f64,
+    /// The font size of a key.
     pub(super) key: f64,
-    /// The letters of notes and tags.
+    /// The font size of notes and tags.
     pub(super) small: f64,
-    /// The smallest letters that can be read. A text that would need smaller ones is shortened or left out.
+    /// The smallest legible font size. A text that would need a smaller one is shortened or left out.
     pub(super) least: f64,
     pub(super) details: Details,
+    /// The radius of a node.
     pub(super) radius: f64,
-    /// The least room for what a leader counts.
+    /// The least height of the meter below a leader.
     pub(super) meter: f64,
-    /// The part of that room which a follower has for its label; 0 in a view that is too low.
+    /// The height of the label between a follower and its log; 0 in a view that is too low for one.
     pub(super) status: f64,
-    /// The number of rows in a log, the distance between them, and the height of the whole log.
     pub(super) log_rows: usize,
+    /// The distance from one row of a log to the next.
     pub(super) pitch: f64,
     pub(super) log_height: f64,
     /// The space between log and catalog, for the heading of the catalogs.
     pub(super) heading: f64,
-    /// The number of rows in a catalog, and its height.
-    pub(super) keys: usize,
-    pub(super) card: f64,
+    pub(super) catalog_rows: usize,
+    pub(super) catalog_height: f64,
 }
-
-/// The usual sizes of the letters in [`Measures`].
-struct Letters {
-    value: f64,
-    second: f64,
-    log: f64,
-    title: f64,
-    key: f64,
-    small: f64,
-}
-
-/// On a page of 1440 × 900.
-const PAGE: Letters = Letters {
-    value: 34.0,
-    second: 22.0,
-    log: 17.0,
-    title: 17.0,
-    key: 17.0,
-    small: 14.0,
-};
-
-/// On a phone of 390 × 844.
-const PHONE: Letters = Letters {
-    value: 20.0,
-    second: 18.0,
-    log: 14.5,
-    title: 13.5,
-    key: 14.0,
-    small: 13.0,
-};
-
-/// On a projector of 1280 × 720.
-const PROJECTED: Letters = Letters {
-    value: 52.0,
-    second: 28.0,
-    log: 22.0,
-    title: 21.0,
-    key: 22.0,
-    small: 20.0,
-};
-
-/// The largest part of a row's height that its letters take.
-pub(super) const LETTERS_IN_ROW: f64 = 0.77;
 
 impl Measures {
     /// The sizes for a view whose columns have this width.
@@ -137,8 +61,10 @@ impl Measures {
     ) -> Self {
         let Proportions {
             zoom,
-            log: (log_rows, pitch),
-            catalog: (keys, key_pitch),
+            log_rows,
+            log_pitch: pitch,
+            catalog_rows,
+            catalog_pitch,
             ..
         } = proportions;
         let (is_narrow, least) = (size.width < NARROW_PX, least_font(kind, size));
@@ -150,14 +76,15 @@ impl Measures {
             DisplayKind::Projected => (PROJECTED, unit / LEAST_PROJECTED_PX),
         };
         let font = |usual: f64, largest: f64| {
-            (usual * factor * pitch / USUAL.log.1)
+            (usual * factor * pitch / USUAL.log_pitch)
                 .min(largest)
                 .max(least)
         };
-        let (value, of_column) = if is_narrow { (0.3, 0.44) } else { (0.25, 0.39) };
-        let radius = (proportions.radius * unit).min(column * of_column);
+        // The largest parts of the column's width that the font of the first value and the radius of a node may take.
+        let (value_share, radius_share) = if is_narrow { (0.3, 0.44) } else { (0.25, 0.39) };
+        let radius = (proportions.radius * unit).min(column * radius_share);
         Self {
-            value: font(base.value, column * value),
+            value: font(base.value, column * value_share),
             second: font(base.second, column * 0.28),
             log: font(base.log, (column * 0.17).max(14.0)),
             title: font(base.title, f64::MAX),
@@ -167,7 +94,7 @@ impl Measures {
             details: Details::new(
                 radius / least,
                 column / least,
-                proportions.has_roles || least >= LEAST_PROJECTED_PX,
+                proportions.has_line_for_role() || least >= LEAST_PROJECTED_PX,
             ),
             radius,
             meter: proportions.meter * unit,
@@ -180,8 +107,8 @@ impl Measures {
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
             heading: (pitch * if kind == DisplayKind::Page { 1.0 } else { 0.78 }).max(1.1) * unit,
-            keys,
-            card: keys as f64 * key_pitch * unit,
+            catalog_rows,
+            catalog_height: catalog_rows as f64 * catalog_pitch * unit,
         }
     }
 
@@ -190,14 +117,17 @@ impl Measures {
     }
 
     /// Gives the catalogs as many more rows as fit into this height.
-    pub(super) fn add_keys(&mut self, height: f64) {
-        let (key_pitch, highest) = (self.card / self.keys as f64, self.card + height);
-        while self.card + key_pitch <= highest {
-            (self.keys, self.card) = (self.keys + 1, self.card + key_pitch);
+    pub(super) fn add_catalog_rows(&mut self, height: f64) {
+        let (catalog_pitch, highest) = (
+            self.catalog_height / self.catalog_rows as f64,
+            self.catalog_height + height,
+        );
+        while self.catalog_height + catalog_pitch <= highest {
+            (self.catalog_rows, self.catalog_height) =
+                (self.catalog_rows + 1, self.catalog_height + catalog_pitch);
         }
     }
 
-    /// The size of the letters in the heading of the catalogs.
     pub(super) fn heading_font(&self) -> f64 {
         self.small.min(self.heading * 0.95).max(self.least)
     }
@@ -212,12 +142,12 @@ impl Measures {
         self.below(self.details.lines_below())
     }
 
-    /// The size of the letters on and beside messages.
+    /// The font size on and beside messages.
     pub(super) fn message(&self) -> f64 {
         (self.log * 0.88).max(self.least)
     }
 
-    /// The same on a message that says several words.
+    /// The font size on a message that says several words.
     pub(super) fn pill(&self) -> f64 {
         (self.small * 0.8)
             .max(self.least * 1.15)
@@ -234,7 +164,7 @@ impl Measures {
         self.hexagon() * 1.42
     }
 
-    /// The outer radius of the ring around a follower.
+    /// The outer radius of the election timer around a follower.
     pub(super) fn timer_radius(&self) -> f64 {
         self.radius * 1.24
     }
@@ -249,3 +179,95 @@ impl Measures {
 pub(super) fn inset(column: f64) -> f64 {
     (column * 0.036).clamp(2.0, 7.0)
 }
+
+/// The smallest radius of a node that has room for its term.
+const RADIUS_FOR_TERM_EM: f64 = 2.15;
+
+/// The narrowest column in which a node shows its term.
+const COLUMN_FOR_TERM_EM: f64 = 3.7;
+
+/// A column of this width always has a line for the role below a node that holds its term.
+const COLUMN_FOR_ROLE_EM: f64 = 9.0;
+
+/// The narrowest column in which the role and the term share a line.
+const COLUMN_FOR_BOTH_EM: f64 = 11.0;
+
+/// Where a node shows its role and its term.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Details {
+    BothInside,
+    /// The term is inside the node, and the role below it.
+    RoleBelow,
+    /// The role and the term share a line below the node.
+    OneLineBelow,
+    TwoLinesBelow,
+    /// Only the term has room, so the role is left to the shape.
+    TermInside,
+    TermBelow,
+    Neither,
+}
+
+impl Details {
+    /// Chooses by the radius of a node and the width of its column, both as multiples of the smallest font size.
+    fn new(radius_em: f64, column_em: f64, has_line_for_role: bool) -> Self {
+        match (radius_em, column_em, has_line_for_role) {
+            (RADIUS_FOR_ROLE_EM.., ..) => Self::BothInside,
+            (_, ..COLUMN_FOR_TERM_EM, _) => Self::Neither,
+            (RADIUS_FOR_TERM_EM.., _, true) | (RADIUS_FOR_TERM_EM.., COLUMN_FOR_ROLE_EM.., _) => {
+                Self::RoleBelow
+            }
+            (RADIUS_FOR_TERM_EM.., _, false) => Self::TermInside,
+            (_, COLUMN_FOR_BOTH_EM.., _) => Self::OneLineBelow,
+            (.., true) => Self::TwoLinesBelow,
+            (.., false) => Self::TermBelow,
+        }
+    }
+
+    fn lines_below(self) -> f64 {
+        match self {
+            Self::BothInside | Self::TermInside | Self::Neither => 0.0,
+            Self::RoleBelow | Self::OneLineBelow | Self::TermBelow => 1.0,
+            Self::TwoLinesBelow => 2.0,
+        }
+    }
+}
+
+/// The font sizes of [`Measures`] before they are fitted to a view.
+struct FontSizes {
+    value: f64,
+    second: f64,
+    log: f64,
+    title: f64,
+    key: f64,
+    small: f64,
+}
+
+/// The font sizes on a page of 1440 × 900.
+const PAGE: FontSizes = FontSizes {
+    value: 34.0,
+    second: 22.0,
+    log: 17.0,
+    title: 17.0,
+    key: 17.0,
+    small: 14.0,
+};
+
+/// The font sizes on a phone of 390 × 844.
+const PHONE: FontSizes = FontSizes {
+    value: 20.0,
+    second: 18.0,
+    log: 14.5,
+    title: 13.5,
+    key: 14.0,
+    small: 13.0,
+};
+
+/// The font sizes on a projector of 1280 × 720.
+const PROJECTED: FontSizes = FontSizes {
+    value: 52.0,
+    second: 28.0,
+    log: 22.0,
+    title: 21.0,
+    key: 22.0,
+    small: 20.0,
+};

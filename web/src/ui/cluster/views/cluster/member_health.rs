@@ -1,4 +1,4 @@
-//! The columns of a real cluster. Its members do not show their logs, so these have what people ask in an incident.
+//! The columns of a real cluster. Its members do not show their logs, so the columns show what people ask in an incident.
 
 use std::rc::Rc;
 
@@ -19,15 +19,15 @@ const VALUE_EM: f64 = 5.5;
 const NAME_EM: f64 = 8.0;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct VitalsProps {
+pub(super) struct MemberHealthProps {
     pub(super) layout: Rc<Layout>,
     pub(super) lifts: Rc<[f64]>,
     pub(super) report: Rc<ClusterReport>,
 }
 
 #[component]
-pub(super) fn Vitals(props: &VitalsProps) -> Html {
-    let VitalsProps {
+pub(super) fn MemberHealth(props: &MemberHealthProps) -> Html {
+    let MemberHealthProps {
         layout,
         lifts,
         report,

@@ -35,7 +35,7 @@ const MAX_NUMBERED: usize = 48;
 const NUMBER_PX: f64 = 24.0;
 const NOTE_PX: f64 = 44.0;
 
-/// A node that hears a number later is amber. It is the limit of challenge 3d.
+/// A node that hears a number later than this is amber. This is the limit of challenge 3d.
 const LATE_US: Micros = 600_000;
 
 /// Whether the view is a network.

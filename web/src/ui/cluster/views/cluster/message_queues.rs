@@ -9,8 +9,8 @@ use crate::texts::{self, phrase};
 use crate::ui::cluster::views::geometry::{Area, Point};
 use crate::ui::cluster::views::undelivered::waits;
 
-use super::layout::Layout;
 use super::free_space::Space;
+use super::layout::Layout;
 
 /// The stack of so many messages at a node.
 pub(super) fn draw(

@@ -1,4 +1,4 @@
-//! The messages of the Cluster view, each as close to its way as the free space allows.
+//! The messages of the Cluster view, each as close to its path as the free space allows.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -19,20 +19,22 @@ use crate::ui::cluster::views::messages::{
 use crate::ui::cluster::views::text_width::text_em;
 use crate::words;
 
-use super::layout::Layout;
 use super::free_space::Space;
+use super::layout::Layout;
 
-/// Beyond this number of messages, only the oldest of each kind is drawn on a way.
-const CROWD: usize = 16;
+/// Beyond this number of messages, only the oldest of each kind is drawn from one node to another.
+const MAX_UNCROWDED: usize = 16;
 
 /// The maximum number of messages that get a place, apart from heartbeats.
 const MAX_PLACED: usize = 40;
 
-/// How far a message may leave its way, in its letters, before it gives up its word, and before it is left out.
+/// How far a message may stand from its path before it gives up its word. A heartbeat or a loss is left out instead.
 const REACH_EM: f64 = 7.0;
+
+/// How far the mere shape of a message may stand from its path before it is left out.
 const LONGEST_REACH_EM: f64 = 12.0;
 
-/// The parts of a way between which a loss on a link is drawn. Closer to a node, its cross would seem to be about that.
+/// The fractions of a path between which a loss on a link is drawn. Closer to a node, its cross would seem to be about the node.
 const LOSS_BETWEEN: (f64, f64) = (0.5, 0.7);
 
 /// The sizes of a heartbeat, of any other shape and of a shape with a flag, before they are scaled.
@@ -41,9 +43,9 @@ const SHAPE_PX: f64 = 20.0;
 const FLAGGED_PX: f64 = 32.0;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct FlightsProps {
+pub(super) struct MessagesProps {
     pub(super) layout: Rc<Layout>,
-    /// By [`NodeId::index`].
+    /// How high each node stands, by [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     pub(super) space: Space,
     /// Whether messages are drawn that tell their receivers nothing new.
@@ -53,17 +55,20 @@ pub(super) struct FlightsProps {
     pub(super) open_menu: Callback<OpenMenu>,
 }
 
+/// Where and how a message is drawn.
 #[derive(Clone, Copy)]
 struct Placed {
+    /// The point of its path that the message has reached.
     on_way: Point,
+    /// The nearest free place, at which the message is drawn.
     middle: Point,
-    /// Whether its entries or its word have room.
+    /// Whether the message has room to show its entries or its word, rather than a mere shape.
     is_spelled: bool,
 }
 
 #[component]
-pub(super) fn Flights(props: &FlightsProps) -> Html {
-    let FlightsProps { layout, lifts, .. } = props;
+pub(super) fn Messages(props: &MessagesProps) -> Html {
+    let MessagesProps { layout, lifts, .. } = props;
     let (own_layout, shows_all) = (Rc::clone(layout), props.shows_all);
     let messages = use_view(move |view| {
         moving(view, shows_all, |loss| {
@@ -84,7 +89,8 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         let packet = view.arrived()?.packet;
         Some((packet, Saying::of_reply(view, &packet)?))
     });
-    let arrived = reply.and_then(|(packet, saying)| arrived(&packet, saying, props, &mut space));
+    let arrived =
+        reply.and_then(|(packet, saying)| arrived_reply(&packet, saying, props, &mut space));
     let places = places(&messages, &store.view(), props, &mut space);
     let middles = messages
         .iter()
@@ -130,6 +136,131 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
     html! { <><g>{ for marks }</g>{ arrived }</> }
 }
 
+/// The place of each message; `None` for one that is left out.
+fn places(
+    messages: &[MovingMessage],
+    view: &View,
+    props: &MessagesProps,
+    space: &mut Space,
+) -> Vec<Option<Placed>> {
+    let is_dot = |message: &MovingMessage| is_plain_heartbeat(view, message);
+    let is_crowd = messages.iter().filter(|message| !is_dot(message)).count() > MAX_UNCROWDED;
+    let spelled = |message: &MovingMessage| {
+        let measures = &props.layout.measures;
+        // The news of a commit is the same for all followers, so one message spells it out.
+        let is_commit = |other: &&MovingMessage| other.news == Some(News::Commit);
+        let is_tick = is_commit(&message)
+            && (props.layout.is_narrow() || messages.iter().find(is_commit) != Some(message));
+        // The ring of a flag would run through a word.
+        spelled_size(&view.frame, message, (measures.message(), measures.pill()))
+            .filter(|_| !(is_tick || has_ring(message) || is_crowd && message.saying.is_some()))
+    };
+    // Heartbeats come last, because they make way for everything except each other.
+    let mut order: Vec<usize> = (0..messages.len()).collect();
+    order.sort_by_key(|number| is_dot(&messages[*number]));
+    let mut places = vec![None; messages.len()];
+    let mut drawn = Vec::new();
+    for number in order {
+        let message = &messages[number];
+        let Packet { from, to, kind, .. } = message.packet;
+        if !is_dot(message) {
+            if drawn.len() == MAX_PLACED || is_crowd && drawn.contains(&(from, to, kind)) {
+                continue;
+            }
+            drawn.push((from, to, kind));
+        }
+        places[number] = place(message, spelled(message), is_dot(message), props, space);
+    }
+    places
+}
+
+/// Finds room for a message: in the size `spelled` of its entries or its word if possible, and otherwise as a mere shape.
+fn place(
+    message: &MovingMessage,
+    spelled: Option<(f64, f64)>,
+    is_dot: bool,
+    props: &MessagesProps,
+    space: &mut Space,
+) -> Option<Placed> {
+    let MessagesProps { layout, lifts, .. } = props;
+    let (scale, font) = (layout.measures.scale(), layout.measures.message());
+    let on_way = on_way(message, layout, lifts)?;
+    let side = scale
+        * match (is_dot, has_ring(message)) {
+            (true, _) => DOT_PX,
+            (_, true) => FLAGGED_PX,
+            _ => SHAPE_PX,
+        };
+    [(spelled, true), (Some((side, side)), false)]
+        .into_iter()
+        .find_map(|(size, is_spelled)| {
+            let (width, height) = size?;
+            let is_essential = !is_spelled && !is_dot && message.lost.is_none();
+            let reach_em = if is_essential {
+                LONGEST_REACH_EM
+            } else {
+                REACH_EM
+            };
+            let wanted = Area::around(on_way, width + 2.0, height + 2.0);
+            let middle = if is_dot {
+                space.find(wanted, font * reach_em)?.middle()
+            } else {
+                space.take(wanted, font * reach_em)?
+            };
+            Some(Placed {
+                on_way,
+                middle,
+                is_spelled,
+            })
+        })
+}
+
+/// Whether a message is a heartbeat without news, loss or ring, which is drawn as a dot.
+fn is_plain_heartbeat(view: &View, message: &MovingMessage) -> bool {
+    let kind = as_shown(view.setup.system_kind(), &message.packet).kind;
+    kind.is_heartbeat() && message.news.is_none() && message.lost.is_none() && !has_ring(message)
+}
+
+/// Whether a message has a flag that is drawn as a ring around it.
+fn has_ring(message: &MovingMessage) -> bool {
+    message.flag.is_some_and(|flag| flag != MessageFlag::Doomed)
+}
+
+/// Where a message is now. `None` behind a cut that loses it.
+fn on_way(message: &MovingMessage, layout: &Layout, lifts: &[f64]) -> Option<Point> {
+    let (from, to) = (message.packet.from.index(), message.packet.to.index());
+    let part = match message.lost {
+        None | Some(LossReason::ReceiverDown) => message.fraction(),
+        Some(_) => message.fraction().clamp(LOSS_BETWEEN.0, LOSS_BETWEEN.1),
+    };
+    let point = layout.way(from, to, lifts)?.at(part);
+    let cut = layout.cut_between(from, to);
+    let is_lost = cut.is_some_and(|cut| layout.is_past_cut(cut, from, point));
+    (!is_lost).then_some(point)
+}
+
+/// Finds room for a label above, beside or below its message. Returns the middle of its baseline, relative to the message.
+fn label_place(label: &str, message: Point, layout: &Layout, space: &mut Space) -> Option<Point> {
+    let (shape, font) = (
+        SHAPE_PX * layout.measures.scale(),
+        layout.measures.message(),
+    );
+    let (width, height) = ((text_em(label) + 0.5) * font, font * 1.2);
+    let (across, down) = (f64::midpoint(shape, width), f64::midpoint(shape, height));
+    let sides = [(0.0, -down), (across, 0.0), (-across, 0.0), (0.0, down)];
+    let middle = sides.into_iter().find_map(|(x, y)| {
+        let beside = Point {
+            x: message.x + x,
+            y: message.y + y,
+        };
+        space.take(Area::around(beside, width, height), font)
+    })?;
+    Some(Point {
+        x: middle.x - message.x,
+        y: middle.y - message.y + font * 0.32,
+    })
+}
+
 /// Opens the menu of a message where that is now. The callback stays the same, so that a message moves without being rendered again.
 #[hook]
 fn use_menu(middles: Vec<(EventId, Point)>, open_menu: Callback<OpenMenu>) -> Callback<MenuTarget> {
@@ -148,10 +279,10 @@ fn use_menu(middles: Vec<(EventId, Point)>, open_menu: Callback<OpenMenu>) -> Ca
 }
 
 /// The reply that has arrived at the moment at which the run is paused. It stands at its receiver.
-fn arrived(
+fn arrived_reply(
     packet: &Packet,
     saying: Saying,
-    props: &FlightsProps,
+    props: &MessagesProps,
     space: &mut Space,
 ) -> Option<Html> {
     let font = props.layout.measures.pill();
@@ -174,120 +305,6 @@ fn arrived(
     })
 }
 
-/// The place of each message. One whose word has no room becomes a mere shape, and one whose shape has none is left out.
-fn places(
-    messages: &[MovingMessage],
-    view: &View,
-    props: &FlightsProps,
-    space: &mut Space,
-) -> Vec<Option<Placed>> {
-    let FlightsProps { layout, lifts, .. } = props;
-    let (scale, font) = (layout.measures.scale(), layout.measures.message());
-    let is_dot = |message: &MovingMessage| {
-        let kind = as_shown(view.setup.system_kind(), &message.packet).kind;
-        kind.is_heartbeat()
-            && message.news.is_none()
-            && message.lost.is_none()
-            && !has_ring(message)
-    };
-    let is_crowd = messages.iter().filter(|message| !is_dot(message)).count() > CROWD;
-    let mut place = |message: &MovingMessage| {
-        let on_way = on_way(message, layout, lifts)?;
-        let side = scale
-            * match (is_dot(message), has_ring(message)) {
-                (true, _) => DOT_PX,
-                (_, true) => FLAGGED_PX,
-                _ => SHAPE_PX,
-            };
-        // The news of a commit is the same for all followers, so one message spells it out.
-        let is_commit = |other: &&MovingMessage| other.news == Some(News::Commit);
-        let is_tick = is_commit(&message)
-            && (layout.is_narrow() || messages.iter().find(is_commit) != Some(message));
-        // The ring of a flag would run through a word.
-        let spelled = spelled_size(&view.frame, message, (font, layout.measures.pill()))
-            .filter(|_| !(is_tick || has_ring(message) || is_crowd && message.saying.is_some()));
-        [(spelled, true), (Some((side, side)), false)]
-            .into_iter()
-            .find_map(|(size, is_spelled)| {
-                let (width, height) = size?;
-                let is_essential = !is_spelled && !is_dot(message) && message.lost.is_none();
-                let (wanted, reach) = (
-                    Area::around(on_way, width + 2.0, height + 2.0),
-                    font * if is_essential {
-                        LONGEST_REACH_EM
-                    } else {
-                        REACH_EM
-                    },
-                );
-                let middle = if is_dot(message) {
-                    space.find(wanted, reach)?.middle()
-                } else {
-                    space.take(wanted, reach)?
-                };
-                Some(Placed {
-                    on_way,
-                    middle,
-                    is_spelled,
-                })
-            })
-    };
-    // Heartbeats come last, because they make way for everything except each other.
-    let mut order: Vec<usize> = (0..messages.len()).collect();
-    order.sort_by_key(|number| is_dot(&messages[*number]));
-    let mut places = vec![None; messages.len()];
-    let mut drawn = Vec::new();
-    for number in order {
-        let Packet { from, to, kind, .. } = messages[number].packet;
-        if !is_dot(&messages[number]) {
-            if drawn.len() == MAX_PLACED || is_crowd && drawn.contains(&(from, to, kind)) {
-                continue;
-            }
-            drawn.push((from, to, kind));
-        }
-        places[number] = place(&messages[number]);
-    }
-    places
-}
-
-fn has_ring(message: &MovingMessage) -> bool {
-    message.flag.is_some_and(|flag| flag != MessageFlag::Doomed)
-}
-
-/// Where a message is now. `None` behind a cut that loses it.
-fn on_way(message: &MovingMessage, layout: &Layout, lifts: &[f64]) -> Option<Point> {
-    let (from, to) = (message.packet.from.index(), message.packet.to.index());
-    let part = match message.lost {
-        None | Some(LossReason::ReceiverDown) => message.fraction(),
-        Some(_) => message.fraction().clamp(LOSS_BETWEEN.0, LOSS_BETWEEN.1),
-    };
-    let point = layout.way(from, to, lifts)?.at(part);
-    let cut = layout.cut_between(from, to);
-    let is_lost = cut.is_some_and(|cut| layout.is_past_cut(cut, from, point));
-    (!is_lost).then_some(point)
-}
-
-/// The middle of a label's baseline, from the middle of its message. It stands above, beside or below that.
-fn label_place(label: &str, message: Point, layout: &Layout, space: &mut Space) -> Option<Point> {
-    let (shape, font) = (
-        SHAPE_PX * layout.measures.scale(),
-        layout.measures.message(),
-    );
-    let (width, height) = ((text_em(label) + 0.5) * font, font * 1.2);
-    let (across, down) = (f64::midpoint(shape, width), f64::midpoint(shape, height));
-    let sides = [(0.0, -down), (across, 0.0), (-across, 0.0), (0.0, down)];
-    let middle = sides.into_iter().find_map(|(x, y)| {
-        let beside = Point {
-            x: message.x + x,
-            y: message.y + y,
-        };
-        space.take(Area::around(beside, width, height), font)
-    })?;
-    Some(Point {
-        x: middle.x - message.x,
-        y: middle.y - message.y + font * 0.32,
-    })
-}
-
 /// The types that a student's program has given to messages.
 type OwnTypes = BTreeMap<EventId, Rc<str>>;
 
@@ -306,7 +323,7 @@ fn own_types(store: &Store, messages: &[MovingMessage], known: &mut OwnTypes) ->
     types
 }
 
-/// The label of a message, and how many of its type are on the same way. It stands at the first of them.
+/// The label that all messages of one type share on one path, with their number. Only the first of them carries it.
 fn shared_label(
     messages: &[MovingMessage],
     place: usize,

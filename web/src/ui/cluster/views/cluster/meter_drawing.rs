@@ -167,7 +167,7 @@ fn width_em(text: &str, class: &str) -> f64 {
     }
 }
 
-/// A line as several ones, if it is too long.
+/// Breaks a line of text that is too long into several.
 fn broken(part: &Part, room_em: f64) -> Vec<Part> {
     let Part::Text(text, class) = part else {
         return vec![part.clone()];

@@ -1,4 +1,4 @@
-//! What the meter of a leader counts.
+//! Which entry the meter of a leader counts, and which nodes have that entry.
 
 use std::rc::Rc;
 
@@ -22,7 +22,7 @@ pub(crate) struct Replicas {
     pub(crate) nodes: Vec<NodeId>,
     /// Whether the leader has committed the entry.
     pub(crate) is_green: bool,
-    /// Whose majority counts.
+    /// The configuration whose majority counts.
     pub(crate) configuration: Rc<Configuration>,
 }
 

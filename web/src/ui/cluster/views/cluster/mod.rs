@@ -1,54 +1,74 @@
 //! The Cluster view: the nodes in a row, each with its log and its catalog, and the messages between them.
+//!
+//! Start with [`picture`], which stacks the parts. Before anything is drawn, [`layout`] gives each node a column, and [`content`]
+//! chooses the entries and keys that have room in it.
+//!
+//! | part | modules |
+//! |---|---|
+//! | what needs room, and how much it gets | [`layout_needs`], [`proportions`], [`measures`], [`layout`] |
+//! | a node | [`node`], [`node_label`], [`election_timer`] |
+//! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
+//! | the label below a node, such as its vote | [`status`], [`status_label`] |
+//! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
+//! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_heading`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
+//! | messages and clients | [`traffic`], [`messages`], [`message_paths`], [`message_queues`], [`client_box`], [`free_space`] |
+//! | the network | [`links`], [`partition`], [`drag`] |
+//! | notices and help | [`first_click`], [`broken_rules`], [`legend`] |
+//! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
+//! | a real cluster | [`member_health`] |
+//!
+//! A leader stands above its followers. How far a node is raised is its *lift*, from 0 for a follower to 1 for a leader.
 
-mod catalog_browsing;
+mod broken_rules;
+mod caption_focus;
 mod catalog;
+mod catalog_browsing;
+mod catalog_heading;
+mod catalog_table;
+mod catalog_value;
 mod client_box;
 mod column;
 mod content;
-mod meter_drawing;
 mod drag;
-mod program_exits;
+mod election_timer;
 mod first_click;
-mod messages;
-mod caption_focus;
-mod meter;
-mod catalog_heading;
-mod row_labels;
+mod free_space;
 mod layout;
+mod layout_needs;
 mod leases;
 mod legend;
 mod links;
 mod log;
 mod measures;
+mod member_health;
 mod mesh;
 mod mesh_places;
-mod broken_rules;
-mod layout_needs;
+mod message_paths;
+mod message_queues;
+mod messages;
+mod meter;
+mod meter_counts;
+mod meter_drawing;
+mod meter_replicas;
 mod node;
 mod node_label;
-mod election_timer;
 mod partition;
-mod message_paths;
 mod picture;
+mod program_exits;
 mod proportions;
-mod message_queues;
-mod meter_replicas;
-mod free_space;
-mod catalog_table;
+mod row_labels;
 mod status;
 mod status_label;
 mod stray_messages;
 mod traffic;
-mod catalog_value;
-mod member_health;
 
 pub(super) use drag::Drag;
 pub(super) use layout::Layout;
+pub(super) use layout_needs::{use_needs, use_ordered_needs};
 pub(crate) use legend::marks_of_cluster;
 pub(super) use log::entry_below;
 pub(super) use mesh::Mesh;
 pub(crate) use mesh::is_mesh;
-pub(super) use layout_needs::{use_needs, use_ordered_needs};
-pub(super) use picture::ClusterPicture;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) use meter_replicas::meter_of;
+pub(super) use picture::ClusterPicture;

@@ -7,11 +7,12 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::session::{use_store, use_view};
+use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
-use crate::ui::cluster::views::lesson_focus::use_named;
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::lesson_focus::{Named, use_named};
 use crate::ui::cluster::views::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
 use crate::ui::cluster::views::shapes::node_shape;
 use crate::words;
@@ -24,11 +25,11 @@ use super::node_label::NodeLabel;
 pub(super) struct NodeProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
-    /// How high it stands: 0 for a follower, 1 for a leader.
+    /// How high the node stands: 0 for a follower, 1 for a leader.
     pub(super) lift: f64,
-    /// Whether it leaves out its role and its term.
+    /// Whether the node leaves out its role and its term.
     pub(super) names_only: bool,
-    /// What its catalog says, for screen readers.
+    /// What the node's catalog says, for screen readers.
     pub(super) catalog: String,
     pub(super) open_menu: Callback<OpenMenu>,
 }
@@ -44,70 +45,42 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         open_menu,
     } = props;
     let id = *id;
-    let (look, voice, system) = use_view(move |view| {
-        let node = view.frame.node(id);
-        let mut look = node.map(|node| NodeAppearance::of(&view.frame, node));
-        // The terms of different clusters say nothing about each other.
-        if let Some(own) = &mut look
-            && view.report().is_some_and(|report| report.is_mixed())
-        {
-            (own.outdated, own.marks_term) = (false, false);
-        }
-        (look, view.voice, view.setup.system_kind())
-    });
-    let unknown_role = use_view(move |view| {
-        let member = view
-            .report()
-            .and_then(|report| report.members.get(id.index()));
-        let silent = member.filter(|known| known.status.is_none())?;
-        let is_leader = view.frame.node(id)?.role().is_some();
-        (!is_leader).then(|| words::real_cluster::unknown_role(silent))
-    });
+    let (look, voice, system) =
+        use_view(move |view| (appearance(view, id), view.voice, view.setup.system_kind()));
+    let unknown_role = use_view(move |view| unknown_role(view, id));
     let is_named = use_view(move |view| is_named(view, id));
     let (store, named) = (use_store(), use_named());
     let (Some(look), Some(center)) = (look, layout.center(id.index(), *lift)) else {
         return html! { <g /> };
     };
     let radius = layout.measures.radius;
-    let (role, term) = match (unknown_role, details(&look, voice, system)) {
-        (Some(reason), _) => (Some(reason.to_owned()), None),
-        (None, (state, _)) if named.hides_roles => (state.filter(|_| look.state.is_down()), None),
-        (None, (state, _)) if named.hides_terms && !*names_only => (state, None),
-        (None, (_, term)) if *names_only => (
-            None,
-            term.filter(|_| named.terms.contains(&look.term) && !look.state.is_down()),
+    let (role, term) = match unknown_role {
+        Some(reason) => (Some(reason.to_owned()), None),
+        None => introduced(
+            role_and_term(&look, voice, system),
+            &look,
+            &named,
+            *names_only,
         ),
-        (None, both) => both,
     };
     let label = NodeLabel::new(&look, role, term, layout);
     let shape = match look.state {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
     };
-    // The messages of a raised node would cover its button, unless that faces the edge of the picture.
-    let outwards = (center.x - layout.size.width / 2.0).signum();
-    let towards = if *lift > 0.0 {
-        // Lower down, the button of a small node would cover its term.
-        if layout.measures.details == Details::BothInside {
-            (1.2 * outwards, 0.6)
-        } else {
-            (outwards, -1.0)
-        }
-    } else {
-        UPPER_RIGHT
-    };
-    let at = (center.x + radius * 0.9, center.y - radius * 0.6);
+    let towards = menu_button_direction(layout, center, *lift);
+    let menu_at = (center.x + radius * 0.9, center.y - radius * 0.6);
     let NodeControls {
         onclick,
         onkeydown,
         oncontextmenu,
         onmore,
-    } = NodeControls::new(&store, id, at, open_menu);
+    } = NodeControls::new(&store, id, menu_at, open_menu);
     html! {
         <g class={classes!("node", "at-node", look.state_name(), is_named.then_some("named"), look.outdated.then_some("outdated"))}
             tabindex="0" role="button"
             transform={format!("translate({:.1} {:.1})", center.x, center.y)}
-            aria-label={spoken(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
+            aria-label={screen_reader_label(&look, voice, system, &label.texts(), (cut_off_with(layout, id), catalog))}
             data-testid={format!("node-{}", id.number())} data-role={look.state_name()}
             data-term={look.term.to_string()} data-commit={look.commit.to_string()}
             data-applied={look.applied.to_string()} data-last={look.last.to_string()}
@@ -119,8 +92,18 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     }
 }
 
+/// How a node looks at the shown moment; `None` if there is no such node.
+fn appearance(view: &View, id: NodeId) -> Option<NodeAppearance> {
+    let mut look = NodeAppearance::of(&view.frame, view.frame.node(id)?);
+    // The terms of different clusters say nothing about each other.
+    if view.report().is_some_and(|report| report.is_mixed()) {
+        (look.outdated, look.marks_term) = (false, false);
+    }
+    Some(look)
+}
+
 /// The role and the term of a node. Nothing is guessed of a student's program.
-fn details(
+fn role_and_term(
     look: &NodeAppearance,
     voice: Voice,
     system: SystemKind,
@@ -135,7 +118,53 @@ fn details(
     )
 }
 
-/// Who is on the same side of a partition.
+/// Leaves out the role or the term if a lesson has yet to introduce it, or if the picture shows names only.
+fn introduced(
+    (role, term): (Option<String>, Option<String>),
+    look: &NodeAppearance,
+    named: &Named,
+    names_only: bool,
+) -> (Option<String>, Option<String>) {
+    let is_down = look.state.is_down();
+    if named.hides_roles {
+        (role.filter(|_| is_down), None)
+    } else if names_only {
+        (
+            None,
+            term.filter(|_| named.terms.contains(&look.term) && !is_down),
+        )
+    } else if named.hides_terms {
+        (role, None)
+    } else {
+        (role, term)
+    }
+}
+
+/// What stands in place of the role of a real cluster's member that has not reported its status.
+fn unknown_role(view: &View, id: NodeId) -> Option<&'static str> {
+    let member = view.report()?.members.get(id.index());
+    let silent = member.filter(|known| known.status.is_none())?;
+    let is_leader = view.frame.node(id)?.role().is_some();
+    (!is_leader).then(|| words::real_cluster::unknown_role(silent))
+}
+
+/// The direction from a node's centre to the button of its menu.
+fn menu_button_direction(layout: &Layout, center: Point, lift: f64) -> (f64, f64) {
+    // The messages of a raised node would cover its button, unless that faces the edge of the picture.
+    let outwards = (center.x - layout.size.width / 2.0).signum();
+    if lift > 0.0 {
+        // Lower down, the button of a small node would cover its term.
+        if layout.measures.details == Details::BothInside {
+            (1.2 * outwards, 0.6)
+        } else {
+            (outwards, -1.0)
+        }
+    } else {
+        UPPER_RIGHT
+    }
+}
+
+/// Says which nodes are on this node's side of a partition; `None` if it is on no side.
 fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
     let side = |of: NodeId| layout.columns.get(of.index())?.side;
     let own = side(node)?;
@@ -146,8 +175,8 @@ fn cut_off_with(layout: &Layout, node: NodeId) -> Option<String> {
     Some(words::views::cut_off_with(&others))
 }
 
-/// The label for screen readers. It starts with the visible text.
-fn spoken(
+/// Describes a node for screen readers, starting with its visible text.
+fn screen_reader_label(
     look: &NodeAppearance,
     voice: Voice,
     system: SystemKind,

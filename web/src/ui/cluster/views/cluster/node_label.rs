@@ -29,7 +29,7 @@ pub(super) struct NodeLabel {
 }
 
 impl NodeLabel {
-    /// A role or a term that is wider than its column is left out.
+    /// Lays out the texts of a node. A role or a term that is wider than its column is left out.
     pub(super) fn new(
         look: &NodeAppearance,
         role: Option<String>,
@@ -119,7 +119,7 @@ impl NodeLabel {
         lines.map(|line| line.text.as_str()).collect()
     }
 
-    /// While the user points at the node, it says what a click does in place of its role and term.
+    /// Draws the texts. While the user points at the node, a hint about what a click does replaces its role and term.
     pub(super) fn draw(&self, look: &NodeAppearance, measures: &Measures) -> Html {
         let action = words::views::click_action(look.state);
         let has_two_lines =

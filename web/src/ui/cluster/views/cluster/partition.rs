@@ -63,7 +63,7 @@ fn bridge(layout: &Layout) -> Option<&Column> {
         .filter(|_| !layout.is_stacked())
 }
 
-/// Both sides count the bridge, so their areas overlap on it.
+/// Widens the area of a side to include the bridge. Both sides count the bridge, so their areas overlap on it.
 fn with_bridge(layout: &Layout, area: Area) -> Area {
     bridge(layout).map_or(area, |column| {
         let margin = column.width * 0.05;

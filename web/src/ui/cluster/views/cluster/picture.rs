@@ -1,4 +1,4 @@
-//! The Cluster view as a whole.
+//! The Cluster view as a whole. Its parts are listed from back to front, in the order in which SVG paints them.
 
 use std::rc::Rc;
 
@@ -17,38 +17,39 @@ use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::shapes::hatch;
 use crate::ui::shared::widgets::px;
 
+use super::broken_rules::BrokenRulesLabel;
+use super::caption_focus::caption_focus;
 use super::catalog_browsing::{Controls, Scroller, controls_em};
+use super::catalog_heading::CatalogHeading;
+use super::catalog_table::spoken_table;
 use super::column::Columns;
 use super::content::{Browsing, Content, Interest, lift};
-use super::program_exits::Ends;
+use super::election_timer::ElectionTimer;
 use super::first_click::FirstClick;
-use super::caption_focus::caption_focus;
-use super::meter::Fronts;
-use super::catalog_heading::Heading;
-use super::row_labels::Labels;
 use super::layout::Layout;
 use super::leases::Leases;
 use super::links::Links;
-use super::broken_rules::ModifiedLabel;
+use super::member_health::MemberHealth;
+use super::meter::Meters;
 use super::node::Node;
-use super::election_timer::Timer;
 use super::partition::Partition;
-use super::catalog_table::spoken_table;
-use super::stray_messages::Strays;
+use super::program_exits::ProgramExits;
+use super::row_labels::RowLabels;
+use super::stray_messages::StrayMessages;
 use super::traffic::Traffic;
-use super::member_health::Vitals;
 
 #[derive(PartialEq, Properties)]
 pub(in crate::ui::cluster::views) struct ClusterPictureProps {
     pub(in crate::ui::cluster::views) layout: Rc<Layout>,
     /// Whether nodes move to their new places slowly.
     pub(in crate::ui::cluster::views) glides: bool,
-    /// Whether it takes clicks, unlike a picture in a file.
+    /// Whether the picture takes clicks, unlike a picture in a file.
     #[prop_or_default]
     pub(in crate::ui::cluster::views) is_usable: bool,
     /// Whether nodes leave out their roles and terms.
     #[prop_or_default]
     pub(in crate::ui::cluster::views) names_only: bool,
+    /// Whether messages are drawn that tell their receivers nothing new.
     pub(in crate::ui::cluster::views) shows_all: bool,
     /// Called with the log entry that the user clicks.
     pub(in crate::ui::cluster::views) on_entry: Callback<EntryId>,
@@ -59,6 +60,94 @@ pub(in crate::ui::cluster::views) struct ClusterPictureProps {
     pub(in crate::ui::cluster::views) open_menu: Callback<OpenMenu>,
 }
 
+#[component]
+pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html {
+    let ClusterPictureProps {
+        glides,
+        shows_all,
+        on_entry,
+        asking,
+        open_menu,
+        ..
+    } = props;
+    let named = use_named();
+    let has_roles = !named.hides_roles;
+    let browsing = use_state_eq(Browsing::default);
+    let content = use_content(&props.layout, &browsing);
+    let layout = &content.layout;
+    let lifts = use_lifts(has_roles);
+    let is_asking = use_view(|view| {
+        view.throttled
+            .lesson
+            .as_ref()
+            .is_some_and(LessonView::waits_for_answer)
+    });
+    let real_cluster = use_view(|view| view.report().cloned());
+    let (width, height) = (layout.size.width, layout.size.height);
+    let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
+    let each_node = |draw: &dyn Fn(NodeId, f64) -> Html| {
+        let lift = |id: NodeId| lifts.get(id.index()).copied().unwrap_or(0.0);
+        ids.iter().map(|id| draw(*id, lift(*id))).collect::<Html>()
+    };
+    let has_catalogs = layout.has_catalogs && real_cluster.is_none();
+    // The first steps of the course have a single key, and as few controls as possible.
+    let has_controls = props.is_usable && (!layout.needs.hides_logs || layout.is_enlarged());
+    let class = classes!(
+        glides.then_some("glides"),
+        is_asking.then_some("open-question"),
+        (!has_roles).then_some("without-roles"),
+        named.hides_terms.then_some("without-terms")
+    );
+    let drawing = html! {
+        <svg {class} width={px(width)} height={px(height)}
+            viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
+            aria-label={texts::views::cluster_view()}>
+            { hatch() }
+            <Partition layout={Rc::clone(layout)} />
+            if has_roles { <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} /> }
+            if let Some(report) = real_cluster.clone() {
+                <MemberHealth layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
+            } else {
+                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)}
+                    on_entry={on_entry.clone()} asking={asking.clone()} />
+                if has_catalogs {
+                    <CatalogHeading content={Rc::clone(&content)} controls_em={if has_controls { controls_em(layout) } else { 0.0 }} />
+                }
+                <ProgramExits layout={Rc::clone(layout)} />
+                <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
+                if has_roles { <Meters layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} /> }
+            }
+            if has_roles {
+                <g>{ each_node(&|node, lift| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
+            }
+            <g>{ each_node(&|node, lift| html! {
+                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only}
+                    catalog={content.spoken(node)} open_menu={open_menu.clone()} />
+            }) }</g>
+            // Keys and messages follow after the nodes in the order of the Tab key.
+            if real_cluster.is_none() {
+                <RowLabels layout={Rc::clone(layout)} content={Rc::clone(&content)} asking={has_controls.then(|| asking.clone())} />
+            }
+            <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
+                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
+            <StrayMessages layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
+            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /> }
+            <BrokenRulesLabel layout={Rc::clone(layout)} />
+        </svg>
+    };
+    if !props.is_usable {
+        return drawing;
+    }
+    html! {
+        <>
+            <Scroller content={Rc::clone(&content)} browsing={browsing.clone()}>{ drawing }</Scroller>
+            if has_catalogs && has_controls { <Controls content={Rc::clone(&content)} {browsing} /> }
+            if has_catalogs { { spoken_table(&content) } }
+        </>
+    }
+}
+
+/// What the columns show. It is worked out again only when the logs, the catalogs or the interest in them change.
 #[hook]
 fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
     let (store, all_keys) = (use_store(), use_mut_ref(KeyIndex::default));
@@ -88,93 +177,14 @@ fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
     })
 }
 
-#[component]
-pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps) -> Html {
-    let ClusterPictureProps {
-        glides,
-        shows_all,
-        on_entry,
-        asking,
-        open_menu,
-        ..
-    } = props;
-    let named = use_named();
-    let has_roles = !named.hides_roles;
-    let browsing = use_state_eq(Browsing::default);
-    let content = use_content(&props.layout, &browsing);
-    let layout = &content.layout;
-    let lifts: Rc<[f64]> = use_view(move |view| {
+/// How high each node stands, by [`NodeId::index`]. All stand level while a lesson hides their roles.
+#[hook]
+fn use_lifts(has_roles: bool) -> Rc<[f64]> {
+    use_view(move |view| {
         view.frame
             .nodes
             .iter()
             .map(|node| if has_roles { lift(node) } else { 0.0 })
             .collect()
-    });
-    let is_asking = use_view(|view| {
-        view.throttled
-            .lesson
-            .as_ref()
-            .is_some_and(LessonView::waits_for_answer)
-    });
-    let real = use_view(|view| view.report().cloned());
-    let (width, height) = (layout.size.width, layout.size.height);
-    let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
-    let each = |draw: &dyn Fn(NodeId, f64) -> Html| {
-        let lift = |id: NodeId| lifts.get(id.index()).copied().unwrap_or(0.0);
-        ids.iter().map(|id| draw(*id, lift(*id))).collect::<Html>()
-    };
-    let has_catalogs = layout.has_catalogs && real.is_none();
-    // The first steps of the course have a single key, and as few controls as possible.
-    let has_controls = props.is_usable && (!layout.needs.hides_logs || layout.is_enlarged());
-    let class = classes!(
-        glides.then_some("glides"),
-        is_asking.then_some("open-question"),
-        (!has_roles).then_some("without-roles"),
-        named.hides_terms.then_some("without-terms")
-    );
-    let drawing = html! {
-        <svg {class} width={px(width)} height={px(height)}
-            viewBox={format!("0 0 {} {}", px(width), px(height))} role="group"
-            aria-label={texts::views::cluster_view()}>
-            { hatch() }
-            <Partition layout={Rc::clone(layout)} />
-            if has_roles { <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} /> }
-            if let Some(report) = real.clone() {
-                <Vitals layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
-            } else {
-                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)}
-                    on_entry={on_entry.clone()} asking={asking.clone()} />
-                if has_catalogs {
-                    <Heading content={Rc::clone(&content)} controls_em={if has_controls { controls_em(layout) } else { 0.0 }} />
-                }
-                <Ends layout={Rc::clone(layout)} />
-                <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
-                if has_roles { <Fronts layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} /> }
-            }
-            if has_roles { <g>{ each(&|node, lift| html! { <Timer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g> }
-            <g>{ each(&|node, lift| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only}
-                    catalog={content.spoken(node)} open_menu={open_menu.clone()} />
-            }) }</g>
-            // Keys and messages follow after the nodes in the order of the Tab key.
-            if real.is_none() {
-                <Labels layout={Rc::clone(layout)} content={Rc::clone(&content)} asking={has_controls.then(|| asking.clone())} />
-            }
-            <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
-                on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
-            <Strays layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
-            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /> }
-            <ModifiedLabel layout={Rc::clone(layout)} />
-        </svg>
-    };
-    if !props.is_usable {
-        return drawing;
-    }
-    html! {
-        <>
-            <Scroller content={Rc::clone(&content)} browsing={browsing.clone()}>{ drawing }</Scroller>
-            if has_catalogs && has_controls { <Controls content={Rc::clone(&content)} {browsing} /> }
-            if has_catalogs { { spoken_table(&content) } }
-        </>
-    }
+    })
 }

@@ -1,4 +1,4 @@
-//! Below the nodes of a student's program: how it has ended.
+//! The lines below the nodes that say how a student's program has ended.
 
 use std::rc::Rc;
 
@@ -16,12 +16,12 @@ use super::layout::Layout;
 const LETTER_EM: f64 = 0.62;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct EndsProps {
+pub(super) struct ProgramExitsProps {
     pub(super) layout: Rc<Layout>,
 }
 
 #[component]
-pub(super) fn Ends(props: &EndsProps) -> Html {
+pub(super) fn ProgramExits(props: &ProgramExitsProps) -> Html {
     let store = use_store();
     // When each node went down: a program that is started again can end at once.
     let shown = use_view(|view| {

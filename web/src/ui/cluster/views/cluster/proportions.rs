@@ -3,69 +3,91 @@
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 
-/// The heights in a column, in the smallest letters that can be read.
+/// The heights of the parts of a column, as multiples of the smallest legible font size.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Proportions {
-    /// The factor for all of them, in a view that has height to spare.
-    pub(super) zoom: f64,
+    /// The radius of a node.
     pub(super) radius: f64,
-    /// Whether a role that does not fit inside its node gets a line below it. On a projector, it always does.
-    pub(super) has_roles: bool,
-    /// The room for what a leader counts.
+    /// The height of the meter below a leader.
     pub(super) meter: f64,
-    /// The number and the height of the rows in a log, and in a catalog.
-    pub(super) log: (usize, f64),
-    pub(super) catalog: (usize, f64),
+    pub(super) log_rows: usize,
+    /// The distance from one row of a log to the next.
+    pub(super) log_pitch: f64,
+    pub(super) catalog_rows: usize,
+    /// The distance from one row of a catalog to the next.
+    pub(super) catalog_pitch: f64,
+    /// The factor for all heights, which exceeds 1 in a view that has height to spare.
+    pub(super) zoom: f64,
 }
 
-/// These fill a projector of 1280 × 720.
-pub(super) const USUAL: Proportions = proportions(2.95, 4.6, (5, 1.8), (3, 1.8));
-
-/// For ever lower views.
-const LOWER: [Proportions; 9] = [
-    proportions(2.95, 3.9, (4, 1.7), (3, 1.8)),
-    proportions(2.2, 3.9, (4, 1.6), (3, 1.7)),
-    proportions(2.2, 3.9, (4, 1.5), (2, 1.7)),
-    proportions(2.2, 2.6, (3, 1.45), (2, 1.55)),
-    proportions(1.3, 2.6, (3, 1.35), (2, 1.4)),
-    proportions(1.2, 2.6, (2, 1.3), (1, 1.5)),
-    proportions(1.2, 1.3, (2, 1.25), (1, 1.3)),
-    proportions(1.2, 0.3, (2, 1.2), (1, 1.2)),
-    LOWEST,
-];
-
-/// The same for enlarged catalogs, which also get all the height that is left.
-const ENLARGED: [Proportions; 4] = [
-    proportions(1.3, 2.6, (2, 1.7), (6, 1.7)),
-    proportions(1.2, 1.3, (2, 1.4), (6, 1.6)),
-    proportions(1.2, 0.3, (1, 1.3), (4, 1.4)),
-    LOWEST,
-];
-
-pub(super) const LOWEST: Proportions = proportions(1.0, 0.0, (1, 1.2), (1, 1.2));
-
-/// The zoom of a page of 1440 × 900, whose view has this width, and that of a phone.
-pub(super) const PAGE_ZOOM: f64 = 1.5;
-const PAGE_WIDTH_PX: f64 = 1036.0;
-pub(super) const PHONE_ZOOM: f64 = 1.3;
-
-const ZOOM_STEP: f64 = 0.04;
-
-const fn proportions(
-    radius: f64,
-    meter: f64,
-    log: (usize, f64),
-    catalog: (usize, f64),
-) -> Proportions {
-    Proportions {
-        zoom: 1.0,
-        radius,
-        has_roles: radius > 2.9,
-        meter,
-        log,
-        catalog,
+impl Proportions {
+    /// Whether a node that its column makes too small for its role gets a line for the role below it.
+    pub(super) fn has_line_for_role(&self) -> bool {
+        self.radius > RADIUS_FOR_ROLE_EM
     }
 }
+
+/// The smallest radius of a node that has room for both its role and its term.
+pub(super) const RADIUS_FOR_ROLE_EM: f64 = 2.9;
+
+/// The proportions that fill a projector of 1280 × 720.
+pub(super) const USUAL: Proportions = Proportions {
+    radius: 2.95,
+    meter: 4.6,
+    log_rows: 5,
+    log_pitch: 1.8,
+    catalog_rows: 3,
+    catalog_pitch: 1.8,
+    zoom: 1.0,
+};
+
+/// The proportions for views that are too low for [`USUAL`], the highest first.
+#[rustfmt::skip] // One choice a line reads as the table that it is.
+const LOWER: [Proportions; 9] = [
+    Proportions { radius: 2.95, meter: 3.9, log_rows: 4, log_pitch: 1.7, catalog_rows: 3, catalog_pitch: 1.8, zoom: 1.0 },
+    Proportions { radius: 2.2, meter: 3.9, log_rows: 4, log_pitch: 1.6, catalog_rows: 3, catalog_pitch: 1.7, zoom: 1.0 },
+    Proportions { radius: 2.2, meter: 3.9, log_rows: 4, log_pitch: 1.5, catalog_rows: 2, catalog_pitch: 1.7, zoom: 1.0 },
+    Proportions { radius: 2.2, meter: 2.6, log_rows: 3, log_pitch: 1.45, catalog_rows: 2, catalog_pitch: 1.55, zoom: 1.0 },
+    Proportions { radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.35, catalog_rows: 2, catalog_pitch: 1.4, zoom: 1.0 },
+    Proportions { radius: 1.2, meter: 2.6, log_rows: 2, log_pitch: 1.3, catalog_rows: 1, catalog_pitch: 1.5, zoom: 1.0 },
+    Proportions { radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.25, catalog_rows: 1, catalog_pitch: 1.3, zoom: 1.0 },
+    Proportions { radius: 1.2, meter: 0.3, log_rows: 2, log_pitch: 1.2, catalog_rows: 1, catalog_pitch: 1.2, zoom: 1.0 },
+    LOWEST,
+];
+
+/// The proportions with enlarged catalogs, the highest first. These catalogs also get all the height that is left.
+#[rustfmt::skip] // One choice a line reads as the table that it is.
+const ENLARGED: [Proportions; 4] = [
+    Proportions { radius: 1.3, meter: 2.6, log_rows: 2, log_pitch: 1.7, catalog_rows: 6, catalog_pitch: 1.7, zoom: 1.0 },
+    Proportions { radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.4, catalog_rows: 6, catalog_pitch: 1.6, zoom: 1.0 },
+    Proportions { radius: 1.2, meter: 0.3, log_rows: 1, log_pitch: 1.3, catalog_rows: 4, catalog_pitch: 1.4, zoom: 1.0 },
+    LOWEST,
+];
+
+/// The last resort, which is used even if it does not fit.
+pub(super) const LOWEST: Proportions = Proportions {
+    radius: 1.0,
+    meter: 0.0,
+    log_rows: 1,
+    log_pitch: 1.2,
+    catalog_rows: 1,
+    catalog_pitch: 1.2,
+    zoom: 1.0,
+};
+
+/// The zoom on a page of 1440 × 900.
+pub(super) const PAGE_ZOOM: f64 = 1.5;
+
+/// The width of the view on a page of 1440 × 900. A wider view may zoom in further.
+const PAGE_WIDTH_PX: f64 = 1036.0;
+
+/// The largest zoom on a phone.
+pub(super) const PHONE_ZOOM: f64 = 1.3;
+
+/// A projected view zooms in at most until it is this many times as wide as its smallest letters are high.
+const PROJECTED_WIDTH_EM: f64 = 72.0;
+
+const ZOOM_STEP: f64 = 0.04;
 
 /// The proportions to try for a view, the highest first.
 pub(super) fn choices(
@@ -73,26 +95,55 @@ pub(super) fn choices(
     size: Size,
     is_enlarged: bool,
 ) -> impl Iterator<Item = Proportions> {
-    // The largest zoom, and the rows of a log, of a catalog and of an enlarged catalog that matter more than any zoom.
-    let (largest, log_rows, keys, enlarged_keys) = match kind {
-        _ if size.width < NARROW_PX => (PHONE_ZOOM, 6, 3, 6),
-        DisplayKind::Page => (PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0), 6, 4, 12),
-        DisplayKind::Projected => (size.width / 72.0 / least_font(kind, size), 5, 3, 8),
-    };
+    let limits = ZoomLimits::of(kind, size);
     let (plain, lower) = if is_enlarged {
         (ENLARGED[0], &ENLARGED[1..])
     } else {
         (USUAL, &LOWER[..])
     };
     let mut roomy = plain;
-    (roomy.log.0, roomy.catalog.0) = if is_enlarged {
-        (plain.log.0, enlarged_keys)
+    if is_enlarged {
+        roomy.catalog_rows = limits.enlarged_catalog_rows;
     } else {
-        (log_rows, keys)
-    };
-    let zooms = std::iter::successors(Some(largest), |zoom| Some(zoom - ZOOM_STEP));
+        roomy.log_rows = limits.log_rows;
+        roomy.catalog_rows = limits.catalog_rows;
+    }
+    let zooms = std::iter::successors(Some(limits.max_zoom), |zoom| Some(zoom - ZOOM_STEP));
     let zoomed = zooms
         .take_while(|zoom| *zoom > 1.0)
         .map(move |zoom| Proportions { zoom, ..roomy });
     zoomed.chain([plain]).chain(lower.iter().copied())
+}
+
+/// How far a view may zoom in, and the rows that must fit before it zooms in at all.
+struct ZoomLimits {
+    max_zoom: f64,
+    log_rows: usize,
+    catalog_rows: usize,
+    enlarged_catalog_rows: usize,
+}
+
+impl ZoomLimits {
+    fn of(kind: DisplayKind, size: Size) -> Self {
+        match kind {
+            _ if size.width < NARROW_PX => Self {
+                max_zoom: PHONE_ZOOM,
+                log_rows: 6,
+                catalog_rows: 3,
+                enlarged_catalog_rows: 6,
+            },
+            DisplayKind::Page => Self {
+                max_zoom: PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0),
+                log_rows: 6,
+                catalog_rows: 4,
+                enlarged_catalog_rows: 12,
+            },
+            DisplayKind::Projected => Self {
+                max_zoom: size.width / PROJECTED_WIDTH_EM / least_font(kind, size),
+                log_rows: 5,
+                catalog_rows: 3,
+                enlarged_catalog_rows: 8,
+            },
+        }
+    }
 }

@@ -1,4 +1,4 @@
-//! The names on the left of the columns.
+//! The labels on the left of the columns: the indexes of the logs, and the keys of the catalogs.
 
 use std::rc::Rc;
 
@@ -25,16 +25,16 @@ const MAX_LINES: usize = 3;
 const LINE_EM: f64 = 1.12;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct LabelsProps {
+pub(super) struct RowLabelsProps {
     pub(super) layout: Rc<Layout>,
     pub(super) content: Rc<Content>,
-    /// `None` in a picture that takes no clicks.
+    /// What a click on a key does; `None` in a picture that takes no clicks.
     pub(super) asking: Option<Asking>,
 }
 
 #[component]
-pub(super) fn Labels(props: &LabelsProps) -> Html {
-    let LabelsProps {
+pub(super) fn RowLabels(props: &RowLabelsProps) -> Html {
+    let RowLabelsProps {
         layout,
         content,
         asking,
@@ -88,8 +88,8 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
         html! {
             <g class="key-button" role="button" tabindex="0" data-testid="key-history" {onclick} {onkeydown}
                 aria-label={texts::catalog::history_of(readable(&key.key, MAX_TITLE_CHARS)).text()}>
-                <rect x={px(right_edge(layout) - room(layout))} y={px(row.card + measures.card * key.span.0)} width={px(room(layout))}
-                    height={px(measures.card * (key.span.1 - key.span.0))} />
+                <rect x={px(right_edge(layout) - room(layout))} y={px(row.catalog + measures.catalog_height * key.span.0)}
+                    width={px(room(layout))} height={px(measures.catalog_height * (key.span.1 - key.span.0))} />
                 { name }
             </g>
         }
@@ -126,7 +126,7 @@ fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
         None => ("", |text| texts::width(text) as f64 * KEY_LETTER_EM),
     };
     let name = readable(&key.name, MAX_TITLE_CHARS);
-    let height = measures.card * (key.span.1 - key.span.0);
+    let height = measures.catalog_height * (key.span.1 - key.span.0);
     let font = (room / em(&name))
         .clamp(measures.key * 0.78, measures.key)
         .min(height / LINE_EM)
@@ -149,7 +149,7 @@ fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
             ))
         });
     let above = if kind.is_some() { 1.0 } else { 0.0 };
-    let middle = row.card + measures.card * f64::midpoint(key.span.0, key.span.1);
+    let middle = row.catalog + measures.catalog_height * f64::midpoint(key.span.0, key.span.1);
     let baseline = |line: f64| {
         px(middle + font * (0.36 + LINE_EM * (line + (above + 1.0 - lines.len() as f64) / 2.0)))
     };

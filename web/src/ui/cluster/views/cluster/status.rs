@@ -16,14 +16,14 @@ const ROUNDING_US: Micros = 100_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Status {
-    /// Its election timer expires after this time, and perhaps before all others.
+    /// The node's election timer expires after this time, and perhaps before all others.
     Waits {
         left_us: Micros,
         is_first: bool,
     },
     VotedForItself,
     VotedFor(NodeId),
-    /// It has refused this candidate, because its own log is more up-to-date.
+    /// The node has refused this candidate, because its own log is more up-to-date.
     Refused(NodeId),
     FullDisk,
     SlowDisk,
@@ -93,7 +93,7 @@ impl Status {
             .find_map(|(holds, fault)| holds.then_some(fault))
     }
 
-    /// Its words, and a short form for a narrow column.
+    /// The words of the label, and a short form for a narrow column.
     pub(super) fn texts(self, node: NodeId) -> [String; 2] {
         let (long, short): (Phrase, Phrase) = match self {
             Self::Waits { left_us, .. } => (

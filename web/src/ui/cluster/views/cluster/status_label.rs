@@ -13,7 +13,7 @@ use super::status::Status;
 /// The space around the words, in em.
 const PADDING_EM: f64 = 0.9;
 
-/// Draws the longest form that can be read at the bottom of a column's front.
+/// Draws the longest form that can be read at the bottom of the area between a node and its log.
 pub(super) fn draw(status: Status, node: NodeId, measures: &Measures, front: Area) -> Option<Html> {
     // The label keeps clear of a meter above it, unless it could not be read then.
     let (lowest, usual) = (1.2 * measures.least, measures.status - 2.0);

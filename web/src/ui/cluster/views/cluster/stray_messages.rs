@@ -16,14 +16,14 @@ use crate::words;
 use super::layout::Layout;
 
 #[derive(PartialEq, Properties)]
-pub(super) struct StraysProps {
+pub(super) struct StrayMessagesProps {
     pub(super) layout: Rc<Layout>,
-    /// By [`NodeId::index`].
+    /// How high each node stands, by [`NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
 }
 
 #[component]
-pub(super) fn Strays(props: &StraysProps) -> Html {
+pub(super) fn StrayMessages(props: &StrayMessagesProps) -> Html {
     let store = use_store();
     let shown = use_view(|view| {
         let has_programs = view.setup.system_kind() == SystemKind::Maelstrom;
@@ -47,8 +47,8 @@ pub(super) fn Strays(props: &StraysProps) -> Html {
 }
 
 /// The end of the message, below the node on its left: its client stands above.
-fn draw(node: NodeId, stray: &StrayMessage, props: &StraysProps) -> Option<Html> {
-    let StraysProps { layout, lifts } = props;
+fn draw(node: NodeId, stray: &StrayMessage, props: &StrayMessagesProps) -> Option<Html> {
+    let StrayMessagesProps { layout, lifts } = props;
     let center = layout.center(node.index(), *lifts.get(node.index())?)?;
     let (radius, scale) = (layout.measures.radius, layout.measures.scale());
     let away = |times: f64| (center.x - radius * times, center.y + radius * times * 0.7);

@@ -9,15 +9,15 @@ use crate::session::use_view;
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::client;
 
-use super::messages::Flights;
-use super::layout::Layout;
 use super::free_space::Space;
+use super::layout::Layout;
+use super::messages::Messages;
 use super::{client_box, message_queues};
 
 #[derive(PartialEq, Properties)]
 pub(super) struct TrafficProps {
     pub(super) layout: Rc<Layout>,
-    /// By [`glassraft_base::NodeId::index`].
+    /// How high each node stands, by [`glassraft_base::NodeId::index`].
     pub(super) lifts: Rc<[f64]>,
     /// Whether messages are drawn that tell their receivers nothing new.
     pub(super) shows_all: bool,
@@ -45,7 +45,7 @@ pub(super) fn Traffic(props: &TrafficProps) -> Html {
             <g class="clients">{ boxes }</g>
             <g class="messages">
                 <g>{ stacks }</g>
-                <Flights layout={Rc::clone(layout)} lifts={Rc::clone(lifts)} {space} shows_all={props.shows_all}
+                <Messages layout={Rc::clone(layout)} lifts={Rc::clone(lifts)} {space} shows_all={props.shows_all}
                     on_point={props.on_point.clone()} open_menu={props.open_menu.clone()} />
             </g>
         </>

@@ -40,9 +40,9 @@ pub(in crate::ui::cluster::views) struct CardRow {
     /// What the label says, and above it the kind of an object of Kubernetes.
     pub(in crate::ui::cluster::views) name: Rc<[u8]>,
     pub(in crate::ui::cluster::views) kind: Option<Rc<str>>,
-    /// The size of the letters.
+    /// The font size of the row's values.
     pub(in crate::ui::cluster::views) font: f64,
-    /// The top and the bottom, as parts of the catalog's height.
+    /// The top and the bottom of the row, as fractions of the catalog's height.
     pub(in crate::ui::cluster::views) span: (f64, f64),
 }
 
@@ -55,8 +55,8 @@ pub(super) fn keys(
     named: &Named,
 ) -> (ShownKeys, Vec<Vec<ShownValue>>) {
     let measures = &layout.measures;
-    let roomy_rows = measures.card / (ROW_EM * measures.least);
-    let max_rows = measures.keys;
+    let roomy_rows = measures.catalog_height / (ROW_EM * measures.least);
+    let max_rows = measures.catalog_rows;
     let (mut keys, services) = (listing.keys.clone(), instances(frame));
     let is_wanted = |service: &&Instance| {
         if layout.is_enlarged() {
@@ -81,7 +81,7 @@ pub(super) fn keys(
     } else {
         listed.len() + keys.len()
     };
-    let height = measures.card / slots.max(1) as f64;
+    let height = measures.catalog_height / slots.max(1) as f64;
     let mark_font = measures.small.min(height * 0.62).max(measures.least);
     let mark_width =
         (text_em("#") + text_em("0") * newest_index(frame).to_string().len() as f64 + 0.6)

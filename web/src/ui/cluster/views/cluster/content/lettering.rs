@@ -11,8 +11,10 @@ use crate::ui::cluster::views::text_width::{fitting_font, text_em};
 
 use super::rows::LogRow;
 
-/// The longest value, and the shortest cut of one that still says something.
+/// The most characters of a value that an entry shows.
 const MAX_CHARS: usize = 16;
+
+/// The fewest characters to which a value can be cut and still say something.
 const MIN_CHARS: usize = 3;
 
 /// So many letters of a value say more than its key.
@@ -30,7 +32,7 @@ pub(super) struct Lettering {
 }
 
 impl Lettering {
-    /// For entries of this width, whose letters are never smaller than `least`.
+    /// The lettering for entries of this width, whose letters are never smaller than `least`.
     pub(super) fn new(width: f64, least: f64) -> Self {
         Self {
             width,
@@ -107,7 +109,7 @@ impl Lettering {
             .find_map(|&text| Some((text.to_owned(), self.font(text, sizes)?)))
     }
 
-    /// The same for the longest cut of a command.
+    /// The longest cut of an entry's command that has room in a row, with its font size.
     pub(super) fn command(&self, row: &LogRow, entry: &LogEntry) -> Option<(String, f64)> {
         row.font?;
         let mut cuts = (MIN_CHARS..=MAX_CHARS)

@@ -18,9 +18,11 @@ pub(in crate::ui::cluster::views) struct Browsing {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::ui::cluster::views) struct Listing {
     pub(in crate::ui::cluster::views) keys: Vec<Rc<[u8]>>,
-    /// How many of those some node has, how many such keys exist, and on how many of all the nodes differ.
+    /// How many of the keys in sight some node has.
     pub(in crate::ui::cluster::views) shown: usize,
+    /// How many keys some node has, whether in sight or not.
     pub(in crate::ui::cluster::views) total: usize,
+    /// The number of keys on which the nodes differ.
     pub(in crate::ui::cluster::views) differing: usize,
     /// The number of further rows that scrolling reaches.
     pub(in crate::ui::cluster::views) overflow: usize,

@@ -18,20 +18,21 @@ const MAX_STRIPES: usize = 12;
 /// What a node has in a row.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::ui::cluster::views) struct Cell {
-    /// The terms of its entries, the oldest first. `None` stands for those that a snapshot has replaced.
+    /// The terms of the cell's entries, the oldest first. `None` stands for those that a snapshot has replaced.
     pub(in crate::ui::cluster::views) terms: Vec<Option<u64>>,
     /// The text and the size of its letters, if there is room for one.
     pub(in crate::ui::cluster::views) label: Option<(String, f64)>,
     /// Whether the text is a client's command, rather than a description.
     pub(in crate::ui::cluster::views) is_command: bool,
-    /// These three hold for all of its entries.
+    /// Whether all of the cell's entries are drawn as committed.
     pub(in crate::ui::cluster::views) committed: bool,
+    /// Whether all of the cell's entries are on disk.
     pub(in crate::ui::cluster::views) synced: bool,
-    /// Whether the leader is about to delete them.
+    /// Whether the leader is about to delete all of the cell's entries.
     pub(in crate::ui::cluster::views) doomed: bool,
 }
 
-/// `None` if the node's log ends before the row.
+/// What a node has in a row; `None` if its log ends before the row.
 pub(super) fn cell(
     frame: &Frame,
     node: &NodeFrame,
@@ -74,7 +75,7 @@ pub(super) fn cell(
     })
 }
 
-/// The entries of a term follow each other, so a long fold costs hardly more than a short one.
+/// The terms in a range of a node's log. The entries of a term follow each other, so a long range costs little.
 fn terms(node: &NodeFrame, first: u64, mut last: u64) -> Vec<Option<u64>> {
     let term_at = |index| node.entry(index).map(LogEntry::term);
     let mut terms = Vec::new();

@@ -39,10 +39,10 @@ pub(super) struct Content {
     pub(super) rows: Vec<LogRow>,
     /// The index of the entry that the caption is about.
     pub(super) subject: Option<u64>,
-    /// The key that it is about.
+    /// The key that the caption is about.
     pub(super) subject_key: Option<Rc<[u8]>>,
     pub(super) keys: ShownKeys,
-    /// By [`NodeId::index`].
+    /// What each node has, by [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
 }
 
@@ -51,13 +51,13 @@ pub(super) struct Content {
 pub(super) struct NodeContent {
     pub(super) node: NodeId,
     pub(super) state: NodeState,
-    /// Whether it leads an older term than another leader.
+    /// Whether the node leads an older term than another leader.
     pub(super) outdated: bool,
-    /// One for each row.
+    /// The node's cell in each row of the logs.
     pub(super) cells: Vec<Option<Cell>>,
     /// How far below the top of the log the last applied entry is.
     pub(super) applied: Option<f64>,
-    /// One for each key.
+    /// The node's value for each shown key.
     pub(super) values: Vec<ShownValue>,
     /// Whether the disk of a crashed node has its catalog.
     pub(super) keeps_catalog: bool,
@@ -153,7 +153,7 @@ impl Content {
                 .map(|key| Rc::from(&key[..]));
             let current = wanted.first(1).into_iter().chain(changed).collect();
             let enlarged = usual.with_room_for(height, 0);
-            let rows = enlarged.measures.keys;
+            let rows = enlarged.measures.catalog_rows;
             (
                 enlarged,
                 Listing::enlarged(all_keys, browsing, current, focus.key.as_deref(), rows),
@@ -164,7 +164,7 @@ impl Content {
             if usual.kind == DisplayKind::Page && !frame.has_kubernetes() {
                 compact = compact.sharing_rows(height, all_keys.all().len());
             }
-            let rows = compact.measures.keys;
+            let rows = compact.measures.catalog_rows;
             (compact, Listing::compact(frame, all_keys, &wanted, rows))
         };
         let rows = wanted_rows

@@ -24,7 +24,7 @@ pub(in crate::ui::cluster::views) struct LogRow {
     /// The distance from the top of the log, and the height including the gap to the next row.
     pub(in crate::ui::cluster::views) y: f64,
     pub(in crate::ui::cluster::views) height: f64,
-    /// The size of its letters; `None` for a band.
+    /// The font size of the row; `None` for a band.
     pub(in crate::ui::cluster::views) font: Option<f64>,
 }
 
@@ -32,7 +32,7 @@ pub(in crate::ui::cluster::views) struct LogRow {
 pub(super) struct WantedRows<'a> {
     frame: &'a Frame,
     kept: Vec<u64>,
-    /// These are unfolded only if there is room.
+    /// The indexes that are unfolded only if there is room.
     wished: Vec<u64>,
 }
 

@@ -1,5 +1,7 @@
 //! Every column has its place at every size.
 
+use glassraft_base::NodeId;
+
 use super::*;
 
 /// The view on a desktop, a projector, a phone, in a frame, and others.
@@ -22,7 +24,7 @@ fn sides(groups: &[&[u8]]) -> Sides {
     }
 }
 
-/// Columns side by side, none outside of the view, and their parts one below the other.
+/// Asserts that the columns stand side by side within the view, and their parts one below the other.
 fn check(layout: &Layout) {
     let mut columns: Vec<_> = layout.columns.iter().collect();
     columns.sort_by(|a, b| (a.row, a.x).partial_cmp(&(b.row, b.x)).expect("numbers"));
@@ -38,7 +40,7 @@ fn check(layout: &Layout) {
         );
     }
     for row in &layout.rows {
-        let heights = [row.top, row.high, row.low, row.log, row.card, row.end];
+        let heights = [row.top, row.high, row.low, row.log, row.catalog, row.end];
         assert!(heights.is_sorted(), "{layout:?}");
     }
 }

@@ -15,11 +15,11 @@ pub(super) struct NodeAppearance {
     pub(super) node: NodeId,
     pub(super) state: DisplayState,
     pub(super) term: u64,
-    /// Whether it leads an older term than another leader.
+    /// Whether the node leads an older term than another leader.
     pub(super) outdated: bool,
     /// Whether another node that runs is in another term.
     pub(super) marks_term: bool,
-    /// Whether a student's program says so.
+    /// Whether the node reports its role, which a student's program need not do.
     pub(super) reports_role: bool,
     pub(super) commit: u64,
     /// How much of the log is known to be committed, also by others if the node is down.
@@ -48,7 +48,7 @@ impl NodeAppearance {
         }
     }
 
-    /// The facts for its label for screen readers.
+    /// The facts for the node's screen-reader label.
     pub(super) fn facts(&self) -> NodeFacts {
         NodeFacts {
             entries: self.last - self.compacted,
@@ -85,7 +85,7 @@ pub(super) fn is_outdated(frame: &Frame, node: &NodeFrame) -> bool {
         && frame.leader().is_some_and(|leader| leader.term > node.term)
 }
 
-/// What a node is. Leading an old term takes precedence over being paused, which has a sign of its own.
+/// The word for a node's role. Leading an old term takes precedence over being paused, which has a sign of its own.
 pub(super) fn role(look: &NodeAppearance, voice: Voice, system: SystemKind) -> String {
     if look.outdated {
         return words::views::outdated(voice, system);

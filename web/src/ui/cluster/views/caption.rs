@@ -21,7 +21,7 @@ const TWO_LINES_ON_PHONE: usize = 64;
 
 const TWO_LINES: usize = 104;
 
-/// The same for a view that is wider than `WIDE_PX`, if its letters shrink a little.
+/// How many characters fit on two lines in a view that is wider than `WIDE_PX`, if the letters shrink a little.
 const TWO_WIDE_LINES: usize = 140;
 const WIDE_PX: f64 = 800.0;
 

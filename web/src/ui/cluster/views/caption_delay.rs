@@ -1,3 +1,5 @@
+//! Keeps captions long enough to be read.
+//!
 //! One node's view and a student's program have no phases, and several of their sentences can come within a fraction of a second.
 
 use yew::prelude::*;
@@ -6,7 +8,7 @@ use crate::browser;
 use crate::session::{View, reading_ms, use_view};
 use crate::words::Phrase;
 
-/// Keeps each such sentence for its reading time while the run plays.
+/// The sentence to show. While the run plays without phases, each stays for its reading time before `newest` replaces it.
 #[hook]
 pub(super) fn use_readable(newest: Option<Phrase>) -> Option<Phrase> {
     let is_paced =

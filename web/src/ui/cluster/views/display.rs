@@ -5,10 +5,10 @@ use crate::browser::Size;
 /// How the view is looked at.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum DisplayKind {
-    /// On a screen.
+    /// The view is part of a page on the user's own screen.
     #[default]
     Page,
-    /// On a projector, from the last row: all sizes are parts of the picture.
+    /// The view is projected and must be legible from the last row, so all sizes are fractions of the picture.
     Projected,
 }
 

@@ -94,7 +94,7 @@ pub(super) struct Grid {
 }
 
 impl Grid {
-    /// It has at least so many columns.
+    /// The grid of a figure, with at least so many columns.
     pub(super) fn of(figure: &Figure, columns: usize) -> Self {
         let (mut right, mut edges) = (LEFT, vec![LEFT]);
         let shown = figure.shown_indexes(columns);

@@ -48,7 +48,7 @@ impl Saying {
         said.text()
     }
 
-    /// The class for its colour. Only a committed entry makes it green.
+    /// The CSS class for the colour of the message. Only a committed entry makes it green.
     pub(super) fn class(self) -> &'static str {
         match self {
             Self::Has(false) => "of-entry",

@@ -59,7 +59,7 @@ impl MovingMessage {
             .then(|| format!("{:.1}", 1.0 - self.fraction().powi(2)))
     }
 
-    /// How far it has come, from 0 to 1.
+    /// How far the message has come, from 0 to 1.
     pub(super) fn fraction(&self) -> f64 {
         f64::from(self.part) / 4_096.0
     }
@@ -168,14 +168,14 @@ pub(super) struct MarkProps {
     pub(super) lost: Option<LossReason>,
     pub(super) paused: bool,
     pub(super) voice: Voice,
-    /// The type that a student's program has given it.
+    /// The type that a student's program has given the message.
     pub(super) own_type: Option<Rc<str>>,
-    /// The name that stands at it, and the middle of its lower edge, from the middle of the message.
+    /// The name beside the message, and the middle of that name's lower edge, relative to the middle of the message.
     pub(super) label: Option<(String, Point)>,
     pub(super) scale: f64,
     /// The size of the letters of a value.
     pub(super) font: f64,
-    /// What it says and the size of those letters, if they have room.
+    /// What the message says and the font size for that, if the words have room.
     #[prop_or_default]
     pub(super) saying: Option<(Saying, f64)>,
     pub(super) on_point: Callback<Option<EventId>>,

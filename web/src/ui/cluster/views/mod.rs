@@ -1,4 +1,4 @@
-//! The Cluster, Logs, Sequence and Roles views, each in its folder, and one node's view in `known.rs`.
+//! The Cluster, Logs, Sequence and Roles views, each in its folder, and one node's view in `seen_by_node.rs`.
 //! The other files are their frame and what they share.
 
 mod appearance;

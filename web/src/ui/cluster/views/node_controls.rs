@@ -15,12 +15,12 @@ pub(super) struct NodeControls {
     pub(super) onclick: Callback<MouseEvent>,
     pub(super) onkeydown: Callback<KeyboardEvent>,
     pub(super) oncontextmenu: Callback<MouseEvent>,
-    /// For the button that opens the menu.
+    /// The click handler of the button that opens the menu.
     pub(super) onmore: Callback<MouseEvent>,
 }
 
 impl NodeControls {
-    /// `at` is where the menu opens.
+    /// The handlers for a node whose menu opens at the point `at`.
     pub(super) fn new(
         store: &Store,
         id: NodeId,

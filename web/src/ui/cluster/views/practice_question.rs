@@ -32,10 +32,10 @@ const FIELD_HEIGHT: f64 = 48.0;
 /// The fields in a line of the card. With more, their names could not be read on a phone.
 const FIELDS_IN_LINE: usize = 3;
 
-/// The most letters in a name that fits into such a line.
+/// The most letters in a field's name that fit into a full line of the card.
 const MAX_NAME: usize = 12;
 
-/// Without a size, the rows are as high as two lines of text.
+/// Draws a practice question. Without a size, the rows are as high as two lines of text.
 pub(crate) fn question_svg(question: &Question, size: Option<Size>) -> Html {
     let figure = Figure::of_question(question);
     let grid = Grid::of(&figure, 0);

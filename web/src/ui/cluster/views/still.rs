@@ -40,7 +40,7 @@ pub(crate) const SMALL_SCREENS: [Screen; 6] = [
 ];
 
 impl Screen {
-    /// The same display if only this room is left for the picture.
+    /// This screen with only so much room left for the picture.
     pub(crate) fn squeezed(self, width: f64, height: f64) -> Self {
         let size = drawn_size(Size { width, height });
         Self { size, ..self }

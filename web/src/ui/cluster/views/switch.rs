@@ -14,7 +14,7 @@ const SLIDERS: &str = "M1 6h18M6 2v8M1 14h18M14 10v8";
 pub(super) struct PictureSwitchProps {
     /// The element of the switch, which the sentence makes room for.
     pub(super) place: NodeRef,
-    /// Without its buttons the element stays, so that its size is still observed when they return.
+    /// Whether the buttons are shown. The element stays without them, so that its size is still observed when they return.
     pub(super) is_offered: bool,
 }
 

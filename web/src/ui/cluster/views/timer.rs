@@ -9,9 +9,10 @@ use yew::prelude::*;
 use crate::session::View;
 use crate::ui::shared::widgets::px;
 
-/// The number of steps of the arc, and the same if the user prefers less motion.
+/// The number of steps in which the arc fills.
 const STEPS: f64 = 120.0;
 
+/// The number of steps of the arc if the user prefers less motion.
 const FEW_STEPS: f64 = 8.0;
 
 /// Between two heartbeats an arc stays shorter than this, and hardly moves. All such arcs are painted together, and less often.

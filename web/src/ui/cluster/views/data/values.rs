@@ -36,7 +36,7 @@ pub(in crate::ui::cluster::views) struct ShownValue {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::ui::cluster::views) struct Source {
     pub(in crate::ui::cluster::views) index: u64,
-    /// `None` once a snapshot has replaced the entry.
+    /// The term of the entry; `None` once a snapshot has replaced the entry.
     pub(in crate::ui::cluster::views) term: Option<u64>,
 }
 
@@ -45,7 +45,7 @@ pub(in crate::ui::cluster::views) struct Source {
 pub(in crate::ui::cluster::views) enum Freshness {
     #[default]
     Same,
-    /// It is the newest, and some running node still lacks it.
+    /// The value is the newest, and some running node still lacks it.
     New,
     Old,
 }
@@ -58,7 +58,7 @@ pub(in crate::ui::cluster::views) struct KeyValues {
     /// What the label says, and the kind of an object of Kubernetes.
     pub(in crate::ui::cluster::views) name: Rc<[u8]>,
     pub(in crate::ui::cluster::views) kind: Option<Rc<str>>,
-    /// One for each node.
+    /// The value at each node.
     pub(in crate::ui::cluster::views) values: Vec<ShownValue>,
 }
 
@@ -67,7 +67,7 @@ impl KeyValues {
         WholeValues::of(frame, key).cut(max_chars)
     }
 
-    /// The same, with values that are cut until letters of this size fit into `room`.
+    /// What all nodes have of a key, with the values cut until letters of this size fit into `room`.
     pub(in crate::ui::cluster::views) fn fitting(
         frame: &Frame,
         key: &[u8],

@@ -24,7 +24,7 @@ const MENU_RADIUS_PX: f64 = 15.0;
 #[derive(PartialEq, Properties)]
 pub(super) struct BadgeProps {
     pub(super) node: NodeId,
-    /// Where it is in the picture. It is drawn around the origin.
+    /// Where the badge is in the picture. It is drawn around the origin.
     pub(super) center: Point,
     pub(super) radius: f64,
     pub(super) least_font: f64,

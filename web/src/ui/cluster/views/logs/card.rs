@@ -19,7 +19,7 @@ use super::sheet::Sheet;
 const PADDING_EM: f64 = 0.9;
 const SPACE_EM: f64 = 0.9;
 
-/// The letters of a value, in the same unit.
+/// The font size of a value, in em of a field's name.
 const VALUE_EM: f64 = 1.4;
 
 /// A card is at most this much wider than it has to be.

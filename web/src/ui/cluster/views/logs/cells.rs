@@ -100,7 +100,7 @@ pub(in super::super) fn rect(class: &'static str, area: Area) -> Html {
     html! { <rect {class} x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx={px(corner)} /> }
 }
 
-/// It stays outside of the cell, whose edge says whether the entry is committed.
+/// The ring that highlights a cell. It stays outside of the cell, whose edge says whether the entry is committed.
 fn ring(sheet: &Sheet, inner: Area) -> Html {
     let width = (sheet.log_font * 0.12).max(1.5);
     let outer = Area {
@@ -280,7 +280,7 @@ pub(super) fn triangle(x: f64, y: f64, size: f64) -> Html {
     html! { <path class="belief" {d} /> }
 }
 
-/// A dot as high as that triangle.
+/// A dot as high as a [`triangle`] of the same size.
 pub(super) fn dot(x: f64, y: f64, size: f64) -> Html {
     html! { <circle class="belief" cx={px(x)} cy={px(y + size / 2.0)} r={px(size * 0.44)} /> }
 }

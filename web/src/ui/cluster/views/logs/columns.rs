@@ -19,11 +19,13 @@ const MAX_FILLED: usize = 48;
 /// The indexes that deserve a column. Each list begins with its most important one.
 #[derive(Debug, Default)]
 pub(super) struct Wishes {
-    /// Those that have to show their values, and those that have to be there.
+    /// The indexes that must show their values.
     pub(super) named: Vec<u64>,
+    /// The indexes that must have a column.
     pub(super) essential: Vec<u64>,
-    /// The same, as far as there is room.
+    /// The indexes that show their values if there is room.
     pub(super) labelled: Vec<u64>,
+    /// The indexes that get a column if there is room.
     pub(super) useful: Vec<u64>,
     /// The first and the last index at which some log has an entry.
     pub(super) oldest: u64,
@@ -35,10 +37,10 @@ pub(super) struct Wishes {
 pub(super) struct Column {
     pub(super) first: u64,
     pub(super) last: u64,
-    /// Both include half a gap on each side.
+    /// The left edge of the column. Like the width, it includes half a gap on each side.
     pub(super) left_em: f64,
     pub(super) width_em: f64,
-    /// Whether its cells show their values.
+    /// Whether the column's cells show their values.
     pub(super) is_labelled: bool,
 }
 

@@ -18,7 +18,7 @@ use super::heights::Heights;
 /// The letters of a value in a catalog, as a part of those of the row.
 pub(super) const VALUE_EM: f64 = 0.8;
 
-/// In place of a field that has no value.
+/// The text of a field that has no value.
 const NOTHING: &str = "–";
 
 #[derive(Clone, Debug)]
@@ -41,7 +41,7 @@ pub(super) enum Field {
 }
 
 impl Field {
-    /// It has room for every role in an election, so that the logs stay in their place during one.
+    /// The field of the roles. It has room for every role in an election, so that the logs stay in their place during one.
     pub(super) fn roles(frame: &Frame, voice: Voice, system: SystemKind) -> Self {
         let looks = frame
             .nodes
@@ -75,7 +75,7 @@ impl Field {
         }
     }
 
-    /// The upper and the lower line of its heading. The names of the paper are broken at their capitals.
+    /// The upper and the lower line of the field's heading. The names of the paper are broken at their capitals.
     pub(super) fn heading(&self, heights: &Heights) -> (&'static str, &'static str) {
         match self {
             Self::Role(..) | Self::Selector | Self::Catalog(..) | Self::HiddenKeys => ("", ""),
@@ -91,7 +91,7 @@ impl Field {
         }
     }
 
-    /// What it says of a node.
+    /// What the field says of a node.
     pub(super) fn text(&self, node: &NodeFrame) -> String {
         match self {
             Self::Role(names, _) => names[node.node.index()].clone(),
@@ -109,7 +109,7 @@ impl Field {
         }
     }
 
-    /// The size of its letters.
+    /// The font size of the field.
     pub(super) fn font(&self, heights: &Heights) -> f64 {
         let wanted = match self {
             Self::Role(..) => (heights.small * 0.85).min(heights.font),

@@ -28,7 +28,7 @@ const SLIM_GAP: f64 = 0.2;
 const TALL_HEADER_WIDTH: f64 = 36.0;
 const TWO_CARDS_WIDTH: f64 = 46.0;
 
-/// The width that two cards need in the smallest letters, as a multiple of those.
+/// The width that two cards need in the smallest letters, as a multiple of their font size.
 const TWO_TIGHT_CARDS_WIDTH: f64 = 62.0;
 
 /// The cards shrink to a line each, and then they and the legend are left out, rather than make the rows lower than this.
@@ -47,7 +47,7 @@ pub(super) struct Heights {
     pub(super) small: f64,
     /// The letters in a row.
     pub(super) font: f64,
-    /// No letters are smaller. They can be read unless the rows of a large cluster are too low for that.
+    /// The smallest font size. It is legible unless the rows of a large cluster are too low for that.
     pub(super) least: f64,
     /// The free space on the left and on the right.
     pub(super) margin: f64,
@@ -77,7 +77,7 @@ pub(super) struct Cards {
 }
 
 impl Heights {
-    /// `has_notice` asks for the upper line of the header even where it is narrow.
+    /// Shares out the height of the view. `has_notice` asks for the upper line of the header even where it is narrow.
     pub(super) fn new(
         (size, kind): (Size, DisplayKind),
         nodes: usize,

@@ -119,7 +119,7 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
     .into()
 }
 
-/// The most important first.
+/// The signs that are in use with their meanings, the most important first.
 fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
     let frame = &sheet.frame;
     let nodes = || frame.nodes.iter();

@@ -54,8 +54,8 @@ fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
     ))
 }
 
-/// The same for the step that has committed the joint configuration. The leader leaves that configuration at once, so its two
-/// majorities would otherwise never be seen complete.
+/// Like [`count`], for the step that has committed the joint configuration. The leader leaves that configuration at once, so
+/// its two majorities would otherwise never be seen complete.
 fn completed(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
     let step = sheet.step.as_deref().filter(|step| {
         step.rulings.contains(&Ruling::JointCommitted)

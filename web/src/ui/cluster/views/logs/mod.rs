@@ -75,7 +75,7 @@ struct Shown {
     counts: Vec<(usize, u64)>,
     /// The number of events after the current step.
     step: Option<u64>,
-    /// The same for the current stop.
+    /// The number of events after the current stop.
     stop: Option<u64>,
     is_lesson: bool,
     is_asking: bool,

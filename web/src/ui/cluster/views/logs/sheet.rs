@@ -33,7 +33,7 @@ use super::lane::Lane;
 /// The logs have at least this part of the width, however short they are.
 const LOG_SHARE: f64 = 0.47;
 
-/// The same on a projector, whose fields are wide, unless a lesson names what matters.
+/// The logs' least part of the width on a projector, whose fields are wide, unless a lesson names what matters.
 const PROJECTED_LOG_SHARE: f64 = 0.3;
 
 /// Logs that name their keys may need this part of the width, in the smallest letters.
@@ -56,7 +56,7 @@ pub(super) struct Sheet {
     pub(super) voice: Voice,
     pub(super) broken_rules: Vec<&'static str>,
     pub(super) names_changes: bool,
-    /// What these rules protect, or what the changed nodes do.
+    /// What the broken rules protect, or what the changed nodes do.
     pub(super) about_broken_rules: String,
     pub(super) step: Option<Rc<RaftStep>>,
     /// The message of a stop that has no step of Raft, as in a read.
@@ -79,7 +79,7 @@ pub(super) struct Sheet {
 }
 
 impl Sheet {
-    /// `selected` is the leader that the user has chosen, and `is_asking` whether a lesson waits for an answer.
+    /// Lays out the view. `selected` is the leader that the user has chosen, and `is_asking` whether a lesson waits for an answer.
     pub(super) fn new(
         view: &View,
         named: &Named,

@@ -36,9 +36,9 @@ pub(super) struct Arrow {
     pub(super) ends: (Station, Station),
     pub(super) text: &'static str,
     pub(super) is_lit: bool,
-    /// Its start, its two corners and its tip.
+    /// The arrow's start, its two corners and its tip.
     pub(super) points: [Point; 4],
-    /// The lines of its label, and the middle of their upper edge.
+    /// The lines of the arrow's label, and the middle of their upper edge.
     pub(super) label: (Vec<String>, Point),
 }
 
@@ -108,7 +108,7 @@ fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), 
 }
 
 impl Diagram {
-    /// The boxes do not depend on the `lit` transition, so they stand still. A low picture labels only that arrow.
+    /// Lays out the diagram. The boxes do not depend on the `lit` transition, so they stand still. A low picture labels only that arrow.
     pub(super) fn new(
         stations: &[Station],
         checks_quorum: bool,

@@ -31,7 +31,7 @@ pub(super) struct TokenProps {
     pub(super) cell: (Point, Size),
     /// The size of the diagram's letters, and the smallest that can be read.
     pub(super) fonts: (f64, f64),
-    /// The event of its last transition, and the points of that arrow if it is drawn.
+    /// The event of the node's last transition, and the points of that arrow if it is drawn.
     pub(super) event: Option<EventId>,
     pub(super) way: Option<[Point; 4]>,
     pub(super) open_menu: Callback<OpenMenu>,
@@ -128,7 +128,7 @@ pub(super) fn Token(props: &TokenProps) -> Html {
     }
 }
 
-/// `None` unless the node is on a side of a partition.
+/// Whether a node's side of a partition has a majority; `None` unless the node is on a side.
 fn has_majority_on_its_side(frame: &Frame, node: NodeId) -> Option<bool> {
     let Sides { groups, bridge } = Sides::of(frame);
     let side = groups.iter().find(|group| group.contains(&node))?;

@@ -10,7 +10,7 @@ use crate::ui::shared::widgets::px;
 
 use super::figures::{End, Line};
 
-/// What an arrow needs to be used, and not only seen.
+/// What an arrow needs in order to respond to the user.
 #[derive(Clone, PartialEq)]
 pub(super) struct Usable {
     /// Called with the event to go to.

@@ -149,7 +149,7 @@ impl Hands {
         self.has_dragged && self.scroll.move_to(left - moved)
     }
 
-    /// Plain left and right arrows keep stepping through the run.
+    /// Handles a key. The plain left and right arrow keys are left alone, so that they keep stepping through the run.
     fn press(&mut self, event: &KeyboardEvent) -> bool {
         let width = self.drawn.as_ref().map_or(0.0, |(.., width)| *width);
         let left = self.scroll.left();

@@ -17,8 +17,8 @@ use super::figures::{
     BAND_LETTERS, Band, Drawing, End, Label, Line, Sign, SignKind, Stretch, chip_width,
 };
 use super::in_flight::WAITS_BETWEEN;
-use super::named_values::{Mention, has_value};
 use super::label_placement::{Room, Side, Wish};
+use super::named_values::{Mention, has_value};
 use super::sheet::Sheet;
 use super::wording::{self, Tone};
 
@@ -46,7 +46,7 @@ const BEYOND_PX: f64 = 4_096.0;
 pub(super) struct Excerpt {
     /// The places that are certainly visible, in px from the beginning of the chart.
     pub(super) inner: Range<f64>,
-    /// The places that may be.
+    /// The places that may be visible, in px from the beginning of the chart.
     pub(super) outer: Range<f64>,
     /// The place from which the drawing counts. Browsers lose precision with large coordinates.
     pub(super) origin: f64,

@@ -39,12 +39,12 @@ pub(super) struct Drawing {
 
 /// A long wait.
 pub(super) struct Band {
-    /// The last event before it.
+    /// The last event before the wait.
     pub(super) since: u64,
-    /// The first event after it, and its length; `None` while it goes on.
+    /// The first event after the wait, and the wait's length; `None` while it goes on.
     pub(super) ended: Option<(u64, Micros)>,
     pub(super) x: Range<f64>,
-    /// Where its label stands, and the size of its letters.
+    /// Where the band's label stands, and its font size.
     pub(super) label: Option<(Point, f64)>,
 }
 
@@ -53,7 +53,7 @@ pub(super) struct Band {
 pub(super) struct Stretch {
     pub(super) party: Party,
     pub(super) since: u64,
-    /// `None` for a client or a service.
+    /// The state of the lane's node; `None` for a client or a service.
     pub(super) state: Option<NodeState>,
     pub(super) x: Range<f64>,
     pub(super) y: f64,
@@ -99,7 +99,7 @@ pub(super) struct Label {
     pub(super) event: u64,
     pub(super) text: String,
     pub(super) class: &'static str,
-    /// Its middle.
+    /// The middle of the label.
     pub(super) at: Point,
 }
 

@@ -44,7 +44,7 @@ fn y(node: f64, pitch: f64) -> f64 {
     TOP + pitch * (node + 0.5)
 }
 
-/// `on_pick` is called with the line of a column that the user clicks.
+/// Draws the steps around a line of a trace. `on_pick` is called with the line of a column that the user clicks.
 pub(crate) fn trace_diagram(
     moment: &Moment,
     line: u32,

@@ -11,7 +11,7 @@ const PADDING_EM: f64 = 0.2;
 
 /// The room that is left for labels.
 pub(super) struct Room {
-    /// A label outside of this would be cut off.
+    /// A label outside of these ranges would be cut off.
     bounds: (Range<f64>, Range<f64>),
     taken: Vec<Area>,
     arrows: Vec<(Point, Point)>,
@@ -20,12 +20,12 @@ pub(super) struct Room {
 /// A label that wants to stand at a place.
 pub(super) struct Wish<'a> {
     pub(super) x: f64,
-    /// The heights at which it can stand, the best first.
+    /// The heights at which the label can stand, the best first.
     pub(super) rows: &'a [f64],
     pub(super) font: f64,
     pub(super) is_bold: bool,
     pub(super) side: Side,
-    /// The number of arrows that may cross it.
+    /// The number of arrows that may cross the label.
     pub(super) max_crossings: usize,
 }
 
@@ -33,10 +33,10 @@ pub(super) struct Wish<'a> {
 #[derive(Clone, Copy)]
 pub(super) enum Side {
     Middle,
-    /// It must reach over its place.
+    /// The label must reach over its place.
     Near,
     Any,
-    /// It describes what follows.
+    /// The label stands to the right, because it describes what follows.
     Right,
 }
 

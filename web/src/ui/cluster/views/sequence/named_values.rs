@@ -15,7 +15,7 @@ const MAX_SEARCHED: usize = 512;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Mention {
     pub(super) value: String,
-    /// The event of the newest such note.
+    /// The event of the newest note that has the value.
     pub(super) event: u64,
     /// Whether the value already stands beside a lane, because the node holds it.
     pub(super) is_held: bool,

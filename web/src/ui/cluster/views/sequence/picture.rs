@@ -23,11 +23,11 @@ use super::badges::Badges;
 use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
-use super::viewport::Flow;
-use super::legend::Legend;
 use super::in_flight::flying;
+use super::legend::Legend;
 use super::named_values::{Mention, mentions};
 use super::sheet::Sheet;
+use super::viewport::Flow;
 
 /// While the run plays, the drawing is renewed each time that the diagram has moved this far, in px.
 const STRIDE_PX: f64 = 16.0;
@@ -42,7 +42,7 @@ pub(crate) struct SequencePictureProps {
     /// Whether heartbeats are drawn that change nothing.
     #[prop_or_default]
     pub(crate) shows_all: bool,
-    /// Whether the user can scroll it and click on it. Only then does it show what follows the shown moment.
+    /// Whether the user can scroll the diagram and click on it. Only then does it show what follows the shown moment.
     #[prop_or_default]
     pub(crate) is_usable: bool,
 }

@@ -8,7 +8,7 @@ use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 /// More clients of the workload than this share one lane.
 const MAX_WORKER_LANES: usize = 3;
 
-/// They also share one if lanes would be closer than this, in em.
+/// The clients of the workload also share one lane if lanes would be closer than this, in em.
 const CROWDED_EM: f64 = 2.6;
 
 /// A lane's name stands inside its badge if the badge has this radius, in em, and beside it otherwise.
@@ -26,9 +26,9 @@ pub(super) struct Sheet {
     pub(super) size: Size,
     /// The size of the letters, in px.
     pub(super) em: f64,
-    /// No letters are smaller. They can be read unless the lanes of a large cluster are too close for that.
+    /// The smallest font size. It is legible unless the lanes of a large cluster are too close for that.
     pub(super) least: f64,
-    /// From top to bottom.
+    /// The party of each lane, from top to bottom.
     pub(super) lanes: Vec<Party>,
     /// Whether the last lane is that of all clients of the workload.
     pub(super) shares_lane: bool,
@@ -41,7 +41,7 @@ pub(super) struct Sheet {
     pub(super) radius: f64,
     /// Whether there is room for a value below each badge.
     pub(super) has_values: bool,
-    /// The width of the column on the right in which the values stand otherwise; 0 if there is none.
+    /// The width of the column on the right for values that have no room below their badges; 0 if there is none.
     pub(super) values: f64,
     /// The width of the first column, in which a projector names the roles; 0 if there is none.
     pub(super) roles: f64,

@@ -68,7 +68,7 @@ pub(super) fn name(voice: Voice, arrow: &Arrow) -> Option<String> {
     }
 }
 
-/// The names of the Raft paper and of Ongaro's thesis are the same in every language.
+/// The name of a Raft message. Those from the paper and from Ongaro's thesis are the same in every language.
 fn raft_name(voice: Voice, packet: &Packet) -> &'static str {
     match packet.kind {
         kind if kind.is_vote() && packet.reject => sequence::refused(),
@@ -100,7 +100,7 @@ pub(super) fn party(voice: Voice, party: Party, is_shared: bool) -> String {
     }
 }
 
-/// Labels with a lower rank get their room first.
+/// The rank of a label. Those with a lower rank get their room first.
 pub(super) fn rank(party: Party, remark: &Remark) -> u8 {
     match remark {
         _ if matches!(party, Party::Worker(_)) => 4,

@@ -17,10 +17,10 @@ use tungstenite::{Message, WebSocket};
 
 const PHONES: usize = 300;
 
-/// How often they vote.
+/// How often the phones vote.
 const VOTES: usize = 20;
 
-/// An SVG file of the usual size.
+/// The usual size of a picture in SVG.
 const PICTURE_BYTES: usize = 60_000;
 
 type Result<T> = std::result::Result<T, Box<dyn Error + Send + Sync>>;

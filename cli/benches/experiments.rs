@@ -3,7 +3,7 @@
 use std::process::{Command, Stdio};
 use std::time::{Duration, Instant};
 
-/// The same election as a trial with the default settings.
+/// A line for `glassraft timing` with the election that a trial has by default.
 const TIMING: &str = "timing 5 nodes; n1 down; timeouts n2=180 n3=210 n4=240 n5=270; delay 10";
 
 /// The fastest of several calls, which is the one that other programs have disturbed least.

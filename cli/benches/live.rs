@@ -22,7 +22,7 @@ type Result<T> = std::result::Result<T, Box<dyn Error + Send + Sync>>;
 struct Cluster {
     name: String,
     urls: Vec<String>,
-    /// They are stopped when this is dropped.
+    /// The processes of the cluster, which are stopped when this is dropped.
     _processes: Box<dyn Any>,
 }
 
@@ -61,7 +61,7 @@ async fn wait_until_ready(cluster: &Cluster) -> Result<()> {
     }
 }
 
-/// The latencies of the writes of so many clients, each of which waits for its response.
+/// The latencies of the writes of several clients, each of which waits for its response.
 async fn measure(cluster: &Cluster, clients: usize) -> Result<Vec<Duration>> {
     let until = Instant::now() + SPAN;
     let clients: Vec<_> = (0..clients)

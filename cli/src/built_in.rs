@@ -67,7 +67,7 @@ impl Kind {
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Names {
     kinds: &'static [Kind],
-    /// The subcommand whose `--list` shows them.
+    /// The subcommand whose `--list` shows these names.
     listed_by: &'static str,
 }
 

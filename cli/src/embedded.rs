@@ -18,7 +18,7 @@ pub struct Embedded {
 
 /// Where the files of the app are.
 pub enum Files {
-    /// In this program, with their names, each in gzip.
+    /// Inside this program, as pairs of a name and the content in gzip.
     Inside(&'static [(&'static str, &'static [u8])]),
     /// In a folder of the clone.
     Folder(&'static str),

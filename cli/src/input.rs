@@ -64,7 +64,7 @@ pub(crate) struct Lines {
     reader: Box<dyn BufRead>,
     /// The name for error messages.
     name: String,
-    /// `None` before the first line.
+    /// The encoding, which is unknown until the first line is read.
     encoding: Option<Encoding>,
     /// Lines that were read together with an earlier one. Only `\n` ends a line for `reader`, and old Mac files
     /// have none.

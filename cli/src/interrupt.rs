@@ -25,7 +25,7 @@ pub(crate) fn end_with_input() {
     });
 }
 
-/// Waits for the request.
+/// Waits until this process is asked to end.
 ///
 /// # Errors
 /// The signal handler cannot be installed.

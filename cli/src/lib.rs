@@ -1,17 +1,29 @@
-//! `glassraft`: the page, and clusters without a browser.
+//! The program `glassraft`, which serves the app and runs clusters without a browser.
 //!
-//! Each subcommand has a module, a line in `COMMANDS` and a topic in `help`. Without one, the program serves its page. The exit
-//! status is 0, 1 if a promise was broken or a scene or task failed, 2 for invalid input, or 3 without a verdict.
+//! [`main`] parses the command line and calls one of the subcommands in `commands/`. Without a subcommand, `commands/app.rs`
+//! serves the app. The modules beside `commands/` support the subcommands:
 //!
-//! Scripts rely on the released output and exit statuses, so stricter statuses need `--strict`, and only a terminal gets
-//! newer wording.
+//! | purpose | modules |
+//! |---|---|
+//! | the command line | `arguments/`, `list_option`, `help/` |
+//! | reading | `input`, `built_in` (lessons and tasks by name), `lecture_file`, `roster`, `backup/` (of a real etcd) |
+//! | writing | `output`, `progress`, `promises` (violated properties), `save` |
+//! | serving | `server/`, `app_files`, `embedded`, `token`, `voting/` (the phones of a class) |
+//! | processes | `programs/` (students' programs as nodes), `interrupt`, `open_file_limit` |
 //!
-//! A new subcommand takes the common options from `arguments/`, gives its topic examples in `help/topics.rs`, and writes
-//! files with `save.rs`, which tells the user if one is replaced.
+//! Beside this folder, `cli/recorder/` has the Go code that `glassraft record` adds to a lab, and `cli/fixtures/` starts
+//! clusters for test suites.
 //!
-//! `live/` runs a cluster in real time for other programs, and `live/attached/` polls a real one. `programs/` starts
-//! students' programs as nodes, and `grade/` grades them. Beside this folder, `cli/recorder/` has the Go code that
-//! `glassraft record` adds to a lab, and `cli/fixtures/` starts clusters for test suites.
+//! # Exit statuses
+//!
+//! The exit status is 0 on success, 1 if a property was violated or a lesson or task failed, 2 for invalid input, and 3 if
+//! there is no verdict. Scripts rely on the released output and exit statuses, so stricter statuses need `--strict`, and only
+//! a terminal gets newer wording.
+//!
+//! # Adding a subcommand
+//!
+//! A subcommand needs a module in `commands/`, a line in `COMMANDS`, and a topic with examples in `help/topics.rs`. It takes
+//! the common options from `arguments/`, and writes files with `save`, which tells the user if one is replaced.
 
 mod app_files;
 mod arguments;
@@ -197,7 +209,7 @@ mod tests {
         super::program().debug_assert();
     }
 
-    /// The main help would omit one that has none.
+    /// The main help would omit a subcommand that has no topic.
     #[test]
     fn each_subcommand_has_a_topic() {
         for command in super::program().get_subcommands() {

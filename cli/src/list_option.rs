@@ -17,7 +17,7 @@ pub(crate) struct Item {
     pub(crate) title: String,
 }
 
-/// The option, whose help says what is listed.
+/// Declares `--list`. Its help says `what` is listed.
 pub(crate) fn option(what: &str) -> Arg {
     switch("list").help(format!("List {what}."))
 }

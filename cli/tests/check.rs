@@ -89,7 +89,7 @@ fn an_invalid_line_is_named() {
     }
 }
 
-/// The same operations as each version of Jepsen writes them. The read is of a value that was never written.
+/// One history, as each version of Jepsen writes it. The read is of a value that was never written.
 const WRITTEN_BY_JEPSEN: [&str; 8] = [
     // The log of an old version, and of a newer one on the console.
     "INFO  jepsen.util - 0\t:invoke\t:write\t1

@@ -20,7 +20,7 @@ impl BaseUrl {
         value(matches, "base-url").unwrap_or_default()
     }
 
-    /// An address that is copied from the browser ends with the fragment of some other run, which is dropped.
+    /// Parses an address and drops its fragment, which belongs to some other run if the address was copied from the browser.
     fn parse(text: &str) -> Result<Self, String> {
         let address = text.trim().split('#').next().unwrap_or_default();
         let is_whole = address.split_once("://").is_some_and(|(scheme, rest)| {

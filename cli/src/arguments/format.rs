@@ -5,7 +5,7 @@ use clap::{Arg, ArgMatches};
 use super::declare::option;
 use super::values::one_of;
 
-/// The option, whose help says what is printed, such as "the answer".
+/// Declares `--format`. Its help says `what` is printed, such as "the answer".
 pub(crate) fn format_option(what: &str) -> Arg {
     option("format", "FORMAT")
         .value_parser(one_of(vec![("text", ()), ("json", ())]))

@@ -18,7 +18,7 @@ pub(crate) fn jobs_option() -> Arg {
         .help("Use this many threads. The default is one for each core.")
 }
 
-/// The number of threads.
+/// Reads the number of threads from `--jobs`.
 ///
 /// # Errors
 /// It is out of bounds.

@@ -13,10 +13,10 @@ use super::declare::{option, repeatable};
 use super::values::{suggesting, values};
 use crate::output::wrapped;
 
-/// The value that asks for the names.
+/// The value of `--break` that lists the names of the rules.
 const LIST: &str = "list";
 
-/// The value that asks for the changes that real projects have reported.
+/// The value of `--break` that lists the changes that real projects have reported as bugs.
 const REAL_BUGS: &str = "real-bugs";
 
 const HELP: &str = "\
@@ -111,7 +111,7 @@ impl ToBreak {
         Ok(Some(all.iter().map(line).collect()))
     }
 
-    /// Reads the names.
+    /// Reads the names of the rules to break.
     ///
     /// # Errors
     /// One of them belongs to another system.

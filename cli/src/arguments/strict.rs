@@ -15,7 +15,7 @@ pub(crate) enum Strict {
 }
 
 impl Strict {
-    /// The option, whose help names the statuses, as in "1 if a command failed".
+    /// Declares `--strict`. Its help names the `statuses`, as in "1 if a command failed".
     pub(crate) fn option(statuses: &str) -> Arg {
         switch("strict").help(format!("Exit with status {statuses}."))
     }
@@ -25,7 +25,7 @@ impl Strict {
         if holds { self } else { Self::Passed }
     }
 
-    /// The exit status, which is 0 without the option.
+    /// The exit status, which is always 0 without `--strict`.
     pub(crate) fn status(self, matches: &ArgMatches) -> ExitCode {
         match self.when(matches.get_flag("strict")) {
             Self::Passed => ExitCode::SUCCESS,

@@ -8,7 +8,7 @@ use glassraft_base::stdio::nearest;
 /// The switches that only print something.
 const PRINTING_SWITCHES: [&str; 4] = ["-h", "--help", "--version", "--list"];
 
-/// The option that only prints something if it has this value.
+/// The option, with its value, that only prints something.
 const PRINTING_OPTION: &str = "--break=list";
 
 /// The words of a command line that clap gets to see, without the name of the program.

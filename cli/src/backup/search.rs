@@ -12,7 +12,7 @@ use zip::ZipArchive;
 
 use crate::input::{Input, check_size};
 
-/// Twice the largest quota that etcd recommends. The whole file is read into memory.
+/// The size limit of a backup, which is read into memory as a whole: twice the largest quota that etcd recommends.
 const MAX_FILE_BYTES: u64 = 16 << 30;
 
 /// How far a stream may continue after the last page of its database. bbolt extends a file by 16 MiB at a time.
@@ -30,13 +30,13 @@ const DATABASE: &str = "member/snap/db";
 /// What a path leads to.
 pub(crate) enum Content {
     Backup(Found),
-    /// Something else, which is still to be read.
+    /// An input that is no backup, and is still to be read.
     Other(Input<'static>),
 }
 
 /// The file of a backup.
 pub(crate) struct Found {
-    /// Its name, after those of the archives around it.
+    /// The name of the file, preceded by the names of the archives that contain it.
     pub(super) name: String,
     pub(super) bytes: Vec<u8>,
     pub(super) is_packed: bool,
@@ -101,7 +101,7 @@ struct Search {
 }
 
 impl Search {
-    /// Searches an input that was inside so many layers.
+    /// Searches an input for a backup, given the number of layers that have been unpacked to reach it.
     fn visit(&mut self, mut input: Input<'_>, layers: usize) -> anyhow::Result<()> {
         let (start, name) = (input.peek(START_BYTES)?, input.name.clone());
         match Packing::of(&start) {

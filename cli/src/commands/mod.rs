@@ -1,4 +1,5 @@
-//! The subcommands, each in the module of its name. `app` is the program without one.
+//! The subcommands, each in the module of its name, except that `unlink` is in `link` and `completions` in `man`.
+//! `app` is the program without a subcommand.
 
 pub(crate) mod app;
 pub(crate) mod check;

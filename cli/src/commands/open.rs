@@ -48,11 +48,11 @@ const PLACES: [&str; 11] = [
 
 /// How the page gets what it opens.
 enum Delivery {
-    /// In its address.
+    /// As the fragment of the page's address.
     Fragment(String),
-    /// It loads this text, and opens it as if it was dropped there.
+    /// As a text that the page loads, and opens like a dropped file.
     File(String),
-    /// In pieces, as the run of a live cluster.
+    /// As a stream of pieces, like the run of a live cluster.
     Pieces(Box<Recording>),
 }
 

@@ -161,7 +161,7 @@ fn sheet(matches: &ArgMatches, shown: Shown, format: Format) -> anyhow::Result<S
     })
 }
 
-/// All keys follow the last variant, so that a teacher can take them off the pile.
+/// The text of a sheet. All answer keys follow the last variant, so that a teacher can take them off the pile.
 fn sheet_text(variants: impl Iterator<Item = Variant>, shown: Shown) -> String {
     let (mut pages, mut keys) = (Vec::new(), Vec::new());
     for variant in variants {

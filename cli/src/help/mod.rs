@@ -15,7 +15,7 @@ const MAX_SHORT_EXAMPLES: usize = 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Length {
-    /// For `-h`.
+    /// The short help of `-h`.
     Summary,
     Whole,
 }
@@ -128,7 +128,7 @@ pub(crate) fn of_subcommand(command: Command, length: Length) -> String {
     render(command, &name, length)
 }
 
-/// The examples are added after clap has wrapped the rest, so that they can be copied from a narrow terminal.
+/// Renders a help. The examples are added after clap has wrapped the rest, so that they can be copied from a narrow terminal.
 fn render(command: Command, name: &str, length: Length) -> String {
     let topic = Topic::of(&command);
     let text = |shown: Command| {

@@ -10,7 +10,7 @@ pub(super) const CAUSE: &str = "last error: ";
 
 const MAX_CHARS: usize = 300;
 
-/// A program that still logs ordinary lines this long after an error has survived it.
+/// The time after an error from which an ordinary log line shows that the program has survived it.
 const SURVIVED: Duration = Duration::from_secs(3);
 
 /// How runtimes and shells begin the line with an error.

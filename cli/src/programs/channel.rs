@@ -13,7 +13,7 @@ pub(crate) enum Said {
         text: String,
         is_error: bool,
     },
-    /// It has ended, with this explanation.
+    /// The process has ended, with this explanation.
     Ended(String),
 }
 
@@ -43,7 +43,7 @@ impl Heard {
 /// Gets what processes do, in threads of their own. Returns whether it wants to hear more.
 pub(crate) type Listener = Arc<dyn Fn(Heard) -> bool + Send + Sync>;
 
-/// What the programs run as.
+/// How the program of each node is started.
 #[derive(Clone, Debug)]
 pub(crate) struct ProgramCommand {
     /// The command line, for a shell.

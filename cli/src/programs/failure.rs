@@ -21,7 +21,7 @@ use super::player::{End, ProgramPlayer, START_LIMIT_US};
 /// The exit status if nothing has failed, but some result is not certain.
 pub(crate) const CANNOT_TELL: u8 = 3;
 
-/// The computer was busy during a span of time if one part in so many of it was lost.
+/// The computer counts as busy during a span of time if at least `1 / BUSY_PARTS` of the span was lost.
 const BUSY_PARTS: u64 = 3;
 
 /// How far back a delay can explain a failed assertion, and the least delay that explains an exceeded time limit.
@@ -33,11 +33,11 @@ const MAX_CHARS: usize = 40;
 /// Why programs have not passed.
 #[derive(Debug)]
 pub(crate) struct Failure {
-    /// In one line.
+    /// The reason, in one line.
     reason: String,
-    /// False if a correct program could have had the same result.
+    /// Whether the programs are certainly to blame. They are not if a correct program could have had the same result.
     pub(crate) is_certain: bool,
-    /// Whether it is uncertain only because the computer was busy.
+    /// Whether the failure is uncertain only because the computer was busy.
     pub(crate) is_delayed: bool,
 }
 
@@ -260,7 +260,7 @@ impl ProgramPlayer {
             .unwrap_or_else(|| Failure::uncertain(reason))
     }
 
-    /// Programs that flood the network cause their own delays, so nothing excuses them.
+    /// The failure of programs that flood the network. They cause their own delays, so nothing excuses them.
     fn flood(&self, consequence: &str) -> Option<Failure> {
         let flood = self.symptoms.flood(self.elapsed_us())?;
         Some(Failure::certain(format!("{flood}; {consequence}")))
@@ -277,13 +277,13 @@ impl ProgramPlayer {
         Some(self.load.lost_us(span)).filter(|us| us * BUSY_PARTS >= span.end - span.start)
     }
 
-    /// The same for the span before a time, as far as it belongs to the scene.
+    /// The time that was lost in the scene during the `length_us` before `end`, if the computer was busy then.
     fn delay_before(&self, end: Micros, length_us: Micros) -> Option<Micros> {
         let start = end.saturating_sub(length_us).max(self.began_at?);
         Some(self.load.lost_us(&(start..end))).filter(|us| us * BUSY_PARTS >= length_us)
     }
 
-    /// The same for a request whose timeout can have made the current line fail.
+    /// The time that a busy computer cost a request whose timeout can have made the current line fail.
     fn delayed_request(&self) -> Option<Micros> {
         let step_began_at = self.player.steps().last().map_or(0, |step| step.end().at);
         let mut timeouts = self.symptoms.requests.behind_line(step_began_at);

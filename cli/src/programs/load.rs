@@ -16,7 +16,7 @@ use super::spin::{Spin, SpinFinder, Usage};
 /// How often the threads are looked at.
 const INTERVAL_US: Micros = 500_000;
 
-/// A longer time between two rounds of the player means that it was held up itself.
+/// The longest usual time between two rounds of the player. A longer one means that the player itself was held up.
 const STALL_US: Micros = 200_000;
 
 /// Programs that have spun for this much processor time would have outlasted a client's timeout on an idle processor too.
@@ -30,9 +30,9 @@ pub(super) struct Load {
     samples: Vec<(Range<Micros>, Micros)>,
     /// The totals of each thread so far.
     threads: BTreeMap<PathBuf, Usage>,
-    /// By the number of the process.
+    /// The spin finder of each process, by the number of the process.
     finders: BTreeMap<u64, SpinFinder>,
-    /// By their node and their start.
+    /// The spins that were found, by their node and their start time.
     spins: BTreeMap<(NodeId, Micros), Spin>,
     sampled_at: Micros,
     round_at: Micros,

@@ -34,9 +34,9 @@ pub(super) const START_LIMIT_US: Micros = 30_000_000;
 pub(crate) struct End {
     /// The time since the start of the run.
     pub(crate) at: Micros,
-    /// Its last lines on standard error.
+    /// The last lines that the program wrote to standard error.
     pub(crate) lines: Vec<String>,
-    /// Its exit status, in words.
+    /// The exit status of the program, in words.
     pub(super) status: String,
     pub(super) has_answered_init: bool,
 }
@@ -50,9 +50,9 @@ pub(crate) struct ProgramPlayer {
     /// The nodes that have not answered `init`. The scene begins when there is none, because a busy machine takes some
     /// time to start them.
     pub(super) unanswered: BTreeSet<NodeId>,
-    /// How many programs have ended without an answer.
+    /// How many programs have ended without answering `init`.
     never_started: usize,
-    /// When the last of them answered.
+    /// When the last program answered `init`, so that the scene began.
     pub(super) began_at: Option<Micros>,
     /// The type of the first answer to `init` that was not `init_ok`.
     pub(super) wrong_start: Option<String>,
@@ -65,7 +65,7 @@ pub(crate) struct ProgramPlayer {
     pub(super) refusal: Option<ActionError>,
     /// The number of events that the programs know.
     told: u64,
-    /// The programs end before it is deleted.
+    /// The temporary folder of the programs, which is deleted only after they have ended.
     _folder: TempDir,
 }
 

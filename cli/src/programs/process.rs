@@ -57,7 +57,7 @@ pub(crate) struct Processes(Arc<Mutex<Running>>);
 #[derive(Debug, Default)]
 struct Running {
     children: BTreeMap<u64, Child>,
-    /// How many were started. This is the number of the last one.
+    /// How many processes were started, which is also the number of the last one.
     started: u64,
     /// The group of every process on the computer at the last look, so that only new ones have to be asked.
     groups: BTreeMap<u32, u32>,
@@ -162,7 +162,7 @@ impl Processes {
         groups.into_values().max().unwrap_or(0) / 1_024
     }
 
-    /// Ends all of them.
+    /// Ends all processes.
     pub(crate) fn end_all(&self) {
         let numbers: Vec<u64> = self.lock().children.keys().copied().collect();
         for number in numbers {
@@ -278,7 +278,7 @@ struct Output {
     reports: usize,
     /// The last lines that were left out.
     left_out: VecDeque<String>,
-    /// It reads all of standard error, including what is left out.
+    /// Looks for the cause of a crash in all of standard error, including the lines that are left out.
     causes: CauseFinder,
     ends_with_cause: bool,
 }
@@ -379,11 +379,11 @@ fn pause_group(child: &Child, is_paused: bool) {
     );
 }
 
-/// Other systems cannot stop a process. It hears nothing while its node is paused.
+/// Does nothing, because only Unix can stop a process. The program hears nothing while its node is paused.
 #[cfg(not(unix))]
 fn pause_group(_: &Child, _: bool) {}
 
-/// `kill` would end only `cmd`, and not the program that it has started.
+/// Ends a process with all that it has started. `kill` would end only `cmd`, and not the program.
 #[cfg(not(unix))]
 fn end_group(child: &mut Child) {
     let mut end = Command::new("taskkill");
@@ -401,7 +401,7 @@ fn shell(line: &str) -> Command {
     command
 }
 
-/// `cmd' takes the line as it is, without escapes for its quotes.
+/// The command line as a process of `cmd`, which takes the line as it is, without escapes for its quotes.
 #[cfg(windows)]
 fn shell(line: &str) -> Command {
     use std::os::windows::process::CommandExt as _;

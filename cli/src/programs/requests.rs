@@ -27,7 +27,7 @@ pub(super) struct Requests {
     pub(super) count: u64,
     open: BTreeMap<RequestId, (Micros, Kind)>,
     workers: BTreeSet<RequestId>,
-    /// These three describe the workload of the current test.
+    /// The requests of the current test's workload, by kind. `availability_ppm` and `is_final` describe that workload, too.
     tallies: BTreeMap<Kind, Tally>,
     availability_ppm: u32,
     is_final: bool,

@@ -12,10 +12,10 @@ const START_US: Micros = 10_000_000;
 const WORK_US: Micros = 1_000_000;
 const MESSAGE_US: Micros = 5_000;
 
-/// A program that runs for less than one part in so many of the time is starved, whatever it computes.
+/// A program that runs for less than `1 / STARVED_PARTS` of the time is starved, whatever it computes.
 const STARVED_PARTS: u64 = 50;
 
-/// A longer interval means that Glassraft itself was suspended, which no program is to blame for.
+/// The longest plausible interval. A longer one means that Glassraft itself was suspended, which no program is to blame for.
 const SUSPENDED_US: Micros = 3_000_000;
 
 /// How long threads have run, and how long they have waited for a processor.
@@ -30,14 +30,14 @@ pub(super) struct Usage {
 pub(super) struct Spin {
     pub(super) span: Range<Micros>,
     pub(super) ran_us: Micros,
-    /// The part of that which no messages account for.
+    /// The part of `ran_us` that no messages account for.
     excess_us: Micros,
 }
 
 /// Follows one process with its children.
 #[derive(Default)]
 pub(super) struct SpinFinder {
-    /// How many messages it has sent in the current interval, and whether it has sent any before.
+    /// How many messages the process has sent in the current interval, and whether it has sent any before.
     pub(super) messages: u64,
     has_started: bool,
     current: Option<Spin>,

@@ -21,7 +21,7 @@ const MAX_SENT: Volume = Volume {
     bytes: 512 << 20,
 };
 
-/// How much of their other lines is recorded. After that, only the last ones are kept.
+/// How much is recorded of the programs' lines that are neither messages nor reports. After that, only the last ones are kept.
 const MAX_LOGGED: Volume = Volume {
     lines: 100_000,
     bytes: 32 << 20,

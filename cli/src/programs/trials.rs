@@ -19,7 +19,7 @@ use glassraft_world::promises::Verdict;
 use super::command_line::from_anywhere;
 use super::{Failure, Processes, ProgramPlayer};
 
-/// The programs mostly wait, so more clusters than processors can run at once.
+/// How many clusters run at once by default. The programs mostly wait, so this may exceed the number of processors.
 const DEFAULT_JOBS: usize = 4;
 
 /// How often a test is tried.
@@ -36,13 +36,13 @@ pub(crate) struct Trials {
 /// What happened in a run.
 #[derive(Debug, Default)]
 pub(crate) struct RunReport {
-    /// The steps that were played.
+    /// The number of steps that were played.
     pub(crate) steps: usize,
-    /// Those of them that had a fault.
+    /// The number of played steps that had a fault.
     pub(crate) faults: usize,
     /// How often a step, or the preparation, was impossible when its time came.
     left_out: usize,
-    /// Why the first of them was.
+    /// Why the first step that was left out was impossible.
     reason: Option<String>,
     pub(crate) operations: u64,
     pub(crate) broken: Option<Broken>,
@@ -53,7 +53,7 @@ pub(crate) struct RunReport {
 /// A broken promise, or the end of a program.
 #[derive(Debug)]
 pub(crate) struct Broken {
-    /// `Linearizability is broken`.
+    /// What went wrong, such as `Linearizability is broken`.
     pub(crate) what: String,
     evidence: Vec<String>,
     /// The time since the start of the run.

@@ -38,11 +38,11 @@ const URL_STARTS: [&[u8]; 4] = [
 #[derive(Debug)]
 pub(super) struct Corrected<S> {
     connection: S,
-    /// What was read from the connection, and not by the server.
+    /// The bytes that were read from the connection, but not yet by the server.
     buffer: Vec<u8>,
     /// The number of bytes in `buffer` that were corrected.
     corrected: usize,
-    /// The number of bytes after them that need no correction. They may not have arrived.
+    /// The number of bytes after the corrected ones that need no correction. They may not have arrived yet.
     skipped: usize,
     protocol: Protocol,
 }

@@ -18,7 +18,7 @@ pub(crate) fn is_foreign(headers: &HeaderMap) -> bool {
     host.is_none() || host != text(header::HOST)
 }
 
-/// The response to such a request.
+/// The response to a request from another website's page.
 pub(crate) fn foreign() -> Response {
     (
         StatusCode::FORBIDDEN,

@@ -7,7 +7,7 @@ use anyhow::Context as _;
 use glassraft_hosting::local::bind_unused;
 use tokio::net::TcpListener;
 
-/// The usual port.
+/// The usual port for phones.
 pub(crate) const PHONES_PORT: u16 = 2378;
 
 /// An address that is reserved for documentation (RFC 5737). The route to it shows the network of this machine.
@@ -17,7 +17,7 @@ const ELSEWHERE: (Ipv4Addr, u16) = (Ipv4Addr::new(192, 0, 2, 1), 9);
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Listen {
     pub(crate) ip: IpAddr,
-    /// `None` stands for the usual port, or any free one if that is taken.
+    /// The port to listen on. `None` stands for the usual port, or any free one if that is taken.
     pub(crate) port: Option<u16>,
 }
 

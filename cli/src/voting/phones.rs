@@ -35,7 +35,7 @@ static PAGE: LazyLock<Compressed> = LazyLock::new(|| {
     Compressed::new("text/html; charset=utf-8", page.as_bytes())
 });
 
-/// The tags of the languages of that page.
+/// The tags of the languages of the phones' page.
 static LANGUAGES: LazyLock<Vec<String>> = LazyLock::new(|| {
     let words: Map<String, Value> =
         serde_json::from_str(Embedded::get().phone_words).expect("the build has made it");
@@ -64,7 +64,7 @@ const MESSAGE_INTERVAL: Duration = Duration::from_millis(250);
 #[derive(Clone)]
 struct Phones {
     class: Class,
-    /// Fails when the class has ended.
+    /// A channel that is closed when the class has ended.
     ended: watch::Receiver<()>,
 }
 
@@ -181,7 +181,7 @@ async fn connect(
         })
 }
 
-/// The phone looks up the code, and shows the reason in its own language.
+/// Closes a connection with a code, which the phone looks up to show the reason in its own language.
 async fn close(socket: &mut WebSocket, code: u16, reason: &str) {
     let frame = CloseFrame {
         code,
@@ -204,7 +204,7 @@ impl Drop for Present<'_> {
 
 /// How a phone has left.
 enum Departure {
-    /// It has said that its page is being closed.
+    /// The phone has said that its page is being closed.
     ClosedPage,
     /// Only the connection has ended, so the phone may be asleep.
     Lost,

@@ -37,20 +37,20 @@ impl PhoneId {
 struct Phone {
     /// How many pages of the phone are connected. A reload connects before the old page has left.
     pages: usize,
-    /// How many questions in a row it has not answered.
+    /// How many questions in a row the phone has not answered.
     missed: u8,
 }
 
 /// The votes on a question.
 #[derive(Debug)]
 struct Ballot {
-    /// Phones name it when they vote, so that no vote counts for a later one.
+    /// The number that phones send with a vote, so that no vote counts for a later ballot.
     number: u64,
     answers: usize,
     phase: VotePhase,
     /// Whether phones could ever vote: not if the result was there before the question.
     was_open: bool,
-    /// Of each phone, the answer in the first and in the second vote.
+    /// The answer of each phone in the first and in the second vote.
     votes: [BTreeMap<PhoneId, usize>; 2],
 }
 
@@ -63,7 +63,7 @@ impl Ballot {
         counts
     }
 
-    /// Whether at least four of five have the same answer.
+    /// Whether at least four out of five phones have given the same answer.
     fn has_agreement(&self) -> bool {
         let largest = self.counts(0).into_iter().max().unwrap_or(0);
         largest * 5 >= self.votes[0].len() * 4

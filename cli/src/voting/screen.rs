@@ -15,9 +15,9 @@ pub(super) struct Screen {
 /// What differs between languages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Content {
-    /// The tag; `None` for that of the projector.
+    /// The tag of the language, or `None` for the projector's language.
     pub(super) language: Option<String>,
-    /// `None` on the blank screen.
+    /// The texts, or `None` on the blank screen.
     pub(super) texts: Option<PhoneTexts>,
     /// The view as an SVG file; empty for none.
     pub(super) picture: String,

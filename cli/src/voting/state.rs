@@ -27,7 +27,7 @@ pub(crate) struct Class {
 struct Open {
     port: u16,
     server: AbortHandle,
-    /// Dropping it ends the connections of the phones, which the server has handed on.
+    /// A guard whose drop ends the connections of the phones, which the server has handed on.
     _end: watch::Sender<()>,
 }
 

@@ -234,7 +234,7 @@ fn a_program_cannot_call_its_own_failure_uncertain() {
     );
 }
 
-/// It takes as long for each message as a program on a busy computer, and passes numbers on late.
+/// A program that takes as long for each message as it would on a busy computer, and passes numbers on late.
 const SLUGGISH: &str = r#"
 import json, sys, threading, time
 numbers, lock = [], threading.Lock()

@@ -2,8 +2,7 @@
 
 use crate::live::{Live, wait_until};
 
-/// It answers `echo', ends when it hears `die', tells the others everything, and counts
-/// on standard error.
+/// A program that answers `echo`, ends when it hears `die`, tells the others everything, and counts on standard error.
 const PROGRAM: &str = r#"
 import itertools, json, sys, threading, time
 def log(text):

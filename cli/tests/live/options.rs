@@ -4,7 +4,7 @@ use etcd_client::{Client, WatchOptions};
 
 use super::process::Live;
 
-/// It would need three of four members, and two are connected.
+/// A change of membership after which a quorum would be three of four members, while only two are connected.
 const ADD: &str = "etcdctl member add n4 --peer-urls=http://n4:2380";
 
 #[test]

@@ -20,7 +20,7 @@ const MAX_STEPS_PER_CALL: usize = 200;
 enum Access {
     /// The number of the value that was read.
     Read(usize),
-    /// A place in [`Search::writes`].
+    /// An index into [`Search::writes`].
     Write(usize),
 }
 
@@ -35,18 +35,18 @@ struct Certain {
 struct Write {
     is_append: bool,
     text: Bytes,
-    /// The starts of those that timed out. The earliest can stand in for any other.
+    /// The start times of the writes that timed out. The earliest can stand in for any other.
     uncertain: Vec<u64>,
-    /// How many of these have a place in the current order.
+    /// How many of the `uncertain` writes have a place in the current order.
     used: usize,
 }
 
-/// All that matters about the beginning of an order.
+/// A node of the search: all that the rest of an order depends on, once its beginning is chosen.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord)]
 struct State {
-    /// The certain operations before this one have their places, unless they are open.
+    /// An index into [`Search::certain`]. All operations before it have a place in the order, unless they are `open`.
     next: usize,
-    /// Those that can come next, each after its end, in ascending order.
+    /// The successful operations that can come next, as pairs of end time and index, in ascending order.
     open: Vec<(u64, usize)>,
     value: Prefix,
     /// Identifies the sequence of uncertain writes that have a place.
@@ -57,16 +57,16 @@ struct State {
 #[derive(Clone, Copy)]
 struct Move {
     write: usize,
-    /// Its place in [`State::open`], or `None` if it timed out.
+    /// The position of the write in [`State::open`], or `None` if it timed out.
     open: Option<usize>,
     value: Prefix,
 }
 
 struct Search {
     values: ReadValues,
-    /// In the order of their starts.
+    /// The operations that have succeeded, sorted by their start times.
     certain: Vec<Certain>,
-    /// The places of the reads, and of the puts, among these.
+    /// The indexes in `certain` of the reads, and of the puts.
     reads: BTreeSet<usize>,
     puts: BTreeSet<usize>,
     writes: Vec<Write>,

@@ -10,7 +10,7 @@ use clojure_reader::edn::Edn;
 pub(super) struct Event<'a> {
     /// The line of the file, from 1.
     pub(super) line: usize,
-    /// The client. It has one operation at a time.
+    /// The client, which has one operation in progress at a time.
     pub(super) process: u64,
     pub(super) kind: EventKind,
     /// The name of the operation, without its colon.

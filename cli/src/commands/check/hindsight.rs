@@ -16,7 +16,7 @@ const UNSEEN: Bytes = Bytes::from_static(&[0xfe]);
 /// An operation that has happened, or may have.
 pub(super) struct Call {
     pub(super) start: u64,
-    /// `None` if it may take effect at any later moment, or never.
+    /// When the operation ended, or `None` if it may take effect at any later moment, or never.
     pub(super) end: Option<u64>,
     pub(super) effect: Effect,
 }
@@ -26,7 +26,7 @@ impl Call {
         matches!(self.effect.0[..], [Step::Appended { .. }])
     }
 
-    /// The text that it puts or appends, which is empty for a deletion.
+    /// The text that the operation puts or appends, which is empty for a deletion.
     pub(super) fn written(&self) -> Option<Bytes> {
         match self.effect.0.last()? {
             Step::Put { pair, .. } => pair.value.clone(),
@@ -36,7 +36,7 @@ impl Call {
         }
     }
 
-    /// The value that it reads or compares with, which is empty for a missing key.
+    /// The value that the operation reads or compares with, which is empty for a missing key.
     pub(super) fn seen(&self) -> Option<Bytes> {
         let value = match self.effect.0.first()? {
             Step::Read { pairs, .. } => pairs.values().find_map(|pair| pair.value.clone()),

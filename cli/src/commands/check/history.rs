@@ -24,7 +24,7 @@ pub(super) struct History {
 }
 
 struct OpenOperation {
-    /// The number of its first event.
+    /// The number of the event that started the operation.
     start: u64,
     line: usize,
     name: String,
@@ -94,7 +94,7 @@ impl History {
             .push(Call { start, end, effect });
     }
 
-    /// The verdict. What has not ended may still take effect.
+    /// Judges the history. Operations that have not ended may still take effect.
     pub(super) fn verdict(mut self) -> Linearizability {
         for operation in std::mem::take(&mut self.open).into_values() {
             self.end(operation, u64::MAX, Outcome::Unknown);

@@ -38,7 +38,7 @@ const MAX_HISTORY_BYTES: usize = 1 << 30;
 /// The longest error message.
 const MAX_ERROR_BYTES: usize = 300;
 
-/// The names of the formats, each with an event.
+/// The names of the formats, each with an example of an event.
 const FORMATS: [(&str, Format, &str); 2] = [
     ("jepsen", Format::Jepsen, "0 :invoke :write 1"),
     (

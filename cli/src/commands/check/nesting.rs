@@ -25,7 +25,7 @@ pub(super) fn read_value(text: &str) -> anyhow::Result<Result<(Edn<'_>, &str), E
     Ok(read)
 }
 
-/// Looks as far as the end of the first collection, and skips strings, characters and comments.
+/// Whether the first collection of a text nests too many brackets. Those in strings, characters and comments do not count.
 fn opens_too_many_brackets(text: &str) -> bool {
     let (mut bytes, mut depth, mut is_in_string) = (text.bytes(), 0, false);
     while let Some(byte) = bytes.next() {

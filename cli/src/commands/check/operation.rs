@@ -27,9 +27,9 @@ pub(super) enum Format {
 /// A part of an operation.
 #[derive(Debug)]
 pub(super) enum Moment {
-    /// The client starts an operation. It can have this effect; a read has none.
+    /// The client starts an operation, which may have `effect`. A read has none.
     Start { key: Bytes, effect: Option<Effect> },
-    /// The operation ended. It was about this key, if the event says so.
+    /// The operation has ended. Its key is known only if the event names it.
     End {
         key: Option<Bytes>,
         outcome: Outcome,
@@ -166,7 +166,7 @@ fn is_read(event: &Event<'_>) -> bool {
     matches!(&*event.operation, "read" | "get")
 }
 
-/// Tests of many registers write `[KEY VALUE]` for each value. The value of a `:cas` is itself a pair.
+/// Splits the `[KEY VALUE]` that tests of many registers write for each value. The value of a `:cas` is itself a pair.
 fn split_key<'v, 'a>(operation: &str, value: &'v Edn<'a>) -> (Option<&'v Edn<'a>>, &'v Edn<'a>) {
     match pair(value) {
         Some([key, value]) if operation != "cas" || pair(value).is_some() => (Some(key), value),

@@ -21,7 +21,7 @@ impl ReadValues {
         Self(values)
     }
 
-    /// The number of one of these values.
+    /// The index of a value that was read.
     pub(super) fn number(&self, value: &Bytes) -> usize {
         self.0.partition_point(|other| other < value)
     }

@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use glassraft_base::text::{self, Align};
 use glassraft_diagnosis::{Index, NodeState, Role};
 
-/// Longer logs are folded, so that a column stands for a stretch of indexes in which no log changes its term.
+/// The longest log with a column for each index. Longer ones are folded: a column is then a range in which no log changes its term.
 const MAX_PLAIN_COLUMNS: Index = 16;
 
-/// Of the folded columns, only the last are printed.
+/// The maximum number of folded columns. Earlier ones are left out.
 const MAX_FOLDED_COLUMNS: usize = 8;
 
 fn end(node: &NodeState) -> Index {

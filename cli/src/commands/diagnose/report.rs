@@ -11,7 +11,7 @@ use super::summary;
 use crate::arguments::BaseUrl;
 use crate::output::{listed, wrapped};
 
-/// Further tests with the same finding are only counted.
+/// How many tests with the same finding are named. Further ones are only counted.
 const MAX_NAMED_TESTS: usize = 3;
 
 const UNFINISHED: &str = "A test that did not finish has hung, panicked or been stopped. It may also still be running, or its recording may have been cut off.";
@@ -167,7 +167,7 @@ fn departure(case: &Case, base: &BaseUrl, of: &Departure, table: Option<String>)
     paragraphs
 }
 
-/// Each caveat once.
+/// The caveats of all tests, without duplicates.
 fn caveats(cases: &Cases) -> Vec<String> {
     let mut all = BTreeMap::<&str, Vec<usize>>::new();
     for (test, verdict) in cases.verdicts().enumerate() {

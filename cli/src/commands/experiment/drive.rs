@@ -32,7 +32,7 @@ impl Driver {
         }
     }
 
-    /// Each measure goes to the place of its trial, so the threads have no effect on the result.
+    /// Runs the trials of a series. Each measure is stored at the index of its trial, so the threads have no effect on the result.
     pub(super) fn measure(&mut self, series: &Series) -> Vec<Measure> {
         let mut measures = vec![Measure::default(); self.trials_each];
         let batches = Mutex::new((0_u32..).step_by(BATCH).zip(measures.chunks_mut(BATCH)));

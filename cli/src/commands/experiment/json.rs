@@ -3,7 +3,7 @@
 use glassraft_experiments::{Case, Experiment, Point, Published, Series, Span, Summary};
 use serde_json::{Value, json};
 
-/// The figures of a single series are at the top level, and several are listed under `series`.
+/// The statistics as JSON. The figures of a single series are at the top level, and several are listed under `series`.
 pub(super) fn json<'a>(
     experiment: &Experiment,
     summaries: impl Iterator<Item = (&'a Series, Summary)>,

@@ -22,7 +22,7 @@ pub(crate) use options::command;
 /// The exit status of a search that has ended without an answer.
 const NO_ANSWER: u8 = 3;
 
-/// Numbers have no separators, so that a script can read them.
+/// The spelling of the answer. Its numbers have no separators, so that a script can read them.
 const ENGLISH: Spelling = Spelling {
     property: Promise::name,
     number: |number| number.to_string(),

@@ -16,7 +16,7 @@ pub(super) struct Archives {
     folders: Vec<TempDir>,
 }
 
-/// The extension decides, because a `.jar` has the same format but is a program.
+/// Whether a file is an archive. The extension decides, because a `.jar` has the same format but is a program.
 pub(super) fn is_archive(path: &Path) -> bool {
     path.is_file()
         && path

@@ -32,10 +32,10 @@ const MAX_DEPTH: usize = 6;
 const EXECUTABLES: [&[u8]; 4] = [b"#!", b"\x7fELF", b"\xcf\xfa\xed\xfe", b"\xca\xfe\xba\xbe"];
 
 struct Candidate {
-    /// The names of its folders and its own, in lower case and without extensions.
+    /// The names of the file's folders and of the file itself, in lower case and without extensions.
     names: Vec<String>,
     command: String,
-    /// False for a file such as `README`, which only lacks an extension.
+    /// Whether the file is a program. A file such as `README`, which merely lacks an extension, is not.
     is_program: bool,
 }
 

@@ -17,7 +17,7 @@ use crate::programs::{Failure, Processes, ProgramPlayer};
 
 use super::submissions::Submission;
 
-/// How the built-in challenges are called before their numbers.
+/// The prefix of the name of a built-in challenge, which its number follows.
 const CHALLENGE: &str = "challenge-";
 
 /// How often the memory of the programs is measured.
@@ -26,10 +26,10 @@ const MEMORY_INTERVAL: Duration = Duration::from_millis(500);
 /// A scene for a program.
 #[derive(Clone)]
 pub(super) struct Exercise {
-    /// `3d` for a challenge.
+    /// The name of the exercise, such as `3d` for a challenge.
     pub(super) name: String,
     source: String,
-    /// Whether it limits a latency, which other programs on the computer would make longer.
+    /// Whether the exercise needs the whole computer, because it limits a latency that other programs would increase.
     pub(super) runs_alone: bool,
 }
 
@@ -87,9 +87,9 @@ impl Exercise {
 
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Limits {
-    /// Of one exercise.
+    /// The time limit of one exercise.
     pub(super) time: Duration,
-    /// Of the processes on one node.
+    /// The memory limit of the processes on one node.
     pub(super) memory_mb: u64,
 }
 
@@ -99,7 +99,7 @@ pub(super) enum Mark {
     Failed,
     /// The computer was too busy to tell, or a check has reached its limit.
     Uncertain,
-    /// There is no program for the exercise, or it has not started in another one.
+    /// There is no program for the exercise, or the program has already failed to start in another exercise.
     NotRun,
 }
 
@@ -108,7 +108,7 @@ pub(super) enum Mark {
 pub(super) struct Played {
     pub(super) exercise: String,
     pub(super) mark: Mark,
-    /// Why it has not passed, in one line.
+    /// Why the program has not passed, in one line.
     pub(super) reason: String,
     /// The hints, and the last lines on standard error.
     pub(super) lines: Vec<String>,
@@ -120,7 +120,7 @@ pub(super) struct Examiner {
     seed: u64,
     limits: Limits,
     interrupted: Arc<AtomicBool>,
-    /// An exercise that runs alone has it for writing.
+    /// The right to use the computer. An exercise that must run alone takes the write lock.
     computer: RwLock<()>,
     /// How many exercises have begun, and how many have ended.
     begun: AtomicUsize,
@@ -146,7 +146,7 @@ impl Examiner {
         self.interrupted.load(Ordering::Relaxed)
     }
 
-    /// `None` if the user has interrupted it.
+    /// Plays an exercise on a program. Returns `None` if the user has interrupted it.
     pub(super) fn play(&self, program: &Submission, exercise: &Exercise) -> Option<Played> {
         let (mut played, was_crowded_out) = self.attempt(program, exercise, exercise.runs_alone);
         // One student's endless loop must not cost another student a mark.

@@ -14,7 +14,7 @@ use crate::list_option;
 
 use super::exercise::Limits;
 
-/// The programs mostly wait, so more clusters than processors can run at once.
+/// How many clusters run at once by default. The programs mostly wait, so this may exceed the number of processors.
 const DEFAULT_JOBS: usize = 6;
 
 const DEFAULT_SEED: u64 = 1;

@@ -39,7 +39,7 @@ impl Graded {
         self.with(&[Mark::Passed]).count()
     }
 
-    /// The time of all exercises together. Several have run at once.
+    /// The sum of the times of all exercises, although several may have run at once.
     fn time(&self) -> Duration {
         self.results.iter().map(|played| played.time).sum()
     }
@@ -125,7 +125,7 @@ pub(super) fn summary(all: &[Graded], time: Duration) -> String {
     )
 }
 
-/// Minutes and seconds.
+/// Formats a duration as minutes and seconds.
 fn clock(time: Duration) -> String {
     format!("{}:{:02}", time.as_secs() / 60, time.as_secs() % 60)
 }
@@ -159,7 +159,7 @@ pub(super) fn json(all: &[Graded], seed: u64) -> anyhow::Result<String> {
     Ok(serde_json::to_string_pretty(&json!({"seed": seed, "programs": programs}))? + "\n")
 }
 
-/// A suite for each program. An exercise whose result is not certain counts as skipped.
+/// The `JUnit` report, with a suite for each program. An exercise whose result is not certain counts as skipped.
 pub(super) fn junit(all: &[Graded]) -> anyhow::Result<String> {
     let mut xml = Writer::new_with_indent(Vec::new(), ' ', 2);
     xml.write_event(Event::Decl(BytesDecl::new("1.0", Some("UTF-8"), None)))?;

@@ -121,7 +121,7 @@ fn students(class: &Path, archives: &mut Archives) -> anyhow::Result<Vec<PathBuf
     Ok(paths)
 }
 
-/// An archive is unpacked only if the command line treats it as a folder.
+/// Applies the teacher's command line to a submission. An archive is unpacked only if that line treats it as a folder.
 fn with_template(line: &str, path: &Path, archives: &mut Archives) -> anyhow::Result<Program> {
     let place = if is_archive(path) && line.contains("{}/") {
         &archives.unpack(path)?

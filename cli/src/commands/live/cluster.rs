@@ -42,7 +42,7 @@ pub(super) struct Cluster {
     pub(super) metrics: Metrics,
     /// The processes of `--program`.
     pub(super) programs: Processes,
-    /// By node.
+    /// The state of each node's process.
     pub(super) processes: watch::Receiver<Vec<Process>>,
     /// What [`endpoint::serve()`](super::endpoint::serve) reports.
     pub(super) served: watch::Sender<Served>,

@@ -33,7 +33,7 @@ pub(super) const MAX_WAITING_COMMANDS: usize = 10_000;
 /// How many commands the thread executes before it lets time pass.
 const MAX_COMMANDS_AT_ONCE: usize = 256;
 
-/// From this number of actions on, the user is warned of the limit.
+/// The number of actions at which the user is warned that a run has a limit.
 const MANY_ACTIONS: usize = 900_000;
 
 const HOUR_US: Micros = 3_600_000_000;
@@ -131,7 +131,7 @@ pub(super) enum Command {
         ticket: u64,
         node: Option<NodeId>,
         line: String,
-        /// `None` if the caller does not wait for the result.
+        /// Where the result goes, or `None` if the caller does not wait for it.
         reply: Option<oneshot::Sender<LineResult>>,
     },
     StopLine(EntryId),
@@ -161,9 +161,9 @@ enum Open {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Process {
     Running(u64),
-    /// It accepts connections, and sends no responses.
+    /// The node accepts connections, but sends no responses.
     Paused(u64),
-    /// It runs, and accepts no connections before a leader knows it.
+    /// The node runs, but accepts no connections until a leader knows it.
     Starting,
     Down,
 }
@@ -178,7 +178,7 @@ impl Process {
         }
     }
 
-    /// The number of its start, if it is there.
+    /// The number of the process's start, if the node accepts connections.
     pub(super) fn start(self) -> Option<u64> {
         match self {
             Self::Running(start) | Self::Paused(start) => Some(start),

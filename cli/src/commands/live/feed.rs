@@ -37,7 +37,7 @@ struct State {
     mark: String,
     /// The entries that the console still has, each with the version at which it changed.
     entries: BTreeMap<EntryId, (u64, String)>,
-    /// The same for the catalogs of a real cluster.
+    /// The catalogs of a real cluster, with the version at which they changed.
     catalogs: (u64, String),
     version: u64,
     /// The console has forgotten the entries before this one.
@@ -81,7 +81,7 @@ pub(super) struct Feed {
 /// How much a page has read.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Position {
-    /// In bytes.
+    /// The number of bytes of the log that were read.
     log: u64,
     version: u64,
     first_entry: u64,
@@ -129,7 +129,7 @@ impl Feed {
     }
 }
 
-/// Nothing panics while it holds the lock.
+/// Locks the state. Nothing panics while it holds the lock.
 fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }

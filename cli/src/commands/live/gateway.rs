@@ -23,14 +23,14 @@ use super::message_size::check_size;
 use super::{concurrency, grpc, health, snapshot};
 use crate::server::is_foreign;
 
-/// The largest body. etcd has a limit for the message in it only, which is the eighth part of this.
+/// The largest body of a request. etcd limits only the message in it, to an eighth of this size.
 const MAX_BODY_BYTES: usize = 16 * 1024 * 1024;
 
 /// How much of a larger body is read before it is refused. A connection that is closed while its client still sends is
 /// reset, and the client may lose the response.
 const MAX_DISCARDED_BYTES: usize = 1024 * 1024 * 1024;
 
-/// The responses that wait for the connection.
+/// The maximum number of responses that wait for the connection.
 const MAX_BUFFERED: usize = 16;
 
 /// Everything that a node serves at its address.

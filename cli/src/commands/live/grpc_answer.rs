@@ -12,7 +12,7 @@ use tonic::{Code, Status};
 use super::cluster::Refusal;
 use super::endpoint::Node;
 
-/// The responses that wait for the connection.
+/// The maximum number of responses that wait for the connection.
 pub(super) const MAX_BUFFERED: usize = 16;
 
 impl From<Refusal> for Status {

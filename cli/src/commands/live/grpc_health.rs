@@ -13,7 +13,7 @@ use super::grpc_answer::{Answer, refuse_at_learner, respond, undecodable};
 /// `SERVING` in the field `status` of a response.
 const SERVING: &[u8] = &[8, 1];
 
-/// `SERVICE_UNKNOWN` in the same field.
+/// `SERVICE_UNKNOWN` in the field `status` of a response.
 const SERVICE_UNKNOWN: &[u8] = &[8, 3];
 
 /// A list of services, of which the one without a name is serving.

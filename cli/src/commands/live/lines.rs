@@ -12,7 +12,7 @@ use tokio::sync::oneshot;
 pub(super) struct LineResult {
     pub(super) output: String,
     pub(super) exit: i32,
-    /// Whether any of them has failed.
+    /// Whether any of the commands has failed.
     pub(super) has_failed: bool,
 }
 
@@ -28,9 +28,9 @@ impl LineResult {
 /// The commands of a caller, which run one after the other.
 pub(super) struct Lines {
     pub(super) running: EntryId,
-    /// The jobs in the background that they have started, each with the number of lines that were added.
+    /// The background jobs that the commands have started, each with the number of its lines that were added to the output.
     jobs: BTreeMap<EntryId, usize>,
-    /// Each with the node of its prompt, if it has one.
+    /// The commands that have not started yet, each with the node of its prompt, if it has one.
     pub(super) waiting: VecDeque<(Option<NodeId>, String)>,
     /// The output so far.
     pub(super) result: LineResult,

@@ -14,7 +14,7 @@ use super::cluster::Refusal;
 /// What precedes a message of gRPC: a flag for compression, and the length in 4 bytes.
 const HEADER_BYTES: usize = 5;
 
-/// Refuses a message of so many bytes if it is larger than etcd's limit, with the text of Go's gRPC.
+/// Refuses a message that is larger than etcd's limit, with the error text of Go's gRPC.
 pub(super) fn check_size(bytes: usize) -> Result<(), Refusal> {
     if bytes <= MAX_CLIENT_SEND_BYTES {
         return Ok(());
@@ -45,7 +45,7 @@ pub(super) fn limit_messages(call: Request) -> Request {
 struct Messages {
     /// What has been read of the next header: always less than the whole.
     header: Vec<u8>,
-    /// What is left of the message before it.
+    /// The number of bytes of the current message that are still to come.
     rest_bytes: usize,
 }
 

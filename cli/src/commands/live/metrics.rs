@@ -25,7 +25,7 @@ use prometheus::{
 };
 use tonic::Code;
 
-/// Names and labels are constants, so nothing about them can be wrong at run time.
+/// The text for `expect`: names and labels are constants, so nothing about them can be wrong at run time.
 const VALID: &str = "the metric is valid";
 
 /// The methods with streams and their kinds, as Go's metrics name them.
@@ -37,7 +37,7 @@ const STREAMS: [(&str, &str); 5] = [
     ("grpc.health.v1.Health/Watch", "server_stream"),
 ];
 
-/// What [`Request::METHODS`] lacks of the other methods. A call of `Downgrade` is refused here.
+/// The methods without streams that [`Request::METHODS`] lacks. A call of `Downgrade` is refused here.
 const OTHERS: [&str; 3] = [
     "etcdserverpb.Maintenance/Downgrade",
     "grpc.health.v1.Health/Check",
@@ -71,7 +71,7 @@ impl Metrics {
 #[derive(Debug)]
 pub(super) struct NodeMetrics {
     registry: Registry,
-    /// Since 1970.
+    /// When the node started, in seconds since the Unix epoch.
     started_at_s: f64,
     started_calls: IntCounterVec,
     handled_calls: IntCounterVec,
@@ -547,7 +547,7 @@ pub(super) fn client_version(headers: &HeaderMap) -> &str {
 #[derive(Debug)]
 pub(super) struct Watches {
     metrics: Arc<NodeMetrics>,
-    /// Their identifiers. The end of a watch can be reported twice.
+    /// The IDs of the open watches. They are kept because the end of a watch can be reported twice.
     open: BTreeSet<i64>,
 }
 

@@ -126,7 +126,7 @@ pub(crate) fn read_start(matches: &ArgMatches) -> anyhow::Result<Option<Recordin
 pub(super) struct Options {
     pub(super) setup: Setup,
     pub(super) seed: u64,
-    /// What `setup` and `seed` were made of: the last of each name.
+    /// The settings from which `setup` and `seed` were made: the last one of each name.
     settings: Vec<Setting>,
     /// The port of the first node; 0 for any free ports.
     pub(super) port: u16,

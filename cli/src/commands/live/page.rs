@@ -164,11 +164,11 @@ fn parameters(uri: &Uri) -> impl Iterator<Item = (&str, &str)> {
 /// What a request to `/lab` asks for.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Purpose {
-    /// It is a line for the console, at the prompt of a node. The response has its output.
+    /// Runs a console line at the prompt of a node. The response has its output.
     Run(Option<NodeId>),
-    /// It was typed in a page, which gets the output by its stream. (A browser has few connections.)
+    /// Starts a line that was typed in a page. The output goes to the page's stream, because a browser has few connections.
     Start(Option<NodeId>),
-    /// The command of this entry is interrupted.
+    /// Interrupts the command of this console entry.
     Stop(EntryId),
 }
 

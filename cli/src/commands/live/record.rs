@@ -192,7 +192,7 @@ fn is_ready(run: &Run) -> bool {
 
 /// A run that continues from its log.
 pub(super) struct Resumed {
-    /// Its recording has only the actions that are not in the log.
+    /// The run, whose recording has only the actions that are not in the log.
     pub(super) run: Run,
     pub(super) console: Console,
     pub(super) limits: Checker,

@@ -16,7 +16,7 @@ use super::cluster::Cluster;
 use super::page::{refusal, stopped};
 use crate::programs::{TRIES, Trials};
 
-/// How long single lines of a test are left out while a user waits at the page.
+/// The time limit for shortening a failing test line by line while a user waits at the page.
 const LINES_LIMIT: Duration = Duration::from_secs(10);
 
 /// The cluster of a program.

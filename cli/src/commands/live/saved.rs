@@ -10,7 +10,7 @@ use super::record::log_of;
 use crate::interrupt;
 use crate::server::{self, accept};
 
-/// The run continues for so long after its last action, so that the page shows what it led to.
+/// How long the run continues after its last action, so that the page shows what that action led to.
 const AFTER_US: Micros = 1_000_000;
 
 /// Serves the page until the process is interrupted.

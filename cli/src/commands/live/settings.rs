@@ -24,9 +24,9 @@ const NODE_COUNT: &str = "node-count";
 /// The declaration of a setting.
 #[derive(Debug)]
 struct Known {
-    /// Without `--`.
+    /// The name of the option, without `--`.
     name: &'static str,
-    /// `None` for a Boolean option, which is true without a value.
+    /// The name of the value in the help, or `None` for a Boolean option, which is true without a value.
     value_name: Option<&'static str>,
     help: &'static str,
     /// Whether only nodes of etcd know the option.
@@ -140,7 +140,7 @@ impl Setting {
             .collect()
     }
 
-    /// Its name, without `--`.
+    /// The name of the option, without `--`.
     pub(super) fn name(&self) -> &'static str {
         self.known.name
     }
@@ -150,7 +150,7 @@ impl Setting {
         self.known.is_of_etcd
     }
 
-    /// Whether it lets programs know their nodes as n0, n1 ….
+    /// Whether the setting lets programs know their nodes as n0, n1 ….
     pub(super) fn counts_from_zero(&self) -> bool {
         self.name() == NODE_COUNT
     }

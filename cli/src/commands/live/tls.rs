@@ -39,9 +39,9 @@ pub(super) struct TlsOptions {
     pub(super) is_automatic: bool,
     pub(super) cert_file: Option<PathBuf>,
     pub(super) key_file: Option<PathBuf>,
-    /// Clients have to show a certificate that one of these has signed.
+    /// The file of the authorities, one of which must have signed a client's certificate.
     pub(super) trusted_ca_file: Option<PathBuf>,
-    /// Clients have to show a certificate.
+    /// Whether clients have to show a certificate.
     pub(super) client_cert_auth: bool,
 }
 
@@ -259,7 +259,7 @@ fn acceptor(
     Ok(TlsAcceptor::from(Arc::new(config)))
 }
 
-/// Says which of the two files is wrong.
+/// An error that says whether the certificate's file or the key's file is wrong.
 pub(super) fn key_error(
     error: rustls::Error,
     certificate_file: &Path,

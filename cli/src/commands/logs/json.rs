@@ -5,16 +5,16 @@ use glassraft_lessons::scene::{Beat, Story};
 use glassraft_logs::{Answers, Candidate, Cell, Example, Possibility, Reading, Survival, Verdict};
 use serde::Serialize;
 
-/// The last two answers are `null` for an impossible table, because they presuppose a real cluster.
+/// The answers about a table. The last two are `null` for an impossible table, because they presuppose a real cluster.
 #[derive(Serialize)]
 struct Report {
-    /// `None` if no history was found, although no property is violated.
+    /// Whether the table can arise. `None` if no history was found, although no property is violated.
     possible: Option<bool>,
     can_win: Option<Vec<u8>>,
     safe_prefix: Option<u64>,
     /// The nodes that win or lose depending on the unknown logs.
     may_win: Option<Vec<u8>>,
-    /// With unknown logs, the safe prefix is a lower bound.
+    /// Whether the safe prefix is exact. With unknown logs, it is only a lower bound.
     safe_prefix_is_exact: Option<bool>,
     table: String,
     /// What the text calls each node, if it has labels.
@@ -54,7 +54,7 @@ struct Report {
 struct Needs {
     node: u8,
     may_stand: bool,
-    /// Two in a joint configuration, the old one first.
+    /// The majorities that the node needs. A joint configuration has two, the old one first.
     needs: Vec<Majority>,
 }
 

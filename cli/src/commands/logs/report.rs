@@ -59,7 +59,7 @@ impl Layout<'_> {
         self.text += &format!("\n{}\n", self.names.apply(heading));
     }
 
-    /// Writes nothing if there is no sentence.
+    /// Writes a heading and its sentences, or nothing if there is no sentence.
     fn section(&mut self, heading: &str, sentences: &[impl ToString]) {
         if !sentences.is_empty() {
             self.heading(heading);

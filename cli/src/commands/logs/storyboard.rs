@@ -10,7 +10,7 @@ use crate::output::WIDTH;
 /// The number of spaces between two panels.
 const GAP: usize = 4;
 
-/// `with the votes of n2 and n3`.
+/// Names the voters, as in `with the votes of n2 and n3`.
 pub(super) fn with_votes(voters: &[NodeId]) -> String {
     match voters {
         [] => "with its own vote".to_owned(),

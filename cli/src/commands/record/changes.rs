@@ -18,7 +18,7 @@ type Content = Option<Vec<u8>>;
 struct Change {
     /// The path within the folder.
     name: PathBuf,
-    /// It differs from `after`.
+    /// The content before the change, which always differs from `after`.
     before: Content,
     after: Content,
 }

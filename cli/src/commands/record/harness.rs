@@ -13,7 +13,7 @@ const NETWORK_PACKAGE: &str = "labrpc";
 const NETWORK: &str = "labrpc/labrpc.go";
 const GROUP: &str = "tester1/group.go";
 
-/// Only the harness of 2026 has this.
+/// A file that only the harness of 2026 has.
 const DAEMON: &str = "tester1/daemonsrv.go";
 
 /// Where a harness has its parts.

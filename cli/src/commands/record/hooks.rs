@@ -183,7 +183,7 @@ pub(super) fn applies(tester: &Source) -> Option<Vec<Addition>> {
     Some(additions).filter(|all| !all.is_empty())
 }
 
-/// In 2021 and 2022, the tester installs a snapshot only if the node still wants it. This line opens that block.
+/// The line that opens the block in which the testers of 2021 and 2022 install a snapshot if the node still wants it.
 fn consent(applier: Function<'_>) -> Option<&Line> {
     let asks = |code: &str| {
         code.starts_with("if ") && code.contains(".CondInstallSnapshot(") && !code.contains(";!")

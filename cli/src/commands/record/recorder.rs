@@ -24,7 +24,7 @@ const FILES: &[(&str, &str)] = files![
     "glassraft_trace.go"
 ];
 
-/// Every version of these files begins like this, which tells them from a student's own.
+/// The beginning of every version of the recorder's files, which tells them from a student's own.
 const HEADER: &[u8] = b"// This file is part of the recorder of Glassraft.";
 
 /// The instructions for a harness that is not recognised.

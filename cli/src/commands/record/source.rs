@@ -2,7 +2,7 @@
 //!
 //! Files are kept as bytes, because students' comments are not always UTF-8.
 
-/// Ends each added line, so that it can be removed whatever else has changed in the file.
+/// The comment that ends each added line, so that the line can be removed whatever else has changed in the file.
 const MARK: &str = "// added by glassraft record";
 
 /// The lines of a file with their ends.
@@ -165,7 +165,7 @@ impl Source {
             .map(|(header, body)| Function { header, body })
     }
 
-    /// The method whose header contains this, such as `*Service)dispatch(`.
+    /// The method whose header contains `part`, such as `*Service)dispatch(`.
     pub(super) fn method(&self, part: &str) -> Option<Function<'_>> {
         only(self.functions().filter(|it| it.header.code.contains(part)))
     }

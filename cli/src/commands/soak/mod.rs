@@ -49,7 +49,7 @@ struct Summary {
     #[serde(rename = "violations")]
     broken: u64,
     disturbances: BTreeMap<&'static str, u64>,
-    /// Only for JSON, since a text tells each finding at once.
+    /// The findings, which are collected only for JSON, since the text output prints each at once.
     findings: Vec<Value>,
 }
 
@@ -184,7 +184,7 @@ fn find(seed: u64, report: &SoakReport) -> Option<Finding> {
 }
 
 impl Finding {
-    /// The link opens at the moment when the faults have stopped.
+    /// The finding for a standstill. Its link opens at the moment when the faults have stopped.
     fn of_standstill(seed: u64, standstill: Standstill) -> Self {
         let title = format!("A majority makes no progress (seed {seed})");
         let shown = Position {
@@ -194,7 +194,7 @@ impl Finding {
         Self::new(title, standstill.evidence, standstill.recording, shown)
     }
 
-    /// The text with another word than that of the saved file.
+    /// The text of the finding with `violated` in place of "broken", which is the word in the saved file.
     fn worded(&self, violated: &str) -> String {
         self.text
             .replacen(" was broken by ", &format!(" was {violated} by "), 1)

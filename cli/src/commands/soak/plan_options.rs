@@ -74,9 +74,9 @@ impl Plans {
 }
 
 struct PlanOption {
-    /// Without `--`.
+    /// The name of the option, without `--`.
     name: &'static str,
-    /// Its name in Maelstrom, if that is another.
+    /// The name of the option in Maelstrom, if it differs.
     alias: Option<&'static str>,
     value_name: &'static str,
     help: &'static str,

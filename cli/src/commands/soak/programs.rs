@@ -30,7 +30,7 @@ const DEFAULT_NODES: u8 = 3;
 const DEFAULT_RUNS: u64 = 20;
 const DEFAULT_REPETITIONS: u64 = 5;
 
-/// How long single lines are left out of a test.
+/// The default time limit for shortening a failing test line by line.
 pub(super) const DEFAULT_LINES_LIMIT: Duration = Duration::from_secs(180);
 
 /// The options of the search.
@@ -43,7 +43,7 @@ pub(super) struct ProgramSoak {
     pub(super) plays_all: bool,
     pub(super) plan: Plans,
     pub(super) jobs: Option<usize>,
-    /// How long single lines are left out of a test, after whole faults.
+    /// The time limit for shortening a failing test line by line, after whole faults have been left out.
     pub(super) lines_limit: Duration,
 }
 

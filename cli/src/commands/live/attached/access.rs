@@ -50,16 +50,16 @@ const DEFAULT_ENDPOINT: &str = "127.0.0.1:2379";
 /// The options for a real cluster, as they were typed.
 #[derive(Debug, Default)]
 pub(in crate::commands::live) struct AccessOptions {
-    /// Whether `--attach` is among them.
+    /// Whether `--attach` was given.
     pub(in crate::commands::live) is_attached: bool,
     values: BTreeMap<String, String>,
 }
 
 /// What is needed to ask the members. It is not `Debug`, because it has a password.
 pub(super) struct Access {
-    /// No two are equal, but several can lead to the same member.
+    /// The endpoints. No two are equal, but several can lead to the same member.
     pub(super) addresses: Vec<Address>,
-    /// A name, and its password.
+    /// The name and the password of the user.
     pub(super) user: Option<(String, String)>,
     values: BTreeMap<String, String>,
 }
@@ -208,7 +208,7 @@ pub(super) fn variable(flag: &str) -> String {
     format!("ETCDCTL_{}", flag.to_uppercase().replace('-', "_"))
 }
 
-/// A switch, as Go reads it.
+/// Parses a Boolean value as Go does.
 fn truth(value: &str) -> Option<bool> {
     match &*value.to_lowercase() {
         "1" | "t" | "true" => Some(true),

@@ -20,7 +20,7 @@ pub(super) enum Socket {
 }
 
 impl Address {
-    /// `prefers_tls` decides if the scheme leaves it open.
+    /// Parses an endpoint. `prefers_tls` decides whether it uses TLS if the scheme leaves that open.
     pub(super) fn parse(typed: &str, prefers_tls: bool) -> anyhow::Result<Self> {
         if let Some((scheme @ ("unix" | "unixs"), rest)) = typed.split_once(':') {
             let path = rest.strip_prefix("//").unwrap_or(rest);

@@ -20,12 +20,12 @@ pub(super) const WRONG_PASSWORD: &str = "authentication failed";
 /// The time until a refused password is tried again. Checking it is expensive for the member.
 const PASSWORD_PAUSE: Duration = Duration::from_secs(5);
 
-/// A clone uses the same connection and token.
+/// The client of one endpoint. Its clones share the connection and the auth token.
 #[derive(Clone)]
 pub(super) struct Client {
     /// The connections to all endpoints, because a learner needs a token from a voter.
     connections: Arc<[Connection]>,
-    /// Which of them is this client's own.
+    /// The index of this client's own connection in `connections`.
     place: usize,
     user: Option<(String, String)>,
     token: watch::Sender<Option<String>>,
@@ -35,7 +35,7 @@ pub(super) struct Client {
 
 struct Login {
     result: Result<(), String>,
-    /// The result also holds for other calls that began before this time.
+    /// The result of the login also holds for other calls that began before this time.
     holds_until: Instant,
 }
 
@@ -120,7 +120,7 @@ impl Client {
         }
     }
 
-    /// The members as this one knows them, which needs no leader.
+    /// The members as this endpoint knows them. The call needs no leader.
     pub(super) async fn members(&self) -> Result<Vec<MemberInfo>, String> {
         let request = Request::MemberList(MemberListRequest {
             linearizable: false,

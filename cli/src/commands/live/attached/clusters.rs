@@ -11,13 +11,13 @@ use glassraft_run::MemberReport;
 /// What an endpoint has answered.
 #[derive(Clone, Default)]
 pub(super) struct Endpoint {
-    /// It keeps its last identifier while it is silent.
+    /// The report on the member, which keeps its last ID while the endpoint is silent.
     pub(super) report: MemberReport,
-    /// The last identifier of its cluster, or 0.
+    /// The cluster ID that the endpoint reported last, or 0.
     pub(super) cluster: u64,
-    /// Its last term and commit index.
+    /// The term and the commit index that the endpoint reported last.
     pub(super) progress: (u64, u64),
-    /// Its last list of members.
+    /// The members that the endpoint listed last.
     pub(super) listed: Vec<MemberInfo>,
     /// The places of the endpoints that have proved to be in another cluster with the same identifier.
     pub(super) strangers: BTreeSet<usize>,
@@ -149,7 +149,7 @@ mod tests {
         }
     }
 
-    /// Requires these groups, also while one endpoint after the other falls silent.
+    /// Asserts that the endpoints form these groups, also while one endpoint after the other falls silent.
     #[track_caller]
     fn assert_groups(endpoints: &mut [Endpoint], expected: &[&[usize]]) {
         for place in 0..endpoints.len() {

@@ -21,7 +21,7 @@ use super::transport::Route;
 /// The largest response that is read.
 const MAX_ANSWER_BYTES: usize = 64 * 1024 * 1024;
 
-/// etcd closes a connection that pings it too often, so its Go client waits at least this long, too.
+/// The shortest time between two pings, as in etcd's Go client. etcd closes a connection that pings it too often.
 const MIN_PING_INTERVAL: Duration = Duration::from_secs(10);
 
 pub(super) const NOT_ETCD: &str = "the response does not look like etcd's";
@@ -29,13 +29,13 @@ pub(super) const NOT_ETCD: &str = "the response does not look like etcd's";
 pub(super) struct Connection {
     pub(super) route: Route,
     channel: Channel,
-    /// Keys travel separately, so that the status never waits behind them.
+    /// A separate channel for keys, so that the status never waits behind them.
     bulk_channel: Channel,
     timeout: Duration,
 }
 
 impl Connection {
-    /// It connects with its first call, and again after a failure.
+    /// Creates a connection that is only opened by its first call, and again after a failure.
     pub(super) fn new(route: Route, access: &Access) -> anyhow::Result<Self> {
         // The route has the TLS, so this scheme has none.
         let endpoint = Endpoint::from_shared(format!("http://{}", route.address.authority()))

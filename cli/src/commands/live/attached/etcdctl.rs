@@ -59,7 +59,7 @@ const COMMANDS: &[&str] = &[
     "watch",
 ];
 
-/// Those that print values. All pages see what a command prints.
+/// The commands that print values. All pages see what a command prints.
 const WITH_VALUES: [&str; 6] = ["del", "elect", "get", "put", "txn", "watch"];
 
 /// Runs commands for all pages.

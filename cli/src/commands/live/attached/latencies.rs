@@ -12,7 +12,7 @@ const HISTOGRAMS: [&str; 3] = [
     "etcd_network_peer_round_trip_time_seconds",
 ];
 
-/// Older observations do not count.
+/// The period that the latencies cover. Older observations do not count.
 const WINDOW: Duration = Duration::from_secs(60);
 
 /// How many observations took at most each time in µs, since the member started. The last time is `u64::MAX`.

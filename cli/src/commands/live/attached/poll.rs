@@ -22,10 +22,10 @@ use super::roster;
 const INTERVAL: Duration = Duration::from_secs(1);
 const LONG_INTERVAL: Duration = Duration::from_secs(5);
 
-/// After its keys, a member has a pause that is so many times as long as it took for them. It may be overloaded.
+/// The pause after reading a member's keys, as a multiple of the time that the read took. The member may be overloaded.
 const PAUSE_PER_READ: u32 = 20;
 
-/// The longest such pause after a read that has failed.
+/// The longest pause after a read of the keys has failed.
 const MAX_RETRY_PAUSE: Duration = Duration::from_secs(20);
 
 /// What the members have answered.
@@ -36,10 +36,10 @@ pub(super) struct Watcher {
 }
 
 struct State {
-    /// These three have an element for each client.
+    /// What each client's endpoint has answered. `catalogs` and `answered` have the same indexes.
     endpoints: Vec<Endpoint>,
     catalogs: Vec<MemberCatalog>,
-    /// When each has answered last, or was asked first.
+    /// When each endpoint last answered, or else when it was first asked.
     answered: Vec<Instant>,
     /// The places of the clients that are waiting for a status.
     waiting: BTreeSet<usize>,
@@ -102,7 +102,7 @@ impl Watcher {
         (!url.is_empty()).then_some(url)
     }
 
-    /// Nothing panics while it holds the lock.
+    /// Locks the state. Nothing panics while it holds the lock.
     fn state(&self) -> MutexGuard<'_, State> {
         self.state.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -118,7 +118,7 @@ impl Watcher {
         }
     }
 
-    /// Asks all at once, so that their indexes can be compared.
+    /// Asks all endpoints at once, so that their indexes can be compared.
     fn ask_all(self: &Arc<Self>) -> JoinSet<()> {
         let idle = (0..self.clients.len()).filter(|place| self.state().waiting.insert(*place));
         idle.map(|place| Arc::clone(self).ask_status(place))

@@ -125,7 +125,7 @@ pub(super) fn is_comparable(name: &GeneralName) -> bool {
     }
 }
 
-/// The identifiers of private policies and usages can be too long for `ObjectIdentifier`.
+/// Whether a value is an object identifier. Those of private policies and usages can be too long for `ObjectIdentifier`.
 fn is_identifier(value: &Any) -> bool {
     let mut numbers = value.value().split_inclusive(|byte| *byte < 0x80);
     value.tag() == Tag::ObjectIdentifier

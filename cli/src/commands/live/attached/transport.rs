@@ -21,7 +21,7 @@ use super::access::Access;
 use super::address::{Address, Socket};
 use super::trust::{Parsed, Trust};
 
-/// A connection.
+/// A byte stream to a member, with or without TLS.
 pub(super) trait Stream: AsyncRead + AsyncWrite + Send + Unpin {}
 
 impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
@@ -30,7 +30,7 @@ impl<T: AsyncRead + AsyncWrite + Send + Unpin> Stream for T {}
 #[derive(Clone)]
 pub(super) struct Route {
     pub(super) address: Address,
-    /// With the name that its certificate must have.
+    /// The TLS configuration, with the name that the member's certificate must have.
     tls: Option<(ClientConfig, ServerName<'static>)>,
 }
 
@@ -61,7 +61,7 @@ impl Routes {
 }
 
 impl Route {
-    /// `protocol` is its name in ALPN.
+    /// Connects to the member. `protocol` is the name to offer by ALPN.
     pub(super) async fn connect(self, protocol: &[u8]) -> io::Result<TokioIo<Box<dyn Stream>>> {
         let plain: Box<dyn Stream> = match self.address.socket {
             Socket::Tcp(host, port) => {

@@ -50,9 +50,9 @@ const FOR_SERVERS: [ObjectIdentifier; 2] =
 /// Which certificates are trusted.
 #[derive(Debug)]
 pub(super) enum Trust {
-    /// These, and those that they have signed.
+    /// The listed certificates, and those that they have signed.
     Only(Vec<Parsed>),
-    /// All of them, without checking the signatures of the handshake: `--insecure-skip-tls-verify`.
+    /// Every certificate, without checking the signatures of the handshake: `--insecure-skip-tls-verify`.
     Any,
 }
 
@@ -160,7 +160,7 @@ impl Parsed {
         )
     }
 
-    /// Go refuses a critical constraint on any other kind of name, whereas rustls passes over it.
+    /// Whether critical constraints concern only the usual kinds of names. Go refuses any other, whereas rustls ignores it.
     fn has_usual_constraints(&self) -> Result<bool, Error> {
         let found = self
             .fields

@@ -95,7 +95,7 @@ fn is_discovery(word: &str) -> bool {
     word.starts_with("--discovery-srv") || letters.trim_start_matches(['i', 'l']).starts_with('d')
 }
 
-/// etcdctl sends the password to its endpoints, so a line may choose only among those that get it anyway.
+/// Checks the endpoints that a line names. etcdctl sends them the password, so only those that get it anyway are allowed.
 fn attached_endpoints(list: &str, access: &Access) -> Result<String, String> {
     let joined = |all: &[Address]| Vec::from_iter(all.iter().map(Address::to_string)).join(",");
     let chosen = access

@@ -35,7 +35,7 @@ fn arrive_at(page: &Page, pause: usize) -> Result<()> {
     wait_for_pause(page, pause)
 }
 
-/// The same for the question of a quiz, or its answer.
+/// Shows the question of a quiz, or its answer, without waiting for the run to play there.
 fn arrive_in(page: &Page, state: &str) -> Result<()> {
     let skip = format!(
         "(() => {{

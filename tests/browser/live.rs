@@ -37,7 +37,7 @@ pub(crate) fn with_program(options: &[&str], test: impl FnOnce(&str) -> Result<(
     with_server(command, test)
 }
 
-/// The same for any server that takes the program's options.
+/// Starts a server that takes the program's options for a while, and passes on the address of its page.
 pub(crate) fn with_server(
     mut server: Command,
     test: impl FnOnce(&str) -> Result<()>,

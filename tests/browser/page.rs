@@ -76,7 +76,7 @@ pub(crate) fn dist() -> PathBuf {
         .map_or_else(|| repository().join("target/app"), PathBuf::from)
 }
 
-/// The same as [`with_page`], for a page that another program serves.
+/// Like [`with_page`], for a page that another program serves.
 pub(crate) fn with_page_at(
     url: &str,
     test: &str,
@@ -112,7 +112,7 @@ pub(crate) fn with_real_time_at(
     })
 }
 
-/// The same as [`with_page`], with the page in any folder, and the browser keeps it for use without a network.
+/// Like [`with_page`], with the page in any folder. The browser keeps it for use without a network.
 pub(crate) fn with_kept_page(
     folder: &Path,
     test: &str,
@@ -127,7 +127,7 @@ pub(crate) fn with_kept_page(
     })
 }
 
-/// The same as [`with_page`], in a browser of its own that survives [`Page::crash`].
+/// Like [`with_page`], in a browser of its own that survives [`Page::crash`].
 pub(crate) fn with_isolated_page(
     test: &str,
     fragment: &str,

@@ -53,7 +53,7 @@ fn faults(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
     faults_by(page, view, "afterResize", measure)
 }
 
-/// The same in every language. Afterwards the page may be in any of them.
+/// Like [`faults`], in every language. Afterwards the page may be in any of them.
 fn faults_in_languages(page: &Page, view: View, measure: &str) -> Result<Option<String>> {
     faults_by(page, view, "inAllLanguages", measure)
 }

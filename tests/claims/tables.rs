@@ -49,7 +49,7 @@ pub(super) fn run(seed: u64) -> Run {
     changed_run(seed, &[])
 }
 
-/// The same with changed rules.
+/// Like [`run`], with changed rules.
 pub(super) fn changed_run(seed: u64, changes: &[RuleChange]) -> Run {
     let mut random = Pcg32::new(seed, RANDOM_STREAM);
     let nodes: u8 = [3, 5, 7][random.gen_range(0..3)];

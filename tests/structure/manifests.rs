@@ -20,7 +20,7 @@ const LAYERS: &[&[&str]] = &[
 /// The folders whose crates use these directly, so that the facade need not export what only they want.
 const INSIDERS: [&str; 4] = ["common/", "web/", "cli/", "tests/"];
 
-/// These are written as other people's programs would be.
+/// The tests that use the facade, because they are written as other people's programs would be.
 const TESTS_OF_THE_FACADE: [&str; 2] = ["tests/api/", "tests/native/systems/ids.rs"];
 
 /// Complaints about manifests that name a crate of the core which is not below them.

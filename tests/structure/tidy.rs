@@ -293,7 +293,7 @@ impl<'ast> Visit<'ast> for Unfinished {
 }
 
 impl Unfinished {
-    /// The same in the arguments of a macro, which are tokens: a name, an exclamation mark, a group.
+    /// Finds `todo!` and `unimplemented!` in the arguments of a macro, which are tokens: a name, an exclamation mark, a group.
     fn read_tokens(&mut self, tokens: TokenStream) {
         let tokens: Vec<_> = tokens.into_iter().collect();
         for (token, next) in tokens.iter().zip(tokens.iter().skip(1)) {

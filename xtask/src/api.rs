@@ -5,7 +5,7 @@ use crate::run::{self, command};
 use anyhow::Result;
 use lexopt::{Arg, Parser};
 
-/// The program that compares them, in `tests/api/`.
+/// The program in `tests/api/` that compares the API with the released one.
 const PROGRAM: &str = "glassraft-api";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {

@@ -87,9 +87,9 @@ fn with_path(folder: &Path) -> Result<OsString> {
 /// A process of `glassraft live` with one node, as most tests expect. It ends when this is dropped.
 struct Cluster {
     process: Child,
-    /// The address of its node, without `http://`.
+    /// The address of the cluster's node, without `http://`.
     address: String,
-    /// What it prints after this address.
+    /// What the process prints after the node's address.
     output: Lines<BufReader<ChildStdout>>,
 }
 
@@ -190,7 +190,7 @@ fn pytest(clients: &Path) -> Command {
     pytest
 }
 
-/// gRPC from Python, with etcdctl 3.5 beside it.
+/// Runs the tests of `aetcd`, which uses gRPC from Python, with etcdctl 3.5 beside it.
 fn aetcd(clients: &Path) -> Result<()> {
     let cluster = Cluster::start()?;
     let mut suite = pytest(clients);
@@ -207,7 +207,7 @@ fn aetcd(clients: &Path) -> Result<()> {
     run("aetcd", &mut suite)
 }
 
-/// The JSON gateway from Python.
+/// Runs the tests of `etcd3gw`, which uses the JSON gateway from Python.
 fn etcd3gw(clients: &Path) -> Result<()> {
     let cluster = Cluster::start()?;
     let mut suite = pytest(clients);
@@ -219,7 +219,7 @@ fn etcd3gw(clients: &Path) -> Result<()> {
     run("etcd3gw", &mut suite)
 }
 
-/// gRPC from Rust. The tests are compiled in a copy of the package, which asks this cluster.
+/// Runs the tests of `etcd-client`, which uses gRPC from Rust. They are compiled in a copy of the package that asks this cluster.
 fn etcd_client() -> Result<()> {
     let folder = fresh_copy(&source_of("etcd-client")?, "etcd-client")?;
     let cluster = Cluster::start()?;

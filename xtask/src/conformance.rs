@@ -7,7 +7,7 @@ use crate::setup::{Tool, set_up};
 use anyhow::Result;
 use lexopt::Parser;
 
-/// The program that compares them.
+/// The program that compares the real etcd with the simulated one.
 pub(crate) const PROGRAM: &str = "glassraft-conformance";
 
 pub(crate) fn chore(mut args: Parser) -> Result<()> {

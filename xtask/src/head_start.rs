@@ -7,7 +7,7 @@ use crate::run::{cargo_program, patient_command};
 use anyhow::{Context, Result};
 use std::process::{Child, Stdio};
 
-/// The build. It stops when this is dropped.
+/// A build in the background, which stops when this is dropped.
 #[derive(Debug)]
 pub(crate) struct HeadStart(Child);
 

@@ -23,7 +23,7 @@ const START_LIMIT: Duration = Duration::from_secs(120);
 
 const POLL_INTERVAL: Duration = Duration::from_millis(250);
 
-/// What the user of `kubectl` has to know. The server listens on this machine only.
+/// The token that the user of `kubectl` needs. The server listens on this machine only.
 const API_TOKEN: &str = "secret";
 
 /// Set by Ctrl-C. The chore then stops kube-apiserver, which would run on without etcd.
@@ -125,7 +125,7 @@ fn pause() -> Result<()> {
 struct Process(Child);
 
 impl Process {
-    /// Waits until it ends.
+    /// Waits until the process ends.
     ///
     /// # Errors
     /// The user has interrupted the chore.
@@ -151,7 +151,7 @@ impl Drop for Process {
 struct Cluster {
     process: Process,
     nodes: Vec<String>,
-    /// The address of its page, with the token.
+    /// The address of the cluster's page, with the token.
     page: String,
 }
 
@@ -202,12 +202,12 @@ impl Cluster {
 struct Server {
     process: Process,
     log: PathBuf,
-    /// Tells `kubectl` where it is.
+    /// The file that tells `kubectl` where the server is.
     config: PathBuf,
 }
 
 impl Server {
-    /// A test has files of its own, so that it disturbs no lecture.
+    /// Starts kube-apiserver. A test has files of its own, so that it disturbs no lecture.
     fn start(programs: &Kubernetes, nodes: &[String], tests: bool) -> Result<Self> {
         let folder = crate::target().join("kubernetes");
         fs::create_dir_all(&folder)?;
@@ -259,7 +259,7 @@ impl Server {
         })
     }
 
-    /// Waits until it serves.
+    /// Waits until kube-apiserver serves requests.
     fn wait(&mut self, programs: &Kubernetes) -> Result<()> {
         let end = Instant::now() + START_LIMIT;
         let mut ready = Command::new(&programs.kubectl);

@@ -41,7 +41,7 @@ pub(crate) enum Tool {
     WasmRunner,
     Chromium,
     Firefox,
-    /// Only full runs need it, so it is not among [`ALL_TOOLS`].
+    /// Safari's engine. Only full runs need it, so it is not among [`ALL_TOOLS`].
     WebKit,
     /// Fonts for Chinese and Japanese.
     Fonts,
@@ -120,7 +120,7 @@ impl Missing {
             .push(format!("  {what}; install it with:\n      {command}"));
     }
 
-    /// All of them, for the user.
+    /// The list of the missing tools, for the user.
     fn text(&self) -> String {
         format!(
             "these tools are missing and cannot be installed from here:\n{}",

@@ -12,7 +12,7 @@ const MAX_GZIP_BYTES: usize = 4_800_000;
 /// The largest file of a language, compressed with gzip. A visitor loads at most one, beside the rest.
 const MAX_LANGUAGE_GZIP_BYTES: usize = 175_000;
 
-/// How the names of these files begin.
+/// The prefix of the name of a language's file.
 const LANGUAGE: &str = "texts-";
 
 /// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab, or to search.

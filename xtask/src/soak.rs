@@ -14,7 +14,7 @@ use std::process::{Child, Command, Stdio};
 const SEEDS: u64 = 300;
 const SAMPLED_SEEDS: u64 = 10;
 
-/// Both halves. They stop when this is dropped.
+/// Both halves of the random runs, which stop when this is dropped.
 #[derive(Debug)]
 pub(crate) struct Soak(Vec<Half>);
 

@@ -22,10 +22,10 @@ pub struct PhoneView {
     pub answered: usize,
     /// The number of phones in the class.
     pub of: usize,
-    /// `None` while there is no question.
+    /// The votes on the current question, or `None` while there is no question.
     #[serde(flatten)]
     pub ballot: Option<BallotView>,
-    /// `None` if the phone has the present screen already.
+    /// The present screen, or `None` if the phone has it already.
     #[serde(flatten)]
     pub update: Option<ScreenUpdate>,
     /// Whether the last answer of the phone came after its vote was closed.
@@ -35,7 +35,7 @@ pub struct PhoneView {
 /// What a phone knows of the votes on a question.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct BallotView {
-    /// Phones name it when they vote, so that no answer counts for a later question.
+    /// The number that phones send with a vote, so that no answer counts for a later question.
     pub ballot: u64,
     /// The index of the open vote.
     pub open: Option<usize>,
@@ -49,7 +49,7 @@ pub struct BallotView {
 /// A screen that is new to a phone.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 pub struct ScreenUpdate {
-    /// `None` until the projector shows something.
+    /// The texts of the screen, or `None` until the projector shows something.
     pub screen: Option<PhoneTexts>,
     /// The number under which the phone can load the view; `None` if the screen has no picture.
     pub picture: Option<u64>,

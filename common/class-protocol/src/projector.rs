@@ -63,9 +63,9 @@ pub struct ClassReport {
     pub phase: Option<VotePhase>,
     /// How often each answer was chosen in the first and in the second vote, once they are closed.
     pub votes: Option<[Vec<usize>; 2]>,
-    /// The same while they are open. Only the speaker sees it.
+    /// How often each answer was chosen so far, while the votes are open. Only the speaker sees these counts.
     pub so_far: Option<[Vec<usize>; 2]>,
-    /// Whether so many have the same first answer that no second vote will follow.
+    /// Whether enough phones agree in the first vote that no second vote will follow.
     pub agrees: bool,
     /// Where phones connect; `None` while there is no class.
     pub address: Option<String>,

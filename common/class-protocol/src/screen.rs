@@ -13,7 +13,7 @@ pub struct PhoneScreen<Tag = String> {
     pub question: Option<PhoneQuestion>,
     /// What the run has shown.
     pub result: Option<PhoneResult<Tag>>,
-    /// For the phones with another language than the projector.
+    /// The screen for the phones whose language differs from the projector's.
     #[serde(default = "Vec::new")]
     pub translations: Vec<PhoneTranslation<Tag>>,
 }
@@ -51,7 +51,7 @@ pub struct PhoneTexts<Tag = String> {
 /// The question on which phones vote.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PhoneQuestion {
-    /// Its name in the scene. The same name is the same question, also after a reload of the projector's page.
+    /// The name of the question in the scene, which identifies it even after a reload of the projector's page.
     pub name: String,
     /// The number of answers.
     pub answers: usize,

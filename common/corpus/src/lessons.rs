@@ -31,7 +31,7 @@ pub(crate) fn entries(language: &Language) -> Result<Vec<Entry>> {
 
 struct File {
     blocks: Vec<Block>,
-    /// `None` in English.
+    /// The translations of the file's texts, or `None` in English.
     translations: Option<BTreeMap<String, String>>,
 }
 
@@ -118,7 +118,7 @@ impl File {
         Some(pauses)
     }
 
-    /// The answers to a question are left out, because most of them are wrong.
+    /// Adds a block to an entry. The answers to a question are left out, because most of them are wrong.
     fn add(&self, block: &Block, entry: &mut Entry) {
         match block {
             Block::Step(text) | Block::Paragraph(text) => entry

@@ -44,7 +44,7 @@ fn corpus(language: &Language) -> Result<Corpus> {
     })
 }
 
-/// The terms share their section's address, so each goes by its first name, as in `term=Split-vote`.
+/// Whether a fragment names an entry. Terms share their section's address, so each goes by its first name, as in `term=Split-vote`.
 fn is_called(entry: &Entry, fragment: &str) -> bool {
     match fragment.strip_prefix("term=") {
         Some(name) => entry.kind == Kind::Term && entry.names[0].replace(' ', "-") == name,

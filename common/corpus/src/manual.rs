@@ -9,13 +9,13 @@ use crate::sources;
 
 const CONTRIBUTORS: &str = "For contributors";
 
-/// The list of lessons and the changelog only repeat what is found elsewhere.
+/// The pages that are not searched: the list of lessons and the changelog only repeat what is found elsewhere.
 const LEFT_OUT: [&str; 2] = ["lessons.md", "upgrading.md"];
 
 /// How the addresses of the sections begin whose lists have items of the form `Term: definition`.
 const DEFINING: [&str; 2] = ["manual/glossary.html", "manual/properties.html#the-safety"];
 
-/// `others` are the entries outside the manual. A table's row about one of their rule changes is left out.
+/// The entries of the manual. A table's row is left out if it is about a rule change among the `others`, the entries outside the manual.
 pub(crate) fn entries(others: &[Entry]) -> Result<Vec<Entry>> {
     let changes: Vec<_> = others
         .iter()

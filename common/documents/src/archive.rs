@@ -113,7 +113,7 @@ fn content(archive: &mut Archive<'_>, index: usize) -> Result<Vec<u8>, String> {
     }
 }
 
-/// Some programs on Windows separate folders with backslashes.
+/// The relative path for a name in an archive, where some programs on Windows separate folders with backslashes.
 fn relative(name: &str) -> String {
     let slashed = name.replace('\\', "/");
     slashed

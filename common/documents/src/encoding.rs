@@ -57,7 +57,7 @@ pub(crate) fn decode(
     ))
 }
 
-/// Links are ASCII, so in UTF-16 most characters of a hand-in have one byte that is zero.
+/// Recognises UTF-16 without a byte-order mark. Links are ASCII, so most characters of a hand-in then have one byte that is zero.
 fn unmarked_utf16(bytes: &[u8]) -> Option<&'static Encoding> {
     let (pairs, _) = bytes[..bytes.len().min(MAX_SAMPLE_BYTES)].as_chunks::<2>();
     let is_mostly = |zero: usize| {
@@ -85,7 +85,7 @@ fn sample(bytes: &[u8]) -> Vec<u8> {
         .collect()
 }
 
-/// Whether the other bytes stand among ASCII letters, as accented Latin letters do.
+/// Whether the non-ASCII bytes stand among ASCII letters, as accented Latin letters do.
 fn is_latin(words: &[u8]) -> bool {
     let near = |at: usize| &words[at.saturating_sub(2)..words.len().min(at + 3)];
     let is_neighbour = |at: &usize| words[*at].is_ascii_alphabetic() && !near(*at).is_ascii();
@@ -100,7 +100,7 @@ fn count_high(words: &[u8]) -> usize {
 /// The detector is made for prose, and a few names give it little to go on. The encodings of the app's languages therefore
 /// get the benefit of the doubt, provided that they give plausible names.
 fn guess(bytes: &[u8]) -> &'static Encoding {
-    /// About two names.
+    /// The length of about two names.
     const ENOUGH_BYTES: usize = 12;
     let words = sample(bytes);
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);

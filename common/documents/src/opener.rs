@@ -152,7 +152,7 @@ impl Opener {
         Ok(())
     }
 
-    /// Office files are ZIP archives too, and unpacking them first holds them to the same limits.
+    /// Opens a ZIP archive. Office files are such archives too, and unpacking them first holds them to the same limits.
     fn open_zip(&mut self, path: &str, bytes: &[u8], depth: usize) -> Result<(), String> {
         if depth == MAX_NESTING {
             return Err(format!("it lies within {MAX_NESTING} other archives"));

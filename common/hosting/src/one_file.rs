@@ -9,7 +9,7 @@ use base64::prelude::BASE64_STANDARD;
 use crate::files::INDEX;
 use crate::gzip::compress;
 
-/// The name of that file.
+/// The name of the file that holds the whole page.
 pub const NAME: &str = "glassraft.html";
 
 /// The element which tells the app that it can link to the manual. The page in one file travels without it.

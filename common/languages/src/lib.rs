@@ -26,7 +26,7 @@ pub const ENGLISH: &str = "en";
 /// The texts of a language, as the page loads them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Language {
-    /// Its tag of BCP 47, which is the name of its folder: `pt-BR`.
+    /// The language's BCP 47 tag, which is also the name of its folder: `pt-BR`.
     pub tag: String,
     /// The Fluent files without stale messages, by their paths without ending: `library/log`.
     pub messages: BTreeMap<String, String>,

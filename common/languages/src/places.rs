@@ -24,7 +24,7 @@ impl Language {
         })
     }
 
-    /// A key for which `replace` returns nothing stays as it is.
+    /// Replaces the keys of the translations. A key for which `replace` returns nothing stays as it is.
     fn with_keys(
         mut self,
         source: impl Fn(&str) -> Option<String>,

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 
 use anyhow::{Result, bail};
 
-/// The only kind whose entries have no context.
+/// The only kind of PO file whose entries have no context.
 const CORE: &str = "core";
 
 /// The translations in the file of a kind, by the path of their document and their English text. As in gettext, one

@@ -12,7 +12,7 @@ use crate::redirects::moved_sections;
 /// A Markdown file, and where it is shown.
 pub(crate) struct Article<'a> {
     pub(crate) root: &'a Path,
-    /// The file's path from that root of the repository.
+    /// The file's path from the root of the repository.
     pub(crate) source: &'a str,
     /// The address of the web page within the manual.
     pub(crate) page: &'a str,
@@ -101,7 +101,7 @@ impl Article<'_> {
     }
 }
 
-/// Comments hold directions for the tests and the search.
+/// Removes the comments, which hold directions for the tests and the search.
 fn without_comments(html: &str) -> String {
     let mut parts = html.split("<!--");
     let first = parts.next().unwrap_or_default().to_owned();

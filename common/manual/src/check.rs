@@ -6,7 +6,7 @@ use crate::links::{APP, resolve};
 use crate::outline::address;
 use crate::redirects::{Place, Redirect};
 
-/// Each line of `released` has the address of a page, followed by its anchors.
+/// The links that lead nowhere. Each line of `released` has the address of a page, followed by its anchors.
 pub(crate) fn broken_links(files: &BTreeMap<String, Vec<u8>>, released: &str) -> Vec<String> {
     let (mut places, mut links) = (BTreeSet::new(), Vec::new());
     for (page, content) in files {

@@ -7,11 +7,11 @@ use crate::redirects::moved_pages;
 
 /// A web page of the manual.
 pub(crate) struct Page<'a> {
-    /// Its address within the manual.
+    /// The address of the page within the manual.
     pub(crate) address: &'a str,
     pub(crate) title: &'a str,
     pub(crate) headings: &'a [Heading],
-    /// Its text as HTML.
+    /// The text of the page as HTML.
     pub(crate) body: &'a str,
 }
 

@@ -7,24 +7,24 @@ use pulldown_cmark::{Event, Options, Parser, Tag, TagEnd};
 /// A page that `docs/SUMMARY.md` lists.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Chapter {
-    /// The heading under which it is listed, which is empty for the introduction.
+    /// The heading under which the chapter is listed, which is empty for the introduction.
     pub part: String,
-    /// Its title in the table of contents.
+    /// The title of the chapter in the table of contents.
     pub title: String,
-    /// Its path within `docs/`.
+    /// The path of the chapter's file within `docs/`.
     pub file: String,
 }
 
 /// A heading within a page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heading {
-    /// 1 for the title of the page.
+    /// The level of the heading, which is 1 for the title of the page.
     pub level: usize,
-    /// Its words without markup.
+    /// The words of the heading without markup.
     pub title: String,
-    /// What follows `#` in a link to it.
+    /// What follows `#` in a link to the heading.
     pub anchor: String,
-    /// Its bytes in the Markdown.
+    /// The range of the heading's bytes in the Markdown.
     pub range: Range<usize>,
 }
 

@@ -16,7 +16,7 @@ pub struct Place {
 pub struct Redirect {
     /// The address that must keep working.
     pub old: Place,
-    /// The place that now has its subject.
+    /// The place to which the old address now leads.
     pub new: Place,
 }
 

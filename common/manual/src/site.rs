@@ -20,7 +20,7 @@ const WHOLE: &str = "print.html";
 
 /// The rendered manual.
 pub struct Manual {
-    /// The contents of its files by their addresses.
+    /// The contents of the manual's files, by their addresses.
     pub(crate) files: BTreeMap<String, Vec<u8>>,
 }
 

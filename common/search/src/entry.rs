@@ -48,13 +48,13 @@ pub struct Hit {
     pub title: String,
     /// The step of the lesson or the page of the manual, or else empty.
     pub place: String,
-    /// What it answers.
+    /// The line that says what the result answers.
     pub line: String,
-    /// Relative to the app: `#task=two-leaders` or `manual/raft.html#elections`.
+    /// The address of the result, relative to the app: `#task=two-leaders` or `manual/raft.html#elections`.
     pub address: String,
-    /// Whether it lacks a word of the query and fits the others only loosely, so that it may not be an answer.
+    /// Whether the result lacks a word of the query and fits the others only loosely, so that it may not be an answer.
     pub is_partial: bool,
-    /// The tag of the language of its texts.
+    /// The tag of the language of the result's texts.
     pub language: String,
 }
 
@@ -63,7 +63,7 @@ pub struct Hit {
 pub struct Corpus {
     /// The tag of the language.
     pub language: String,
-    /// A translated entry has the address of its English original.
+    /// The entries. A translated one has the address of its English original.
     pub entries: Vec<Entry>,
     /// The language's technical terms, each with the English one. They lead to texts that exist only in English.
     pub terms: Vec<(String, String)>,
@@ -77,20 +77,20 @@ pub struct Entry {
     pub place: String,
     pub line: String,
     pub address: String,
-    /// What it is called. The title of a lesson names the whole lesson, but none of its pauses.
+    /// What the entry is called. The title of a lesson names the whole lesson, but none of its pauses.
     pub names: Vec<String>,
-    /// The questions that it declares to answer.
+    /// The questions that the entry declares to answer.
     pub questions: Vec<String>,
     pub paragraphs: Vec<String>,
 }
 
 impl Entry {
-    /// Whether it is a control or a mark. Its questions are then only ways to describe that one thing.
+    /// Whether the entry is a control or a mark. Its questions are then only ways to describe that one thing.
     pub(crate) fn is_on_screen(&self) -> bool {
         matches!(self.kind, Kind::Action | Kind::Mark)
     }
 
-    /// Whether it is a pause. The pauses of a lesson directly follow it in a corpus.
+    /// Whether the entry is a pause. The pauses of a lesson directly follow the lesson in a corpus.
     pub(crate) fn is_pause(&self) -> bool {
         self.kind == Kind::Lesson && self.names.is_empty()
     }

@@ -14,12 +14,12 @@ use crate::vocabulary::Vocabulary;
 /// The most results of one search.
 pub const MAX_RESULTS: usize = 10;
 
-/// A longer line is cut, after a sentence if possible.
+/// The maximum length of a result's line. A longer one is cut, after a sentence if possible.
 const MAX_LINE_CHARACTERS: usize = 200;
 
 pub struct Index {
     entries: Vec<Entry>,
-    /// By the positions of their originals.
+    /// The translated entries, by the positions of their originals in `entries`.
     translations: BTreeMap<usize, Entry>,
     /// English, and then the language of the translations.
     languages: Vec<Language>,
@@ -170,7 +170,7 @@ fn group(entry: &Entry) -> (&str, usize) {
     }
 }
 
-/// Whether they are a term of the glossary and its mark, which repeats the definition.
+/// Whether two entries are a term of the glossary and its mark, which repeats the definition.
 fn define_the_same(one: &Entry, other: &Entry) -> bool {
     match (one.kind, other.kind) {
         (Kind::Term, Kind::Mark) => one

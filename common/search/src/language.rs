@@ -33,7 +33,7 @@ pub(crate) struct Language {
 }
 
 impl Language {
-    /// A language for which we have neither a stemmer nor lists is searched by whole words.
+    /// The language with a tag. One for which we have neither a stemmer nor lists is searched by whole words.
     pub(crate) fn new(tag: &str) -> Self {
         let code = tag.split('-').next().unwrap_or(tag);
         let algorithm = match code {

@@ -28,11 +28,11 @@ impl Field {
 pub(crate) struct Passage {
     pub(crate) entry: usize,
     pub(crate) field: Field,
-    /// The number of its words that name a subject.
+    /// The number of the passage's words that name a subject.
     pub(crate) subjects: usize,
-    /// The same, but with the vague words.
+    /// The number of the passage's words that name a subject or are vague.
     pub(crate) words: usize,
-    /// Whether it is worded as a question, as some headings are.
+    /// Whether the passage is worded as a question, as some headings are.
     pub(crate) asks: bool,
 }
 

@@ -11,7 +11,7 @@ use crate::synonyms::Synonym;
 use crate::vocabulary::{Vocabulary, is_mistyped};
 use crate::words::{Script, folded, pair, words};
 
-/// The rest of a longer query is not read.
+/// The maximum length of a query. The rest of a longer one is not read.
 const MAX_QUERY_CHARACTERS: usize = 600;
 
 /// How likely a term is meant, if it is not the typed word itself.
@@ -26,26 +26,26 @@ pub(crate) enum Role {
     Subject,
     /// A word such as "why" or "happen", which only helps to order the results.
     Vague,
-    /// Two neighbouring words, which also only help with that.
+    /// Two neighbouring words, which only help to order the results.
     Phrase,
 }
 
 /// Something that a query asks for.
 pub(crate) struct Concept {
     pub(crate) role: Role,
-    /// The terms of the index that express it, each with a likelihood up to 1. An unknown word has none.
+    /// The terms of the index that express the concept, each with a likelihood up to 1. An unknown word has none.
     pub(crate) terms: BTreeMap<String, f32>,
-    /// Less than 1 if it takes several such concepts to make a word.
+    /// The share of a word that the concept stands for, which is less than 1 if it takes several concepts to make the word.
     pub(crate) share: f32,
 }
 
 impl Concept {
-    /// Whether it shows that the query is about Raft, etcd or teaching them.
+    /// Whether the concept shows that the query is about Raft, etcd or teaching them.
     pub(crate) fn is_technical(&self, english: &Language) -> bool {
         self.likely_terms().any(|term| english.is_technical(term))
     }
 
-    /// Whether it shows that the query is about something on the screen.
+    /// Whether the concept shows that the query is about something on the screen.
     pub(crate) fn is_visual(&self, english: &Language) -> bool {
         self.likely_terms().any(|term| english.is_visual(term))
     }
@@ -62,7 +62,7 @@ impl Concept {
 /// A word of the query.
 struct Word {
     text: String,
-    /// Its stems in both languages, or those of the words that it was probably meant to be.
+    /// The word's stems in both languages, or those of the words that it was probably meant to be.
     stems: BTreeSet<String>,
     is_ignored: bool,
     concept: Concept,
@@ -83,7 +83,7 @@ fn without_test_names(query: &str) -> String {
 }
 
 pub(crate) struct Reader<'a> {
-    /// English comes first.
+    /// The languages of the index, of which English comes first.
     pub(crate) languages: &'a [Language],
     pub(crate) vocabulary: &'a Vocabulary,
     pub(crate) synonyms: &'a [Synonym],
@@ -188,7 +188,7 @@ impl Reader<'_> {
         }
     }
 
-    /// `is_open` says that the user may still be typing this word.
+    /// Interprets a word of the query. `is_open` says that the user may still be typing it.
     fn word(&self, text: &str, language: &Language, is_open: bool) -> Word {
         let (bare, is_known) = (folded(text), self.knows(text));
         let (mut stems, mut likelihood) = (self.stems(text), 1.0);

@@ -7,7 +7,7 @@ use crate::words::{listed, words};
 pub(crate) struct Rewording {
     /// The stems of all words of the phrase, including the ignored ones.
     pub(crate) typed: Vec<String>,
-    /// The words that take its place.
+    /// The words that replace the phrase.
     pub(crate) meant: Vec<String>,
 }
 

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use crate::language::Language;
 use crate::words::folded;
 
-/// In a shorter word, another letter usually makes another word.
+/// The shortest word that is corrected. In a shorter one, changing a letter usually makes another word.
 const MIN_CORRECTED_LETTERS: usize = 5;
 
 /// The stems of each word, which is spelled without accents.

@@ -19,7 +19,7 @@ pub(crate) enum Script {
     Spaced,
     /// Chinese characters. Each counts as a word, and pairs of them find the real words without a dictionary.
     Han,
-    /// Japanese writes loanwords in it.
+    /// The script in which Japanese writes loanwords.
     Katakana,
 }
 

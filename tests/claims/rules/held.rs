@@ -21,11 +21,11 @@ pub(super) struct HeldMessages {
     got: Option<RaftMessage>,
     made: Vec<RaftMessage>,
     held: Vec<HeldMessage>,
-    /// Those that the latest sync has released.
+    /// The held messages that the latest sync has released.
     pub(super) released: Vec<HeldMessage>,
     /// For each node, the frames before those of its steps since its last sync in which it was waiting for the next.
     writing: BTreeMap<NodeId, Vec<Frame>>,
-    /// Those frames for the node of the latest sync.
+    /// The frames in `writing` of the node that has synced last.
     pub(super) during_sync: Vec<Frame>,
 }
 

@@ -121,7 +121,7 @@ fn read(line: &str, rule: Rule, f: &Facts<'_>) -> Option<bool> {
 struct Lookup<'a> {
     f: &'a Facts<'a>,
     rule: Rule,
-    /// Those of the configuration that the line is about.
+    /// The voters of the configuration that the line is about.
     voters: &'a [NodeId],
 }
 

@@ -53,7 +53,7 @@ pub(super) fn is<'m>(moment: &'m Moment<'_>) -> &'m NodeFrame {
     moment.node(stepping.unwrap_or(stop(moment).next().expect("a stop has an event").node()))
 }
 
-/// The same before the stop.
+/// The node that has acted, as it was before the stop.
 pub(super) fn was(moment: &Moment<'_>) -> NodeFrame {
     let before = moment
         .run

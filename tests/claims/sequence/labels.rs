@@ -55,7 +55,7 @@ fn names(said: &str, value: &[u8]) -> bool {
     !is_plain || is_part_of(said, value)
 }
 
-/// The same, where the key may stand before the value.
+/// Whether a text names the value of a write, which the key may precede.
 fn names_write(said: &str, key: Option<&[u8]>, value: &[u8]) -> bool {
     after_key(said, key).is_some_and(|rest| names(rest, value))
 }

@@ -133,7 +133,7 @@ impl Lab {
         self.lines.iter().map(|line| format!("{line}\n")).collect()
     }
 
-    /// The same lab, after a change to a field of each line that has it.
+    /// A copy of the lab, after a change to a field of each line that has it.
     pub(super) fn with(&self, field: &str, change: impl FnMut(&mut Value)) -> Self {
         let mut lab = self.clone();
         lab.lines

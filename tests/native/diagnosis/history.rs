@@ -32,8 +32,8 @@ impl Played {
         Self::new(script, change, &format!("set break {change}"))
     }
 
-    /// The same with the correct rule. An order without effect replaces the switch, so the events have the same numbers
-    /// until the change acts.
+    /// A script with the correct rule in place of a change. An order without effect replaces the switch, so the events have the same
+    /// numbers until the change acts.
     pub(crate) fn without(script: &Script, change: RuleChange) -> Self {
         Self::new(script, change, "set no-op off")
     }

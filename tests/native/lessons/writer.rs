@@ -81,7 +81,7 @@ fn settings_and_headings_stay_on_their_lines() {
     assert_eq!((scene.seed(), scene.step_count()), (7, 1));
 }
 
-/// The same blocks make a task.
+/// The blocks that make a lesson also make a task.
 #[test]
 fn a_task_is_read_back() {
     let mut task = LessonWriter::new("A crown", &manual_start("- - -"));

@@ -19,7 +19,7 @@ fn fill(results: &Results, text: &str) -> String {
     fill_by(Policy::default(), results, text)
 }
 
-/// The same under a policy. A warning is the last line of the notes.
+/// Like [`fill`], under a policy. A warning is the last line of the notes.
 #[track_caller]
 fn fill_by(policy: Policy, results: &Results, text: &str) -> String {
     let [before, after] = [0, 1].map(|side| {

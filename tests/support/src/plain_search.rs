@@ -28,7 +28,7 @@ struct Moment {
 pub enum Reactions {
     /// A real node gets all its inputs again, because it cannot be copied.
     Replayed,
-    /// That happens once for each state and input.
+    /// A real node is replayed only once for each state and input, and its reaction is remembered.
     Remembered,
 }
 

@@ -55,7 +55,7 @@ struct Frame {
     drawing: f64,
 }
 
-/// Measures and prints.
+/// Measures the frames of the app at an address, and prints the figures.
 pub(crate) fn measure(session: &Session, url: &str) -> Result<()> {
     say(format_args!("{url} in the browser, over {FRAMES} frames"));
     session.go(url)?;

@@ -36,7 +36,7 @@ const RUNS: [(&str, &[&str]); 3] = [
 /// The clients that keep the picture moving while it is measured.
 const CLIENTS: &str = "clients 2 keys 4 reads 0% think 200ms..400ms";
 
-/// After this, the diagram is full, and shows only what these clients do.
+/// The command after which the diagram is full, and shows only what the [`CLIENTS`] do.
 const SETTLE: &str = "run 5s";
 
 /// The button that plays and pauses.

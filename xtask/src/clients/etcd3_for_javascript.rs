@@ -50,7 +50,7 @@ fn copy_certificates(cluster: &mut Cluster, to: &Path) -> Result<()> {
     Ok(())
 }
 
-/// The cluster prints the flags for etcdctl, one of which names a file in this folder.
+/// The folder of the cluster's certificates. The cluster prints the flags for etcdctl, one of which names a file in it.
 fn folder_of_certificates(cluster: &mut Cluster) -> Result<PathBuf> {
     for line in cluster.output.by_ref() {
         if let Some((_, flags)) = line?.split_once("--cacert ") {

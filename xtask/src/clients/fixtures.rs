@@ -13,7 +13,7 @@ use std::path::Path;
 /// The folder of the fixtures, as Python's search path needs it.
 const FIXTURES: &str = "cli/fixtures";
 
-/// Runs the tests of both, with the program on the search path `path`.
+/// Runs the tests of the fixtures for Python and JavaScript, with the program on the search path `path`.
 pub(super) fn test(clients: &Path, path: &OsStr) -> Result<()> {
     in_python(clients, path)?;
     in_javascript(path)
@@ -37,7 +37,7 @@ fn in_python(clients: &Path, path: &OsStr) -> Result<()> {
     run("fixture in Python", &mut suite)
 }
 
-/// In a folder with the modules that the tests import.
+/// Runs the tests of the JavaScript fixture, in a folder with the modules that they import.
 fn in_javascript(path: &OsStr) -> Result<()> {
     let Some(installed) = setup::clients::etcd3()? else {
         say("skipping the JavaScript fixture because Node.js or npm is not installed");

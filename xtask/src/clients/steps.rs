@@ -15,7 +15,7 @@ use std::thread;
 struct Client {
     name: &'static str,
     language: &'static str,
-    /// Adds the program to the command that compares its output. False: the language is not installed.
+    /// Adds the program to the command that compares its output. Returns false if the language is not installed.
     add: fn(&mut Command, &Path) -> Result<bool>,
 }
 

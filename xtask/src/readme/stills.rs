@@ -20,14 +20,14 @@ const SCREEN: View = View {
     ..VIEWS[2]
 };
 
-/// A figure has about the size of the frame that replaces it in the manual.
+/// The window for a figure, which has about the size of the frame that replaces it in the manual.
 const FIGURE: View = View {
     width: 800,
     height: 480,
     ..VIEWS[2]
 };
 
-/// Buttons would be of no use in a figure that stands still.
+/// A script that hides the buttons, which would be of no use in a figure that stands still.
 const WITHOUT_BUTTONS: &str = "for (const it of document.querySelectorAll('.embedded-row, .picture-switch')) it.hidden = true";
 
 pub(super) struct Still {
@@ -95,7 +95,7 @@ impl Still {
     }
 }
 
-/// With 256 colours, a picture is less than half as large.
+/// Reduces a screenshot to 256 colours, with which it is less than half as large.
 fn reduce_colours(screenshot: &Path, file: &Path) -> Result<()> {
     let filter = "split[a][b];[a]palettegen=reserve_transparent=0[p];[b][p]paletteuse=dither=none";
     let mut ffmpeg = Command::new("ffmpeg");

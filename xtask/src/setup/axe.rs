@@ -4,7 +4,7 @@ use super::{Missing, cache::Cache, npm};
 use anyhow::Result;
 use std::path::PathBuf;
 
-/// The folder in the cache has the version that `tests/browser/axe/` pins.
+/// The folder in the cache, named after the version that `tests/browser/axe/` pins.
 const TOOL: &str = "npm-axe-core-4.14.1";
 
 /// The script of axe-core. It is installed if it is missing, and so is npm where that is possible.

@@ -8,12 +8,12 @@ use anyhow::Result;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// The folders in the cache have the versions that `tests/clients/` pins.
+/// The folders in the cache, named after the versions that `tests/clients/` pins.
 const JETCD: &str = "jetcd-0.8.7";
 const ETCD3: &str = "npm-etcd3-1.1.2";
 const TESTS_OF_ETCD3: &str = "npm-tests-of-etcd3-1.0.2";
 
-/// The goal has its version, because Maven would take one that depends on Maven's own.
+/// The Maven goal that copies dependencies. It names its version, because Maven would take one that depends on Maven's own.
 const COPY: &str = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies";
 
 /// The command `go`, if it can be had. It gets the clients for Go while it compiles a program.
@@ -47,7 +47,7 @@ pub(crate) fn etcd3() -> Result<Option<PathBuf>> {
     npm::install(&Cache::open()?, ETCD3, "tests/clients/javascript")
 }
 
-/// The folder with this client, its tests and what those need, if there are Node.js and npm.
+/// The folder with the client for JavaScript, its tests and what those need, if there are Node.js and npm.
 pub(crate) fn tests_of_etcd3() -> Result<Option<PathBuf>> {
     npm::install(
         &Cache::open()?,

@@ -4,7 +4,7 @@ use super::{cache::Cache, npm};
 use anyhow::{Context as _, Result};
 use std::path::PathBuf;
 
-/// The folder in the cache has the version that `tests/tools/eslint/` pins.
+/// The folder in the cache, named after the version that `tests/tools/eslint/` pins.
 const TOOL: &str = "npm-eslint-9.39.5";
 
 /// The folder with eslint and the packages of its configuration. They are installed if they are missing.

@@ -7,7 +7,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-/// Optimising these programs would take longer than they ever run.
+/// The variables for a quick build, because optimising wasm-bindgen's programs would take longer than they ever run.
 pub(super) const BUILD_FAST: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0"),
     ("CARGO_PROFILE_RELEASE_LTO", "off"),
@@ -15,7 +15,7 @@ pub(super) const BUILD_FAST: [(&str, &str); 4] = [
     ("CARGO_PROFILE_RELEASE_DEBUG", "false"),
 ];
 
-/// Their folder.
+/// The folder with wasm-bindgen's programs, which are installed if they are missing.
 pub(crate) fn find_or_install(cache: &Cache) -> Result<PathBuf> {
     let lock =
         fs::read_to_string(crate::root().join("Cargo.lock")).context("reading Cargo.lock")?;
@@ -40,7 +40,7 @@ pub(crate) fn find_or_install(cache: &Cache) -> Result<PathBuf> {
     Ok(folder.join("bin"))
 }
 
-/// The folder on the search path that has them in this version.
+/// The folder on the search path that has this version of wasm-bindgen's programs.
 fn on_path(version: &str) -> Option<PathBuf> {
     let program = which("wasm-bindgen")?;
     let printed = output(Command::new(&program).arg("--version"))?;

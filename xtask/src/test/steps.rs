@@ -24,7 +24,7 @@ pub(super) struct Step {
 
 /// Which tests and which of their cases are to run.
 pub(super) struct Cases {
-    /// Only the tests whose name contains one of these run. If it is empty, all do.
+    /// Only the tests whose name contains one of these texts run. If the list is empty, all tests run.
     pub(super) names: Vec<String>,
     /// Whether the tests that usually take a sample of their cases check all of them.
     pub(super) is_full: bool,
@@ -204,7 +204,7 @@ const GO_MODULES: [&str; 2] = ["cli/recorder", "cli/tests/lab/src"];
 /// The variable that tells the harness how many tests to run at once.
 const THREADS: &str = "RUST_TEST_THREADS";
 
-/// This browser test keeps the processors busy encoding videos, so no other browser runs beside it.
+/// The browser test that keeps the processors busy encoding videos, so that no other browser may run beside it.
 const ENCODING_TEST: &str = "video::all_formats_hold_the_same_video_of_the_told_length";
 
 /// How the names of the browser tests begin that repeat a check over lessons, languages or window sizes.

@@ -7,7 +7,7 @@ use calamine::Error;
 /// The most memory that the cells of a workbook may take: 32 MiB.
 const MAX_CELL_BYTES: usize = 32 << 20;
 
-/// What a cell counts towards that, in addition to its text.
+/// What a cell counts towards [`MAX_CELL_BYTES`], in addition to its text.
 const EMPTY_CELL_BYTES: usize = 24;
 
 /// The name of a worksheet, and its filled rows with their numbers.
@@ -19,7 +19,7 @@ pub(super) struct Cells {
     rows: BTreeMap<usize, Vec<String>>,
     /// The sheets before the one that is being read.
     pub(super) sheets: Vec<Sheet>,
-    /// Includes the earlier sheets.
+    /// The memory that the cells take, including those of the earlier sheets.
     pub(super) bytes: usize,
 }
 

@@ -20,7 +20,7 @@ pub(crate) enum Workbook<'a> {
     Xls(&'a [u8]),
     Xlsx(&'a [u8]),
     Xlsb(&'a [u8]),
-    /// Only its `content.xml`.
+    /// The `content.xml` of an `.ods` file.
     Ods(&'a [u8]),
 }
 

@@ -94,7 +94,7 @@ impl Done {
         matches!(self, Self::Get(..) | Self::GetAll(_))
     }
 
-    /// The same operation with another response.
+    /// A copy of the operation with another response.
     fn falsified(self, random: &mut XorShift) -> Self {
         let other = random.roll(3).try_into().ok();
         match self {

@@ -39,7 +39,7 @@ pub(crate) struct Cluster {
     pub(crate) program: Program,
     /// What each process remembers.
     pub(crate) memories: BTreeMap<NodeId, BTreeMap<String, Value>>,
-    /// It has seen all events that the programs have.
+    /// The observer, which has seen all events that the programs have seen.
     observer: RunObserver,
     seen: u64,
 }

@@ -114,7 +114,7 @@ impl Lab {
         self.start_program(words.iter().map(|word| (*word).to_owned()).collect())
     }
 
-    /// The same, with the arguments in one line.
+    /// Runs `redis-cli` or `redis-server` with the arguments in one line, and returns what it prints.
     pub(crate) fn shell_line(&mut self, line: &str) -> String {
         self.start_program(words(line))
     }

@@ -22,7 +22,7 @@ const REST_MS: u64 = 3_000;
 /// and TCP sends again a little later than in the simulation.
 const TOLERANCE_MS: u64 = 500;
 
-/// The same where a client reconnects. Each attempt follows after a random pause of 1 to 2 s.
+/// The tolerance in ms for a line in which a client reconnects. Each attempt follows after a random pause of 1 to 2 s.
 const CONNECT_MS: u64 = 2_200;
 
 /// How a recording began.

@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use std::env;
 use std::path::{Path, PathBuf};
 
-/// These keep the browser headless, usable as root in a container, and off the network.
+/// The flags that keep the browser headless, usable as root in a container, and off the network.
 const FLAGS: [&str; 11] = [
     "--headless=new",
     "--no-sandbox",
@@ -118,7 +118,7 @@ fn with_flags(chrome: &Path, flags: &[&str]) -> Value {
     })
 }
 
-/// The same, with all motion and the timeline of the developer tools.
+/// Like [`capabilities`], with all motion and the timeline of the developer tools.
 pub(crate) fn capabilities_with_trace(chrome: &Path) -> Value {
     let mut capabilities = with_flags(chrome, &FLAGS);
     capabilities["goog:loggingPrefs"]["performance"] = json!("ALL");

@@ -57,7 +57,7 @@ impl Browser {
         Self::start(programs, &capabilities(&programs.chrome), Some(folder))
     }
 
-    /// The same, with the timeline of the developer tools for [`Session::take_trace`].
+    /// Like [`Self::open`], with the timeline of the developer tools for [`Session::take_trace`].
     pub fn open_traced(programs: &Programs, folder: &Path) -> Result<Self> {
         let capabilities = chrome::capabilities_with_trace(&programs.chrome);
         Self::start(programs, &capabilities, Some(folder))

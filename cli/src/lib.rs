@@ -6,7 +6,7 @@
 //! | purpose | modules |
 //! |---|---|
 //! | the command line | `arguments/`, `list_option`, `help/` |
-//! | reading | `input`, `built_in` (lessons and tasks by name), `lecture_file`, `roster`, `backup/` (of a real etcd) |
+//! | reading | `input`, `built_in` (lessons and tasks by name), `lecture_file`, `hand_ins`, `backup/` (of a real etcd) |
 //! | writing | `output`, `progress`, `promises` (violated properties), `save` |
 //! | serving | `server/`, `app_files`, `embedded`, `token`, `voting/` (the phones of a class) |
 //! | processes | `programs/` (students' programs as nodes), `interrupt`, `open_file_limit` |
@@ -41,7 +41,7 @@ mod output;
 mod programs;
 mod progress;
 mod promises;
-mod roster;
+mod hand_ins;
 mod save;
 mod server;
 mod token;

@@ -5,7 +5,7 @@
 //! page is served to this machine alone.
 
 mod address;
-mod compressed;
+mod compressed_file;
 mod phones;
 mod projector;
 mod room;

@@ -22,7 +22,7 @@ use crate::app_files;
 use crate::embedded::Embedded;
 use crate::server::{accept, foreign, is_foreign};
 
-use super::compressed::Compressed;
+use super::compressed_file::Compressed;
 use super::room::{MAX_PHONES, PhoneId, Room};
 use super::state::Class;
 

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_class_protocol::{BallotView, ClassReport, PhoneView, ScreenUpdate, Vote, VotePhase};
 
-use super::compressed::Compressed;
+use super::compressed_file::Compressed;
 use super::screen::Screen;
 
 /// The maximum number of connected phones. Further ones are refused.

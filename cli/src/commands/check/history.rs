@@ -11,7 +11,7 @@ use glassraft_run::check::{Effect, KeySpan, Linearizability, LinearizabilityChec
 
 use super::appends::judge_appends;
 use super::event::Event;
-use super::hindsight::{Call, simplify};
+use super::simplification::{Call, simplify};
 use super::operation::Moment;
 
 /// A history up to an event.

@@ -2,12 +2,12 @@
 //!
 //! A history is read as [`event::Event`]s, from lines ([`log`]) or from maps ([`maps`]). [`operation`] says what
 //! they mean for the contents of the store, and [`history`] pairs them into the operations on each key. After
-//! [`hindsight`] has simplified these, the checker of the core searches for an order. A key with appends first gets
+//! their [`simplification`], the checker of the core searches for an order. A key with appends first gets
 //! the faster search of [`appends`], which works with the [`prefixes`] of what was read.
 
 mod appends;
 mod event;
-mod hindsight;
+mod simplification;
 mod history;
 mod log;
 mod maps;

@@ -1,6 +1,6 @@
 //! `glassraft experiment`: measures many failovers or writes.
 
-mod drive;
+mod threads;
 mod json;
 mod options;
 mod report;
@@ -14,7 +14,7 @@ use glassraft_share::link;
 use crate::arguments::{BaseUrl, Strict};
 use crate::list_option::{self, Item};
 use crate::output::Output;
-use drive::Driver;
+use threads::Driver;
 pub(crate) use options::command;
 use options::{Format, Options};
 

@@ -1,6 +1,6 @@
 //! `glassraft explore`: searches all states of the paper's Raft within small bounds.
 
-mod drive;
+mod threads;
 mod json;
 mod options;
 mod report;
@@ -37,7 +37,7 @@ pub(crate) fn explore(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
         return output::print(&names);
     }
     let options = Options::read(matches)?;
-    let outcome = drive::to_end(
+    let outcome = threads::to_end(
         Search::new(&options.question, options.budget)?,
         options.jobs,
     );

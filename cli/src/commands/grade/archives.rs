@@ -7,7 +7,7 @@ use anyhow::{Context as _, Error, anyhow, ensure};
 use glassraft_documents::{Budget, unpack};
 use tempfile::TempDir;
 
-use crate::roster::read_file;
+use crate::hand_ins::read_file;
 
 /// The temporary folders with the unpacked files, which are deleted when this is dropped.
 #[derive(Default)]

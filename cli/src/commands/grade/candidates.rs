@@ -6,7 +6,7 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
 use crate::programs::quoted;
-use crate::roster::entries;
+use crate::hand_ins::entries;
 
 use super::archives::{Archives, is_archive};
 

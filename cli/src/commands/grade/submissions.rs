@@ -6,7 +6,7 @@ use anyhow::{Context as _, ensure};
 use glassraft_assignments::homework::is_named_by_platform;
 
 use crate::programs::{from_anywhere, quoted};
-use crate::roster::entries;
+use crate::hand_ins::entries;
 
 use super::archives::{Archives, is_archive};
 use super::attachments;

@@ -22,7 +22,7 @@ use tokio::time::timeout;
 pub(super) use super::driver::{Caller, Process, Refusal};
 use super::driver::{Command, Driver, MAX_WAITING_COMMANDS, MAX_WAITING_RESPONSES, micros};
 use super::feed::Publisher;
-pub(super) use super::lines::LineResult;
+pub(super) use super::console_lines::LineResult;
 use super::metrics::Metrics;
 use super::record;
 use crate::programs::{Processes, ProgramCommand, Programs};

@@ -15,7 +15,7 @@ use glassraft_world::{Action, ActionError, EventId, EventKind, NodeEvent, Stream
 use tokio::sync::{mpsc, oneshot, watch};
 
 use super::feed::Publisher;
-use super::lines::{LineResult, Lines};
+use super::console_lines::{LineResult, Lines};
 use super::metrics::{Metrics, Observer};
 use super::record::Resumed;
 use crate::programs::{Heard, Programs};

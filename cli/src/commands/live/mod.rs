@@ -4,7 +4,7 @@
 //! speaks etcd's protocols: gRPC ([`grpc`], [`concurrency`]) and JSON ([`gateway`]). Another address serves
 //! the page ([`page`]), which repeats the run from what [`feed`] sends.
 //!
-//! [`saved`] serves the page of a finished run. With `--attach`, [`attached`] asks the members of a real cluster
+//! [`saved_run`] serves the page of a finished run. With `--attach`, [`attached`] asks the members of a real cluster
 //! instead.
 
 mod attached;
@@ -21,14 +21,14 @@ mod grpc_answer;
 mod grpc_health;
 mod health;
 mod json;
-mod lines;
+mod console_lines;
 mod message_size;
 mod metrics;
 mod options;
 mod page;
 mod record;
-mod repeat;
-mod saved;
+mod program_test;
+mod saved_run;
 mod settings;
 mod snapshot;
 mod tls;
@@ -55,8 +55,8 @@ use options::Options;
 pub(crate) use options::{command, read_start};
 use page::{Followed, Page};
 use record::Record;
-use repeat::ProgramPage;
-pub(crate) use saved::show;
+use program_test::ProgramPage;
+pub(crate) use saved_run::show;
 use tls::Tls;
 
 /// The node whose address is in the example for `etcdctl`.
@@ -116,7 +116,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
         .map_or(Followed::Cluster, Followed::Program);
     let mut page = page::files(feed, &options.token, followed).merge(acting);
     if let Some(program) = &options.program {
-        page = page.merge(repeat::routes(ProgramPage {
+        page = page.merge(program_test::routes(ProgramPage {
             cluster: cluster.clone(),
             token: options.token.as_str().into(),
             program: Arc::new(Mutex::new(program.clone())),

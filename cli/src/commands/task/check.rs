@@ -11,7 +11,7 @@ use glassraft_lessons::task::TaskSource;
 
 use crate::arguments::{BaseUrl, value};
 use crate::output::Output;
-use crate::{roster, save};
+use crate::{hand_ins, save};
 
 use super::gradebook::Target;
 use super::json;
@@ -67,7 +67,7 @@ pub(super) fn check(
         }
     }
     let format = Format::read(matches)?;
-    let class = roster::read(files, matches)?;
+    let class = hand_ins::read(files, matches)?;
     for note in &class.notes {
         eprintln!("glassraft: {}", printable(&note.to_string()));
     }

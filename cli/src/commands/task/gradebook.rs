@@ -6,7 +6,7 @@ use glassraft_assignments::Points;
 use glassraft_assignments::homework::{Export, Policy, Results};
 
 use crate::arguments::value;
-use crate::roster;
+use crate::hand_ins;
 
 use super::verdicts::printable;
 
@@ -35,7 +35,7 @@ impl Target {
             ensure!(!zero_missing, "--zero-missing needs --gradebook");
             return Ok(None);
         };
-        let export = roster::read_export(&path, matches).context(path.clone())?;
+        let export = hand_ins::read_export(&path, matches).context(path.clone())?;
         let found = named.as_ref().map_or_else(
             || export.column_for(title),
             |name| export.column_named(name),

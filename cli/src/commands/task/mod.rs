@@ -18,7 +18,7 @@ use crate::arguments::{
 };
 use crate::built_in::Names;
 use crate::output::Output;
-use crate::{input, list_option, roster};
+use crate::{hand_ins, input, list_option};
 
 const USAGE: &str = "\
 glassraft task [--list]
@@ -111,7 +111,7 @@ fn check_arguments() -> Vec<Arg> {
     ];
     arguments.extend(filling.map(|it| it.help_heading("Filling a gradebook")));
     arguments.extend(
-        roster::arguments()
+        hand_ins::arguments()
             .into_iter()
             .map(|it| it.help_heading("Reading the hand-ins")),
     );

@@ -17,7 +17,7 @@ use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, oneshot};
 
 use crate::commands::live::feed::Board;
-use crate::commands::live::lines::LineResult;
+use crate::commands::live::console_lines::LineResult;
 
 use super::access::{Access, FLAGS, variable};
 use super::poll::Watcher;

@@ -2,7 +2,7 @@
 //!
 //! [`poll`] asks each endpoint through a [`client`] for its status, its [`keys`] and its [`latencies`], and [`roster`]
 //! works out the members and [`clusters`] behind the endpoints. The flags of [`access`] describe each [`connection`], whose
-//! [`transport`] leaves certificates to [`trust`] and [`syntax`]. [`etcdctl`] is the console. Nothing is recorded, and
+//! [`transport`] leaves certificates to [`trust`] and [`certificate_syntax`]. [`etcdctl`] is the console. Nothing is recorded, and
 //! nothing can be injected.
 
 mod access;
@@ -16,7 +16,7 @@ mod keys;
 mod latencies;
 mod poll;
 mod roster;
-mod syntax;
+mod certificate_syntax;
 mod transport;
 mod trust;
 mod typed_flags;
@@ -41,7 +41,7 @@ use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
 use super::feed::Board;
-use super::lines::LineResult;
+use super::console_lines::LineResult;
 use super::page::{self, Followed, Posted, Purpose};
 use crate::interrupt;
 use crate::server::accept;

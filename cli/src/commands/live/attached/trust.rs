@@ -2,7 +2,7 @@
 //!
 //! rustls verifies all signatures, chains and names, but differs from Go in three ways. Go accepts a certificate that is
 //! itself among the trusted ones. It also checks an authority's dates and permissions, whereas rustls looks only at its
-//! name and key. Finally, it refuses a certificate if the [`syntax`] of any part is wrong.
+//! name and key. Finally, it refuses a certificate if the syntax of any part is wrong ([`certificate_syntax`]).
 
 use std::collections::BTreeSet;
 use std::io;
@@ -30,7 +30,7 @@ use x509_cert::{Certificate, TbsCertificate, Version};
 
 use crate::commands::live::tls::provider;
 
-use super::syntax;
+use super::certificate_syntax;
 
 /// The extensions that may be marked as critical.
 const UNDERSTOOD: [ObjectIdentifier; 7] = [
@@ -91,12 +91,12 @@ impl Parsed {
             .chain(parsed.fields.issuer().iter());
         parsed.require(
             names.into_iter().all(|part| {
-                syntax::is_text(&part.value) && syntax::has_small_arcs(part.oid.as_bytes())
+                certificate_syntax::is_text(&part.value) && certificate_syntax::has_small_arcs(part.oid.as_bytes())
             }),
             "has an unreadable subject or issuer; reissue it with names in UTF-8",
         )?;
         let extensions = parsed.fields.extensions().into_iter().flatten();
-        let malformed = Vec::from_iter(extensions.filter_map(syntax::malformed)).join(" and ");
+        let malformed = Vec::from_iter(extensions.filter_map(certificate_syntax::malformed)).join(" and ");
         parsed.require(
             malformed.is_empty(),
             &format!("has an invalid value for {malformed}; correct that and reissue it"),
@@ -149,7 +149,7 @@ impl Parsed {
         )?;
         if let Ok(Some((true, names))) = self.fields.get_extension::<SubjectAltName>() {
             self.require(
-                names.0.iter().any(syntax::is_usual),
+                names.0.iter().any(certificate_syntax::is_usual),
                 "has only unsupported names in a critical subjectAltName; reissue it without that",
             )?;
         }
@@ -169,14 +169,14 @@ impl Parsed {
         let Some((true, names)) = found else {
             return Ok(true);
         };
-        Ok(syntax::bases(&names).all(syntax::is_usual))
+        Ok(certificate_syntax::bases(&names).all(certificate_syntax::is_usual))
     }
 
     /// Checks a certificate below an authority that constrains names.
     fn check_constrained(&self) -> Result<(), Error> {
         let names = self.extension::<SubjectAltName>()?;
         self.require(
-            names.is_none_or(|all| all.0.iter().all(syntax::is_comparable)),
+            names.is_none_or(|all| all.0.iter().all(certificate_syntax::is_comparable)),
             "has a name that its authority's constraints cannot be applied to; reissue it with a valid domain in each DNS name, e-mail address and URI",
         )
     }

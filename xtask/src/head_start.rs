@@ -3,7 +3,7 @@
 //! Those steps often wait for a real cluster, and the last part of the page keeps only one processor busy. The steps
 //! that need the results build them as usual, and find little or nothing left to do.
 
-use crate::run::{cargo_program, patient_command};
+use crate::run::{cargo_program, low_priority_command};
 use anyhow::{Context, Result};
 use std::process::{Child, Stdio};
 
@@ -14,7 +14,7 @@ pub(crate) struct HeadStart(Child);
 impl HeadStart {
     /// Starts cargo. Its errors are dropped, because a later step reports them.
     pub(crate) fn start(arguments: &[&str]) -> Result<Self> {
-        let mut build = patient_command(cargo_program());
+        let mut build = low_priority_command(cargo_program());
         glassraft_launcher::remove_native_settings(&mut build);
         build.args(arguments);
         build.stdin(Stdio::null());

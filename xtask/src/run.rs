@@ -21,20 +21,20 @@ pub(crate) fn command(program: impl AsRef<OsStr>) -> Command {
 }
 
 /// Like [`command`], for a program that only gets the processors that others leave idle.
-pub(crate) fn patient_command(program: impl AsRef<OsStr>) -> Command {
+pub(crate) fn low_priority_command(program: impl AsRef<OsStr>) -> Command {
     let mut command = glassraft_launcher::low_priority_command(program);
     command.current_dir(crate::root());
     command
 }
 
-/// The same program with its arguments and variables, as a [`patient_command`].
-pub(crate) fn patiently(eager: &Command) -> Command {
-    let mut patient = patient_command(eager.get_program());
-    let variables = eager
+/// Copies a command with its arguments and variables into a [`low_priority_command`].
+pub(crate) fn with_low_priority(original: &Command) -> Command {
+    let mut copy = low_priority_command(original.get_program());
+    let variables = original
         .get_envs()
         .filter_map(|(name, value)| Some((name, value?)));
-    patient.args(eager.get_args()).envs(variables);
-    patient
+    copy.args(original.get_args()).envs(variables);
+    copy
 }
 
 /// The file of the cargo that runs this chore.

@@ -3,7 +3,7 @@
 //! These often wait or use one processor, so the random runs cost little time there.
 
 use crate::programs;
-use crate::run::{expect_success, patient_command};
+use crate::run::{expect_success, low_priority_command};
 use anyhow::{Context, Result};
 use std::fs::{self, File};
 use std::ops::Range;
@@ -54,7 +54,7 @@ impl Half {
         let folder = crate::root().join("target");
         fs::create_dir_all(&folder)?;
         let log = folder.join(format!("soak-{}.log", seeds.start));
-        let mut soak = patient_command(programs::file("glassraft"));
+        let mut soak = low_priority_command(programs::file("glassraft"));
         soak.args([
             "soak",
             "--seeds",

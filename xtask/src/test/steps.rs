@@ -1,6 +1,6 @@
 //! The steps of a test run, each with the tools that it needs.
 
-use crate::run::{cargo, check, command, output, patiently};
+use crate::run::{cargo, check, command, output, with_low_priority};
 use crate::setup::Tool::{
     self, Axe, Chromium, Etcd, Firefox, Fonts, Go, Node, Python, Readers, WasmRunner, WasmTarget,
 };
@@ -254,7 +254,7 @@ fn clippy(targets: &str) -> Result<Command> {
 /// Runs a compiler with the low priority of the app's build in the background. Most of that build can use only one
 /// processor, so holding it up now would leave the others idle later.
 fn check_beside_the_app(compiler: &Command) -> Result<()> {
-    check(&mut patiently(compiler))
+    check(&mut with_low_priority(compiler))
 }
 
 fn doc(_: &Input<'_>) -> Result<()> {

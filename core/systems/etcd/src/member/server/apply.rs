@@ -3,8 +3,8 @@
 
 use crate::Host;
 use glassraft_base::etcd_api::{
-    AlarmType, Changes, EmptyResponse, Error, InternalRaftRequest, LeaseRevokeRequest, Operation,
-    PutRequest, Response,
+    AlarmType, Changes, ClusterMemberAttrSetRequest, EmptyResponse, Error, InternalRaftRequest,
+    LeaseRevokeRequest, Operation, PutRequest, Response,
 };
 use glassraft_catalog::operation_cost_bytes;
 use glassraft_world::NodeEvent;
@@ -42,47 +42,15 @@ impl Server {
     /// Applies the request of the entry at `self.applied`, and responds to its client if the client
     /// waits at this member.
     pub(super) fn apply_request(&mut self, request: &InternalRaftRequest, host: &mut Host<'_>) {
-        let Some(operation) = &request.operation else {
-            self.report_applied(Changes::new(), host);
-            return;
-        };
-        if let Operation::Attributes(attributes) = operation {
-            let is_own = self.identity.is_own_request(request.id());
-            self.cluster.set_attributes(attributes, is_own);
-            self.report_applied(Changes::new(), host);
-            self.update_own_membership(self.cluster.membership().changed_at());
-            return;
-        }
-        let fits_quota = self.is_within_quota(operation_cost_bytes(operation));
-        let has_no_space_alarm = self.catalog.has_alarm(AlarmType::NoSpace);
-        if let Operation::Put(put) = operation
-            && fits_quota
-            && !has_no_space_alarm
-            && !self.catalog.has_alarm(AlarmType::Corrupt)
-            && !self.catalog.is_auth_enabled()
-        {
-            self.apply_plain_put(request.id(), put, host);
-            return;
-        }
-        let (changes, mut result) = match self.check_apply(request, operation) {
-            Ok(()) => self.execute(operation, host),
-            Err(error) => (Changes::new(), Err(error)),
-        };
-        self.publish_changes(changes, host);
-        self.update_lessor(operation, &result, host);
-        let waiter = self.requests.take_write(request.id());
-        if result.is_ok() && !fits_quota {
-            // The quota was exceeded after the request was proposed. The request takes effect, and
-            // its client gets an error all the same.
-            result = Err(Error::NoSpace);
-            if !has_no_space_alarm {
-                self.raise_no_space_alarm(waiter.map(|waiter| waiter.request), host.now());
-                return;
+        match &request.operation {
+            Some(operation @ Operation::Put(put)) if self.needs_no_checks(operation) => {
+                self.apply_plain_put(request.id(), put, host);
             }
-        }
-        if let Some(waiter) = waiter.and_then(|waiter| self.retry_login(waiter, &result, host)) {
-            let result = result.map(|response| self.with_header(response));
-            waiter.respond(result, host);
+            Some(Operation::Attributes(attributes)) => {
+                self.apply_attributes(request.id(), attributes, host);
+            }
+            Some(operation) => self.apply_with_checks(request, operation, host),
+            None => self.report_applied(Changes::new(), host),
         }
     }
 
@@ -120,6 +88,55 @@ impl Server {
 
 /// All other operations, and the special cases: alarms, permissions and broken rules.
 impl Server {
+    /// Whether an operation fits the quota, no alarm is raised, and auth is disabled.
+    #[inline]
+    fn needs_no_checks(&self, operation: &Operation) -> bool {
+        self.is_within_quota(operation_cost_bytes(operation))
+            && !self.catalog.has_alarm(AlarmType::NoSpace)
+            && !self.catalog.has_alarm(AlarmType::Corrupt)
+            && !self.catalog.is_auth_enabled()
+    }
+
+    /// Executes an operation if alarms and permissions allow it, and responds to its client. Raises the NOSPACE alarm
+    /// if the operation exceeds the quota.
+    fn apply_with_checks(
+        &mut self,
+        request: &InternalRaftRequest,
+        operation: &Operation,
+        host: &mut Host<'_>,
+    ) {
+        let fits_quota = self.is_within_quota(operation_cost_bytes(operation));
+        let has_no_space_alarm = self.catalog.has_alarm(AlarmType::NoSpace);
+        let (changes, mut result) = match self.check_apply(request, operation) {
+            Ok(()) => self.execute(operation, host),
+            Err(error) => (Changes::new(), Err(error)),
+        };
+        self.publish_changes(changes, host);
+        self.update_lessor(operation, &result, host);
+        let waiter = self.requests.take_write(request.id());
+        if result.is_ok() && !fits_quota {
+            // The quota was exceeded after the request was proposed. The request takes effect, and
+            // its client gets an error all the same.
+            result = Err(Error::NoSpace);
+            if !has_no_space_alarm {
+                self.raise_no_space_alarm(waiter.map(|waiter| waiter.request), host.now());
+                return;
+            }
+        }
+        if let Some(waiter) = waiter.and_then(|waiter| self.retry_login(waiter, &result, host)) {
+            let result = result.map(|response| self.with_header(response));
+            waiter.respond(result, host);
+        }
+    }
+
+    /// Records the attributes that a member has published about itself.
+    fn apply_attributes(&mut self, id: u64, attributes: &ClusterMemberAttrSetRequest, host: &mut Host<'_>) {
+        let is_own = self.identity.is_own_request(id);
+        self.cluster.set_attributes(attributes, is_own);
+        self.report_applied(Changes::new(), host);
+        self.update_own_membership(self.cluster.membership().changed_at());
+    }
+
     /// Checks whether alarms and permissions let an operation take effect (`etcdserver/apply/uber_applier.go`).
     fn check_apply(
         &self,

@@ -32,6 +32,7 @@ use glassraft_world::{DurationRange, NodeEvent, PeerProgress};
 
 use super::MemberView;
 use super::identity::Identity;
+use super::snapshot::Log;
 
 use exact_timer::ExactTimer;
 use raft_node::RaftNode;
@@ -111,10 +112,8 @@ impl Server {
         let conf_state = log.conf_state().clone();
         let snapshot = log.snapshot_state().cloned();
         let last_index = log.last();
-        let applies_twice = identity.starts > 0 && identity.options.breaks(BrokenRule::ApplyTwice);
         let stored_index = database.as_ref().map(|stored| stored.state.index);
-        let reapply_after =
-            stored_index.and_then(|index| before_last_write(&log, index).filter(|_| applies_twice));
+        let (reapply_after, applies_next_twice) = plan_apply_twice(&identity, &log, stored_index);
         let applied = reapply_after
             .or(stored_index)
             .unwrap_or(log.snapshot_index());
@@ -140,7 +139,7 @@ impl Server {
             requests: OpenRequests::new(identity.first_request_id()),
             tokens: Tokens::new(last_index),
             lessor: Lessor::new(&clock),
-            applies_next_twice: applies_twice && reapply_after.is_none(),
+            applies_next_twice,
             watches: WatchStreams::default(),
             reported: ReportedState {
                 role: Role::Follower,
@@ -459,4 +458,19 @@ impl Server {
             election_timeout_at: self.reported.election_timeout_at,
         }
     }
+}
+
+/// Chooses the write that a restarted node applies twice under [`BrokenRule::ApplyTwice`]. Returns the index after which
+/// the node applies its log again or, if there is none, `true` for applying the next write twice. A node that keeps the
+/// rule gets `(None, false)`.
+fn plan_apply_twice(
+    identity: &Identity,
+    log: &Log,
+    stored_index: Option<u64>,
+) -> (Option<u64>, bool) {
+    if identity.starts == 0 || !identity.options.breaks(BrokenRule::ApplyTwice) {
+        return (None, false);
+    }
+    let reapply_after = stored_index.and_then(|index| before_last_write(log, index));
+    (reapply_after, reapply_after.is_none())
 }

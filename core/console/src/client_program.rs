@@ -39,7 +39,7 @@ const MISUNDERSTOOD: [&str; 8] = [
     "Error: unknown flag: ",
     "Error: unknown shorthand flag: ",
     "(error) ERR unknown command '",
-    // The same from `redis-cli --raw`.
+    // `redis-cli --raw` prints the error without its label.
     "ERR unknown command '",
     "Command not found: ",
     "Usage: consul",

@@ -74,7 +74,7 @@ struct SharedState {
     observer: RunObserver,
     /// Whether the user can type standard input for a running command.
     interactive: bool,
-    /// See [`Console::set_prompt_chosen`].
+    /// Whether the user has not chosen the node of the next lines ([`Console::set_prompt_chosen`]).
     lacks_prompt: bool,
 }
 

@@ -10,7 +10,7 @@ use super::terminal::Console;
 /// How long commands may only listen, as `etcdctl watch` does, in µs.
 const MAX_LISTENING_US: Micros = 60_000_000;
 
-/// How long they may wait for a response, in µs. The console cannot see whether a client has a timeout of its own.
+/// How long commands may wait for a response, in µs. The console cannot see whether a client has a timeout of its own.
 const MAX_UNANSWERED_US: Micros = 3_600_000_000;
 
 #[derive(Debug)]

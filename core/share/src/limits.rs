@@ -357,7 +357,7 @@ impl LimitChecker {
             ),
         )?;
         self.add_payload(match self.max_payload_bytes {
-            // A log keeps them as text.
+            // A run log keeps requests as text.
             MAX_RUN_LOG_PAYLOAD_BYTES => request.encode().len(),
             _ => payload(request),
         })

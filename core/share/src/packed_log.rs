@@ -125,7 +125,7 @@ impl PackedLog {
     pub fn to_link(&self) -> Result<String, LinkError> {
         let actions = self.lines().skip(1).filter(|line| !run_log::is_mark(line));
         let found = actions.count();
-        // They would take several times the memory of the log.
+        // The decoded actions would take several times the memory of the log.
         if found > MAX_ACTIONS {
             let found = found as u64;
             return Err(LimitError::Actions { found }.into());

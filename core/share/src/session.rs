@@ -94,7 +94,7 @@ pub enum SessionError {
     TooLong {
         /// The name of the field.
         field: &'static str,
-        /// Its maximum length in bytes.
+        /// The field's maximum length in bytes.
         limit: usize,
     },
     /// The scenario of a branch is invalid.

@@ -21,8 +21,8 @@ pub(crate) struct Marks {
 }
 
 impl Marks {
-    /// Packs the marks into a word: from the lowest bit, one for each flag, seven for the node, and the cause. `None` if a word is too
-    /// small.
+    /// Packs the marks into a word. From the lowest bit, each flag takes one bit, the node seven, and the cause the rest.
+    /// Returns `None` if the marks do not fit.
     #[inline]
     fn pack(self) -> Option<usize> {
         let cause = self.cause.map_or(Some(0), |id| id.0.checked_add(1))?;

@@ -201,7 +201,7 @@ impl<S: Parts> Environment<S> {
             self.mark_raft_step(node);
             self.attach_notes();
         } else if !self.notes.is_empty() {
-            // They would count as part of the step whose event takes the notes.
+            // These notes would count as part of the step whose event takes the notes.
             self.notes
                 .retain(|note| !matches!(note, Note::Waiting(_) | Note::Reached(_)));
         }

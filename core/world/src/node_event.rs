@@ -54,7 +54,7 @@ pub struct LeaseDeadline {
     pub lease: i64,
     /// The lease's time to live, in seconds.
     pub ttl_s: i64,
-    /// When it expires at the present rate of the leader's clock; the leader revokes it a little
+    /// When the lease expires at the present rate of the leader's clock; the leader revokes it a little
     /// later. `None` once the lease is revoked.
     pub expires_at: Option<Micros>,
 }

@@ -64,7 +64,7 @@ impl SystemKind {
         }
     }
 
-    /// Whether its nodes run the raft crate, so that a run records their Raft steps and the progress of their leaders.
+    /// Whether the system's nodes run the raft crate, so that a run records their Raft steps and the progress of their leaders.
     #[must_use]
     pub fn has_raft_log(self) -> bool {
         matches!(self, Self::Etcd | Self::Consul | Self::Raft)

@@ -16,7 +16,7 @@ pub fn outline(object: &Value) -> String {
         if let Some(data) = object.get_mut("data").and_then(Value::as_object_mut) {
             data.values_mut().for_each(hide);
         }
-        // It repeats the values.
+        // kubectl's annotation repeats the values.
         let annotations = object.pointer_mut("/metadata/annotations");
         if let Some(annotations) = annotations.and_then(Value::as_object_mut) {
             annotations.remove("kubectl.kubernetes.io/last-applied-configuration");

@@ -55,7 +55,7 @@ impl ObjectWrite {
     pub fn verb(&self) -> &'static str {
         match (self.revision, &*self.head.kind) {
             (0, _) => "create",
-            // Its holder does so every few seconds.
+            // The holder of a lease renews it every few seconds.
             (_, "Lease") => "renew",
             _ => "update",
         }

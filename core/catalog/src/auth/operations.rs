@@ -134,7 +134,7 @@ impl Catalog {
     pub fn role(&self, request: &AuthRoleGetRequest) -> Result<AuthRoleGetResponse, Error> {
         let role = self.auth().role(&request.role).ok_or(Error::RoleNotFound)?;
         let perm = if role.name == ROOT {
-            // It allows everything, whatever was granted to it.
+            // The role `root` allows everything, whatever was granted to it.
             vec![Permission {
                 perm_type: PermissionType::ReadWrite.into(),
                 range_end: Bytes::from_static(b"\0"),

@@ -11,7 +11,7 @@ use super::layout::{
     checksum,
 };
 
-/// The size of a disk sector. The size of a page is a multiple of it, so any remainder of a file is its hash.
+/// The size of a disk sector. The size of a page is a multiple of it, so any bytes beyond a file's last sector are its hash.
 const SECTOR_BYTES: usize = 512;
 const HASH_BYTES: usize = 32;
 

@@ -47,7 +47,7 @@ impl Process for ToolProcess {
             .min()
     }
 
-    /// An open stream may never receive a response, so it does not make the command end.
+    /// Whether the command ends if time passes. An open stream does not count, because it may never receive a response.
     fn ends_without_input(&self) -> bool {
         let nested = self.client.nested.as_ref();
         !self.client.reads_line

@@ -231,7 +231,7 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
         CommandName::Why => inspect::why(run, args),
         CommandName::Help => help(run, args),
         CommandName::Clear => args.end().map(|()| LabCommand::Clear),
-        // The shell runs them.
+        // The shell runs these commands itself.
         CommandName::Sleep
         | CommandName::Timeout
         | CommandName::Retry

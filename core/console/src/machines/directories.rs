@@ -34,7 +34,7 @@ pub(crate) struct Directory {
     pub(crate) data: String,
     /// Whether the directory comes from a snapshot, and etcd has not run on it yet.
     pub(crate) is_restored: bool,
-    /// Whether it was the disk of one of several members. It cannot return to their cluster, because its log is not kept.
+    /// Whether the directory belonged to one of several members. It cannot return to their cluster, because its log is not kept.
     pub(crate) lacks_log: bool,
 }
 
@@ -228,7 +228,7 @@ impl Machines<'_> {
         self.restore(node, member, directory, snapshot)
     }
 
-    /// Makes a directory the disk of its node, with a snapshot that need not have been kept by [`Self::keep_data`].
+    /// Makes a directory the disk of a node. The data comes from `snapshot`, which [`Self::keep_data`] need not have stored.
     pub(crate) fn restore(
         &mut self,
         node: NodeId,

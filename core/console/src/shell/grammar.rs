@@ -37,7 +37,7 @@ impl Line {
             check_end(typed)?;
         }
         if let Err(ShellError::SeveralLines) = read {
-            // They may be a loop, for which there is better advice.
+            // The lines may be a loop, for which there is better advice.
             commands(lexer::read_lines(typed)?)?;
         }
         let mut lexemes = read?;

@@ -32,7 +32,7 @@ impl Process for WaitForJobs {
         Some(CommandOutput::silent(status.unwrap_or(0)))
     }
 
-    /// Always false, because the awaited jobs answer this question themselves.
+    /// Always false, because it is the awaited jobs that decide whether letting time pass ends the wait.
     fn ends_without_input(&self) -> bool {
         false
     }

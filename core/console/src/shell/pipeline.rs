@@ -61,7 +61,7 @@ fn texts(tokens: Vec<Token>) -> Vec<String> {
 fn takes_symbols(system: SystemKind, tokens: &[Token]) -> bool {
     let words = tokens.iter().take_while(|it| it.operator.is_none());
     let mut names = words.filter(|it| !it.is_assignment).map(|it| &*it.text);
-    // Their options, signals and durations come first.
+    // A command that runs another is followed by its own options, signals and durations.
     let is_option = |word: &str| !word.starts_with(char::is_lowercase) && !word.contains('/');
     let name = names.find(|word| !RUN_ANOTHER.contains(word) && !is_option(word));
     name.and_then(|it| lab::find_command(system, it))

@@ -131,7 +131,7 @@ impl Judge<'_> {
                 .for_each(|handler| handler.least_log = None);
         }
         let Some(known) = call else {
-            // It may come from any recent leader, which may have counted replies that were not recorded either.
+            // An unrecorded request may come from any recent leader, which may have counted replies that were not recorded either.
             let highest = self
                 .leaderships
                 .values()

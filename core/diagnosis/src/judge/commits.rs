@@ -278,7 +278,7 @@ impl Judge<'_> {
         // A leader may apply what it committed before it was deposed.
         let leads = own.active_in.filter(|term| match self.leader_of(*term) {
             Some(_) => self.has_led(node, *term),
-            // It may have won without having sent anything yet.
+            // The node may have won without having sent anything yet.
             None => index > self.committable && self.voters(node, *term).len() >= self.majority(),
         });
         if let Some(term) = leads.filter(|_| !self.scope.skips_entries && index > own.told_commit) {

@@ -27,7 +27,7 @@ pub(super) fn log_place(test: &Test) -> Option<usize> {
 /// Where a lab keeps the index at which its saved log begins.
 #[derive(Clone, Copy)]
 enum Origin {
-    /// It never compacts the log.
+    /// The lab never compacts its log.
     Fixed,
     Saved(usize),
     /// In a field of the first item.

@@ -7,8 +7,9 @@ use super::run::{Nodes, RECENT_US, Run, SECOND, Step, Streak, followed_term};
 use crate::trace::{Call, Event, Reply, Request, Term};
 use crate::verdict::Outcome;
 
-/// An upper bound for election timeouts. The tester waits longer than `STUCK_US` for a leader.
+/// An upper bound for election timeouts.
 const QUIET_US: u64 = 3 * SECOND / 2;
+/// A span that is shorter than the tester's wait for a leader.
 const STUCK_US: u64 = 3 * SECOND;
 
 /// How many refused terms in a row are suspicious. In labs that pass, a node refuses up to four.

@@ -7,7 +7,7 @@ use super::run::{MILLISECOND, Run, Step, Streak, between, span};
 use crate::observation::Sign;
 use crate::trace::{Event, Index, Request, Term, What};
 
-/// Heartbeats at a shorter interval are too frequent. MIT's handout allows ten a second, and its tester fails at about thirty.
+/// The shortest acceptable interval of heartbeats. MIT's handout allows ten a second, and its tester fails an idle leader at about thirty.
 const FREQUENT_US: u64 = 45 * MILLISECOND;
 const TOO_FREQUENT_US: u64 = 30 * MILLISECOND;
 

@@ -52,7 +52,7 @@ impl InFlightMessage {
         message
     }
 
-    /// How far it has travelled at `now`: 0 at the sender, 1 at the receiver. Its speed is
+    /// How far the message has travelled at `now`: 0 at the sender, 1 at the receiver. Its speed is
     /// constant between two changes of its arrival.
     #[must_use]
     pub fn progress(&self, now: Micros) -> f64 {

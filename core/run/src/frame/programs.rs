@@ -21,7 +21,7 @@ pub struct ProgramFrame {
     pub prompt: Option<Rc<str>>,
     /// Whether the process is paused.
     pub is_paused: bool,
-    /// What it has printed last since that line.
+    /// The program's latest output since it last read a line.
     pub printed: Option<Rc<Output>>,
 }
 

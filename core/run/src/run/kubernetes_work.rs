@@ -47,7 +47,7 @@ impl OwnWork {
                     ..
                 } => *is_external && is_own_request(request),
                 EventKind::Responded { id, .. } => self.requests.contains(id),
-                // It has hundreds of watches.
+                // kube-apiserver has hundreds of watches.
                 EventKind::Stream { is_external, .. } => *is_external,
                 EventKind::Node { node, event } => {
                     let known = nodes.get(node.index()).copied().unwrap_or_default();

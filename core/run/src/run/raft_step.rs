@@ -64,9 +64,9 @@ pub struct RaftStep {
     pub before: Rc<NodeFrame>,
     /// The node after the step.
     pub after: Rc<NodeFrame>,
-    /// [`Frame::progress_of`] the node before the step.
+    /// The progress that the node tracked as a leader before the step ([`Frame::progress_of`]).
     pub progress_before: Vec<PeerProgress>,
-    /// [`Frame::progress_of`] the node after the step.
+    /// The progress that the node tracks as a leader after the step ([`Frame::progress_of`]).
     pub progress_after: Vec<PeerProgress>,
     /// The messages of Raft that left, by the order of their events. After a sync, they include those that earlier
     /// steps left waiting.

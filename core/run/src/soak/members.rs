@@ -120,7 +120,7 @@ fn random_configuration(
         match random.gen_range(0..8) {
             0 | 1 => voters.push(node),
             2 => learners.push(node),
-            // It is no member any more.
+            // The node leaves the configuration.
             3 => {}
             _ if leader.configuration.voters.contains(&node) => voters.push(node),
             _ if leader.configuration.learners.contains(&node) => learners.push(node),

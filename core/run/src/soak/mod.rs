@@ -170,7 +170,7 @@ pub fn soak_with_changes(seed: u64, options: SoakOptions, changes: RuleChanges) 
         other => random_setup_of(other, &mut random, options.nodes),
     };
     setup.options.broken_rules = options.broken_rules;
-    // Lease reads need it.
+    // Lease reads need CheckQuorum.
     setup.options.check_quorum |= setup.options.breaks(BrokenRule::ReadByLease);
     let mut judged = JudgedRun {
         run: Run::new(setup.with_system(system), seed).expect("random setups are valid"),

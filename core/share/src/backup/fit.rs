@@ -51,7 +51,7 @@ impl Fit {
         fit.lost_history = newest.len() < catalog.version_count();
         let Some(mut room) = MAX_SNAPSHOT_BYTES.checked_sub(catalog.encode_with(Vec::new()).len())
         else {
-            // Its users and roles alone are too large.
+            // The backup's users and roles alone are too large.
             fit.left_out = newest.len() as u64;
             return (Catalog::new().encode(), fit);
         };

@@ -20,7 +20,7 @@ use super::text::description;
 
 const CLIENTS_TRACK: u8 = MAX_NODES + 1;
 
-/// The track of a node. A cluster of programs can have more nodes than others, whose tracks follow that of the clients.
+/// The track of a node. A cluster of programs can exceed `MAX_NODES`, and the tracks of its extra nodes follow that of the clients.
 fn track_of(node: NodeId) -> u8 {
     node.number() + u8::from(node.number() >= CLIENTS_TRACK)
 }

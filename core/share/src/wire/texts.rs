@@ -54,7 +54,6 @@ impl TextReader {
         }
     }
 
-    /// The text of a reference.
     pub(super) fn get(&mut self, reference: TextRef) -> Option<Bytes> {
         let Some(place) = reference.checked_sub(1) else {
             return self.next();

@@ -82,7 +82,7 @@ impl Program for HashKv {
         let (_, catalog) = read_catalog(&self.file, client)?;
         match catalog.hash_kv(self.revision) {
             Ok(response) => client.print_result(self.printer.file_hash(&response))?,
-            // Here it is no error of a server.
+            // No server is involved, so the error loses the server's prefix.
             Err(error) => {
                 let error = error.to_string();
                 return client.fail(error.trim_start_matches("etcdserver: "), ERROR);

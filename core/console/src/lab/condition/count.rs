@@ -236,7 +236,7 @@ pub(super) enum Absence {
     MaybeExpired,
 }
 
-/// Why no node has the value of a write; `None` if it is unknown or was not acknowledged, or if a node has it or can still get it.
+/// Why no node has the value of a write; `None` if the value is unknown or unacknowledged, or if a node has it or can get it.
 pub(super) fn absence(
     write: &Access,
     item: &Item,

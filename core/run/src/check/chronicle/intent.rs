@@ -47,7 +47,7 @@ impl Item {
 
     /// Any of the keys that begin with a prefix.
     pub(super) fn under(prefix: &str) -> Self {
-        // No text contains this byte.
+        // No UTF-8 text contains the byte 0xff.
         let end = [prefix.as_bytes(), &[0xff]].concat();
         Self {
             range: text(prefix.as_bytes()).map(|start| KeyRange::Between(start.into(), end.into())),

@@ -13,7 +13,7 @@ pub(super) fn intent(request: &Request) -> Option<Intent> {
         Request::Put(put) => Intent::Write(vec![stored(put)]),
         Request::DeleteRange(delete) => Intent::Write(vec![deleted(delete)]),
         Request::Txn(txn) => return intent_of_txn(txn),
-        // It deletes only keys with a lease, which count as able to expire at any time.
+        // A revocation deletes only keys with a lease, which count as able to expire at any time.
         Request::LeaseRevoke(_) => Intent::Write(Vec::new()),
         _ => return None,
     })

@@ -273,7 +273,7 @@ fn explain_lost(
     if let Some(broke) =
         first_broken(trace, observer).filter(|moment| between.contains(&moment.when.event))
     {
-        // It says more than who led.
+        // The first violation says more than a list of leaders.
         moments.retain(|moment| !matches!(moment.what, What::Led { .. }));
         moments.push(broke);
     }

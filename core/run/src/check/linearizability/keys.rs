@@ -159,7 +159,7 @@ impl Contents {
         for (key, content) in &other.keys {
             keys.insert(key.clone(), content.clone());
         }
-        // Unknown, if one of them is.
+        // The other keys are unknown if they are unknown on either side.
         let others = self.others.clone().max(other.others.clone());
         Self { keys, others }
     }

@@ -43,7 +43,7 @@ pub(crate) struct DataDir {
 #[derive(Clone, Debug)]
 pub(crate) struct Batch {
     pub(crate) index: u64,
-    /// The term of the entry to which this state belongs.
+    /// The term of the entry at `index`.
     pub(crate) term: u64,
     pub(crate) catalog: CatalogMark,
     pub(crate) conf_state: Rc<ConfState>,

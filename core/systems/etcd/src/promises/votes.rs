@@ -25,7 +25,7 @@ impl ToldVote {
             | MessageKind::Heartbeat
             | MessageKind::HeartbeatResponse
             | MessageKind::Snapshot => None,
-            // These have the next term, or none.
+            // The other kinds of message have the next term, or none.
             _ => return,
         };
         let (node, term) = (packet.from, u64::from(packet.term));

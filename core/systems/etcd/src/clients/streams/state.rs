@@ -125,7 +125,7 @@ impl ClientStream {
             }
             (StreamState::KeepAlive(leases), StreamRequest::LeaseKeepAlive(request)) => {
                 if self.caller.is_external {
-                    // It does not say which leases it has given up.
+                    // An external client does not say which leases it has given up.
                     leases.remove_expired(now);
                 }
                 leases.on_request(now, self.is_connected, request.id);

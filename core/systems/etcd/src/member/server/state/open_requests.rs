@@ -109,7 +109,7 @@ pub(crate) struct Overdue {
 }
 
 impl OpenRequests {
-    /// No open requests. The first proposal will have the identifier `first_id`.
+    /// Starts without open requests. The first proposal will have the identifier `first_id`.
     pub(crate) fn new(first_id: u64) -> Self {
         Self {
             next_id: first_id,

@@ -37,7 +37,7 @@ impl ListsDeadlines for ConsulContents {
         self.sessions_end_at = deadlines.map(|(id, at)| (id.to_string(), at)).collect();
     }
 
-    /// Whether the rest of the contents is the same. States are compared only by their index.
+    /// Whether the contents are the same apart from their deadlines. States are compared only by their index.
     fn is_otherwise_same(&self, other: &Self) -> bool {
         let parts = |contents: &Self| {
             (

@@ -148,7 +148,7 @@ impl Membership {
         self.probe_at_ms = effects.now_ms + PROBE_MS;
         self.sequence += 1;
         let last = self.probe.map_or(self.node, |probe| probe.target);
-        // The next one after the last that has not failed.
+        // The members are probed in turn, skipping those that have failed.
         let after = self.others().filter(|node| *node > last);
         let before = self.others().filter(|node| *node <= last);
         let mut order = after.chain(before);

@@ -10,7 +10,7 @@ const MAX_RANGES: usize = 4_096;
 /// The additions to a counter.
 #[derive(Clone, Debug)]
 pub(super) struct Counter {
-    /// The sums of all additions that can have been executed.
+    /// The sums of all additions that may have been executed.
     begun: Sums,
     /// The sums up to each confirmed addition, with its time.
     confirmed: Vec<(Micros, Sums)>,

@@ -213,7 +213,7 @@ impl Log {
         }
     }
 
-    /// Only a poll that continues the last one of its client has to begin where that ended.
+    /// Checks the answer to a poll. Only a poll that continues its client's last one has to begin where that ended.
     fn poll(
         &mut self,
         (client, from): (RequestId, Option<i64>),
@@ -273,7 +273,7 @@ impl Log {
             );
             return Err((offset, what));
         };
-        // More of them would say nothing new.
+        // The message is already at too many offsets, so recording another would say nothing new.
         if sends.offsets.len() > sends.possible {
             return Ok(());
         }

@@ -47,7 +47,7 @@ pub(crate) struct ProgramNode {
     nodes: u8,
     tick_us: Micros,
     runs: bool,
-    /// For how long the program has not answered `init`; `None` once it has.
+    /// How long the answer to `init` has been awaited; `None` if it is not awaited.
     unanswered_us: Option<Micros>,
     /// The last role and term that the program has reported.
     role: Option<(Role, u64)>,
@@ -255,7 +255,7 @@ impl Node<Maelstrom> for ProgramNode {
         self.hear(line, host);
     }
 
-    /// Its files are on the real disk.
+    /// Does nothing, because a program keeps its files on the real disk.
     fn on_synced(&mut self, _: usize, _: bool, _: &mut NodeHost<'_, Maelstrom>) {}
 
     fn wake(&mut self, _: &mut NodeHost<'_, Maelstrom>) {}

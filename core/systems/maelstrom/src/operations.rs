@@ -15,7 +15,6 @@ use super::request;
 /// The longest answer in the evidence.
 const MAX_CHARS: usize = 100;
 
-/// A request.
 #[derive(Debug)]
 pub(super) struct Asked {
     pub(super) client: RequestId,

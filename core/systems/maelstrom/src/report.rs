@@ -47,7 +47,7 @@ impl ReportLine {
             let text = text
                 .as_str()
                 .map_or_else(|| text.to_string(), str::to_owned);
-            // The view shows the first word of a command. This text is one.
+            // The view shows only the first word of a command, so no-break spaces make this text one word.
             LogEntry::command(index, *term, text.replace(' ', "\u{a0}"))
         };
         let log = self.log.as_ref()?;

@@ -69,7 +69,7 @@ fn json_of(word: &str) -> Value {
     }
 }
 
-/// `KEY OFFSET …`.
+/// Parses words of the form `KEY OFFSET …`.
 fn offsets(words: &[&String]) -> Result<Value, String> {
     let pairs = words.chunks(2).map(|pair| match pair {
         [key, offset] => Some(((*key).clone(), json!(offset.parse::<i64>().ok()?))),
@@ -79,7 +79,7 @@ fn offsets(words: &[&String]) -> Result<Value, String> {
     map.ok_or_else(|| "each key needs an offset, as in `poll a 0 b 3'".to_owned())
 }
 
-/// `r KEY`, `w KEY VALUE` and `append KEY VALUE`, any number of them.
+/// Parses any number of steps of the forms `r KEY`, `w KEY VALUE` and `append KEY VALUE`.
 fn transaction(mut words: &[&String]) -> Result<Vec<Value>, String> {
     let mut steps = Vec::new();
     loop {
@@ -138,7 +138,7 @@ pub(super) fn operation(words: &[String]) -> Option<KeyAccess> {
     }
 }
 
-/// A write. The checks cannot follow one of a text that a read also prints if there is no value.
+/// A write. The checks cannot follow it if its value is [`NO_VALUE`], which a read also prints for a missing key.
 fn write(key: String, value: String) -> KeyAccess {
     if value == NO_VALUE {
         KeyAccess::OtherWrite(Some(key))
@@ -147,7 +147,7 @@ fn write(key: String, value: String) -> KeyAccess {
     }
 }
 
-/// A compare-and-swap. The checks cannot follow one that writes the text which a read prints if there is no value.
+/// A compare-and-swap. The checks cannot follow it if it writes [`NO_VALUE`], which a read also prints for a missing key.
 fn replace(key: String, from: String, to: String) -> KeyAccess {
     if to == NO_VALUE {
         KeyAccess::OtherWrite(Some(key))

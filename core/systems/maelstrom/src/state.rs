@@ -16,14 +16,13 @@ const TIMEOUT_US: Micros = 5_000_000;
 /// All that talks to the nodes.
 #[derive(Debug)]
 pub(crate) struct Clients {
-    /// The number of nodes.
     pub(super) nodes: u8,
     /// The clients of the workload, by their number.
     pub(super) workers: BTreeMap<u32, RequestId>,
     pub(super) mix: Mix,
     /// The neighbours that each program has heard.
     pub(super) topologies: BTreeMap<NodeId, Topology>,
-    /// The programs that have not confirmed their neighbours, with the time at which they heard of them.
+    /// The programs that have not confirmed their topology, with the time at which they received it.
     pub(super) unconfirmed: BTreeMap<NodeId, Micros>,
     /// The texts that users have written to keys although they look like other values, such as "5".
     pub(super) odd_texts: BTreeSet<String>,

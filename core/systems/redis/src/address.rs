@@ -48,7 +48,6 @@ impl Process {
     }
 }
 
-/// The address of a server.
 pub(super) fn server(node: NodeId) -> String {
     Process::Server.address(node)
 }

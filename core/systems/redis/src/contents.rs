@@ -83,7 +83,7 @@ impl ServerContents {
         }
     }
 
-    /// Whether two servers hold the same. The keys are compared only by their version.
+    /// Whether two servers have the same contents. The keys are compared only by their version.
     fn is_same_as(&self, other: &Self) -> bool {
         (
             self.data_version,

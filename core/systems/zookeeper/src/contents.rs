@@ -60,7 +60,7 @@ impl ListsDeadlines for ZooKeeperContents {
         self.expiries = deadlines.collect();
     }
 
-    /// Whether the rest of the contents is the same. Trees are compared only by their last change.
+    /// Whether the contents are the same apart from their deadlines. Trees are compared only by their last change.
     fn is_otherwise_same(&self, other: &Self) -> bool {
         let position = |contents: &Self| (contents.tree.zxid(), contents.tree.changes);
         position(self) == position(other)

@@ -58,7 +58,6 @@ impl ZooKeeperNode {
         }
     }
 
-    /// Starts the server.
     pub(super) fn start(&mut self, host: &mut NodeHost<'_, ZooKeeper>) {
         report_start(self.files.current_epoch, self.nodes, host);
         self.server = Some(Server::start(

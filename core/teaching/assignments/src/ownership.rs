@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::marks::Status;
 use crate::review::{Fit, Name, Person, Sameness};
 
-/// With fewer links, names that do not fit say nothing about the table.
+/// The fewest links from which names that do not fit say something about the table.
 const TELLING_LINKS: usize = 3;
 
 /// A row of the table, and the name that was typed into its link.

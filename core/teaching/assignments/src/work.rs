@@ -30,7 +30,7 @@ pub struct Work {
     entries: Vec<Entry>,
 }
 
-/// The work on one part.
+/// The student's work on one part of an assignment.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(default)]
 struct Entry {

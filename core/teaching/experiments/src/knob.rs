@@ -3,7 +3,7 @@
 use crate::settings::{Kind, MAX_DELAY_US, MAX_NODES, MIN_NODES, Settings, TIMEOUTS_US};
 use crate::span::Span;
 
-/// The positions of the timeout's slider. Times matter by their ratios, so these are spaced about logarithmically.
+/// The stops of the two timeout sliders. Times matter by their ratios, so the stops are spaced about logarithmically.
 const TIMEOUT_STOPS_MS: [u64; 23] = [
     0, 1, 2, 3, 5, 8, 10, 12, 15, 20, 25, 30, 40, 50, 75, 100, 150, 200, 250, 300, 500, 750, 1_000,
 ];

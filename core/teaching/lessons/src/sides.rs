@@ -120,7 +120,7 @@ fn connected(nodes: &[NodeId], works: &impl Fn(NodeId, NodeId) -> bool) -> Vec<V
 /// The running voters of a side.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SideVoters {
-    /// The running voters of the deciding configuration. If an old and a new one count, that is the one without a majority.
+    /// The side's running voters. In a joint configuration they are the new ones, unless only the old ones lack a majority.
     pub up: Tally,
     /// Whether `up` counts the voters of the old configuration.
     pub is_old: bool,

@@ -75,7 +75,7 @@ const COMMANDS: [Entry; 20] = [
     ("help", "", "Print this text"),
 ];
 
-/// The other commands of the real program.
+/// The commands of the real program that are not simulated.
 const LACKING: [&str; 22] = [
     "acl",
     "agent",

@@ -7,7 +7,6 @@ pub(super) fn table(rows: &[Vec<String>]) -> String {
     columns(rows, Align::Left).join("\n")
 }
 
-/// A row from its cells.
 pub(super) fn row<const N: usize>(cells: [&str; N]) -> Vec<String> {
     cells.map(str::to_owned).to_vec()
 }

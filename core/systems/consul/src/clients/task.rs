@@ -9,7 +9,6 @@ use glassraft_world::Outcome;
 
 /// A program that runs.
 pub(super) trait Task: fmt::Debug {
-    /// Starts the program.
     fn start(&mut self, steps: &mut Steps);
 
     /// Handles the response to a request.

@@ -12,7 +12,6 @@ use glassraft_base::NodeId;
 use super::request::{Method, Request};
 use super::response::Response;
 
-/// The maximum size of a value.
 const MAX_VALUE_BYTES: usize = 512 * 1024;
 
 /// The maximum number of operations in a transaction.

@@ -5,7 +5,6 @@ use std::fmt;
 use crate::address;
 use glassraft_base::NodeId;
 
-/// The method of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Method {
     Get,

@@ -17,7 +17,7 @@ const REGISTER: &str = "/v1/agent/service/register";
 const CREATE_SESSION: &str = "/v1/session/create";
 const TRANSACTION: &str = "/v1/txn";
 
-/// The fields of the bodies in JSON. Go reads their names in any case.
+/// The known field names of JSON request bodies. Go matches them regardless of case.
 const FIELDS: &str = "ID Name Tags Address Port Check Checks CheckID TTL Status DeregisterCriticalServiceAfter Node \
                       LockDelay Behavior NodeChecks ServiceChecks KV Verb Key Value Flags Index Session";
 

@@ -170,7 +170,7 @@ impl Server {
             .copied()
             .collect();
         contacts.sort_by(|one, other| other.cmp(one));
-        // With the leader itself, these are a majority.
+        // This many followers form a majority with the leader.
         let needed = usize::from(self.nodes) / 2;
         let oldest = needed.checked_sub(1).and_then(|last| contacts.get(last));
         oldest.map_or(u64::MAX, |at| at + LEADER_LEASE_MS + 1)

@@ -92,7 +92,7 @@ impl RaftNode {
     }
 
     pub(super) fn campaign(&mut self) {
-        // It cannot fail: the configuration never changes.
+        // Campaigning cannot fail, because the configuration never changes.
         let _started = self.raw.campaign();
     }
 

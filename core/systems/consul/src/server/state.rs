@@ -90,9 +90,9 @@ pub(crate) struct Leadership {
     pub(crate) sessions: Deadlines<Rc<str>>,
     /// The writes that are not committed, by index.
     pub(crate) writes: BTreeMap<u64, Caller>,
-    /// The number of checks whether the server still leads.
+    /// How many times the leader has checked that it still leads.
     pub(crate) checks: u64,
-    /// The reads that wait for a check whether the server still leads.
+    /// The reads that wait until the leader has confirmed that it still leads.
     pub(crate) unchecked: BTreeMap<u64, OpenRead>,
 }
 
@@ -151,7 +151,6 @@ impl Server {
         self.leadership.is_some()
     }
 
-    /// The number of open calls.
     pub(crate) fn open_calls(&self) -> usize {
         let leadership = self.leadership.as_ref();
         let leading = leadership.map_or(0, |leadership| {

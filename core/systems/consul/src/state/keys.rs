@@ -39,7 +39,7 @@ pub struct Keys {
     entries: OrdMap<Rc<str>, Rc<KeyEntry>>,
     /// The index at which a key was deleted.
     tombstones: OrdMap<Rc<str>, u64>,
-    /// The `tombstones`, ordered with the oldest first.
+    /// The entries of `tombstones`, oldest first.
     tombstones_by_age: OrdSet<(u64, Rc<str>)>,
     /// The session and the key of each entry that is locked.
     locks: OrdSet<(Rc<str>, Rc<str>)>,

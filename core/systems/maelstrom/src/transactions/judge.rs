@@ -84,7 +84,7 @@ impl Transactions {
             if self.model != model {
                 self.left_out_earlier = self.undecided().cloned();
                 (self.model, self.left_out) = (model, None);
-                // They were held to another one.
+                // The earlier transactions were judged by another model, so only their writes are kept.
                 let accesses = self.all.drain(..).flat_map(|earlier| earlier.accesses);
                 self.inherited
                     .extend(accesses.filter_map(|access| Some((access.key(), access.written()?))));

@@ -9,7 +9,7 @@ use super::analysis::{Analysis, Key, Read};
 use super::history::{Access, version};
 
 impl Analysis<'_> {
-    /// The first anomaly of one or two reads that the model forbids.
+    /// The first forbidden anomaly that one or two reads reveal.
     pub(super) fn bad_read(&self) -> Option<String> {
         let impossible = self.keys.iter().find_map(|(number, key)| {
             key.reads
@@ -36,7 +36,7 @@ impl Analysis<'_> {
         })
     }
 
-    /// A read that no model allows.
+    /// Describes the anomaly if no consistency model allows this read.
     fn impossible(&self, number: i64, key: &Key<'_>, read: &Read<'_>) -> Option<String> {
         let reader = || self.name(read.reader);
         let had_begun = |writer: usize| {

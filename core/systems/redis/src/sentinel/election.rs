@@ -36,7 +36,7 @@ impl Sentinel {
             }
             let is_due = peer.voted_ms.is_none_or(|at_ms| now_ms >= at_ms + ASK_MS);
             if peer.health.is_connected && (is_due || is_urgent) {
-                // The reply sets the real time. Until then it is not asked again.
+                // The reply will overwrite this time. Setting it now keeps the peer from being asked again at once.
                 peer.voted_ms = Some(now_ms);
                 effects.send(*node, Process::Sentinel, question.clone());
             }
@@ -79,7 +79,7 @@ impl Sentinel {
             self.memory.vote_epoch = epoch;
             effects.log(format!("+vote-for-leader {} {epoch}", id(candidate)));
             if candidate != self.node {
-                // It lets the other sentinel go first.
+                // Having voted for another sentinel, this one lets it go first.
                 self.failover_started_ms = Some(now_ms + u64::from(random.below(DESYNC_MS)));
                 self.has_logged_delay = false;
             }

@@ -144,7 +144,7 @@ impl Sentinel {
                 effects.send(from, Process::Sentinel, Body::Vote(vote));
             }
             (_, Body::Vote(vote)) => self.on_vote(from, vote, now_ms, effects),
-            // Only servers get these.
+            // Only servers get these messages.
             (
                 _,
                 Body::Connect

@@ -220,7 +220,7 @@ impl Server {
         if self.behaviour.has(Change::RedisKeptReplicas) {
             let primary = self.replication.primary.as_ref();
             if let Some(node) = primary.map(|primary| primary.node) {
-                // It may have been a replica of this server, but has ended that itself.
+                // The primary may have been a replica of this server, but has closed that connection itself.
                 self.replication.replicas.remove(&node);
             }
             self.disconnect_replicas(effects);
@@ -241,7 +241,7 @@ impl Server {
             .as_mut()
             .map(|primary| &mut primary.link);
         let Some(Link::Up { heard_at_ms, .. }) = link else {
-            // It belongs to an earlier connection.
+            // The message belongs to an earlier connection.
             return;
         };
         *heard_at_ms = now_ms;

@@ -45,7 +45,6 @@ pub(super) fn send(world: &mut World<ZooKeeper>, socket: Socket, server: NodeId,
     let _was_taken = world.send_input(server, Sent(socket, what));
 }
 
-/// Closes a connection.
 pub(super) fn disconnect(world: &mut World<ZooKeeper>, socket: Socket, server: NodeId) {
     let input = Sent(socket, FromClient::Disconnect);
     if let Some(backlog) = &mut world.environment.node(server).backlog {

@@ -98,7 +98,7 @@ impl Server {
         effects.write();
     }
 
-    /// The disk has finished writes.
+    /// Handles the disk's report that it has finished some writes.
     pub(crate) fn on_synced(
         &mut self,
         writes: usize,

@@ -132,7 +132,7 @@ impl Server {
                     self.end_connecting(client, session, is_open, now_ms, effects);
                 }
             }
-            // `deliver` has handled the first, and only leaders get the others.
+            // `deliver` has handled notifications, and only leaders get the other messages.
             Body::Notification(_)
             | Body::FollowerInfo { .. }
             | Body::AckEpoch { .. }

@@ -37,7 +37,6 @@ pub(super) fn server_list(leader: NodeId, followers: &[NodeId]) -> String {
     format!("{numbers:?}")
 }
 
-/// The phase of a server.
 #[derive(Debug)]
 pub(crate) enum Phase {
     /// The program starts, and refuses all connections.
@@ -89,7 +88,7 @@ impl Stage {
     }
 }
 
-/// A follower.
+/// The state of a server while it follows.
 #[derive(Debug)]
 pub(crate) struct Following {
     pub(super) leader: NodeId,
@@ -110,7 +109,7 @@ pub(crate) struct Following {
     pub(super) revalidating: BTreeMap<SessionId, Socket>,
 }
 
-/// A leader.
+/// The state of a server while it leads.
 #[derive(Debug)]
 pub(crate) struct Leading {
     /// Distinguishes this leadership from earlier ones of the same node.

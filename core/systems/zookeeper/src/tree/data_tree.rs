@@ -36,7 +36,7 @@ impl KeyStore for DataTree {
         let mut paths = keys_changed(before.map(|store| &store.nodes), &self.nodes, |path| {
             path.as_bytes()
         });
-        // These belong to ZooKeeper itself.
+        // The root and the `/zookeeper` subtree belong to ZooKeeper itself.
         paths.retain(|path| {
             path != "/" && path != "/zookeeper" && !path.starts_with(b"/zookeeper/")
         });

@@ -49,7 +49,6 @@ pub struct Znode {
 }
 
 impl Znode {
-    /// A new node.
     pub(super) fn new(data: Option<Bytes>, lifetime: Lifetime, zxid: Zxid, time_ms: u64) -> Self {
         Self {
             data,

@@ -75,7 +75,7 @@ fn has_same_input(one: &RaftStep, other: &RaftStep) -> bool {
     (one.node, one.at, &one.trigger) == (other.node, other.at, &other.trigger)
 }
 
-/// Whether two steps go the same way. The numbers of their events are ignored, because it takes an event to change the rule.
+/// Whether two steps go the same way. The numbers of their events are ignored, because changing the rule takes an event.
 fn is_alike(one: &RaftStep, other: &RaftStep) -> bool {
     has_same_input(one, other)
         && (&one.after, &one.progress_after) == (&other.after, &other.progress_after)

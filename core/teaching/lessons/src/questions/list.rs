@@ -38,7 +38,7 @@ const RAFT: Need = System(SystemKind::Raft);
 const WHOLE: Need = Not(&Cut);
 
 const WRITE: Step = Line("{write}");
-/// Drops the leader's messages. This may fail in part, because those that already wait at a paused node cannot be dropped.
+/// Drops the leader's messages where possible: those that already wait at a paused node cannot be dropped.
 const LOSE_MESSAGES: Step = Step::Try("message from {leader} drop");
 const FIRST_VALUE: Step = If(Not(&Value), &[WRITE, Settle]);
 /// A leader changes the members only after it has committed an entry from its own term.
@@ -150,7 +150,7 @@ questions! {
     /// The leader crashes right after its OK.
     CrashAfterOk, "crash-after-ok", [Leader, WHOLE], [
         WRITE,
-        // What it has sent last would tell the others.
+        // The leader's last messages would tell the others about the write.
         If(Connections, &[Line("cut {leader}")]),
         If(REDIS, &[Tell(Preparation::LinksLost)]),
         If(Not(&Connections), &[LOSE_MESSAGES]),

@@ -38,7 +38,7 @@ pub(super) fn split_votes(stage: &mut Stage<'_>) -> Result<(), Obstacle> {
             let rival_at = request(frame, rival, *voter)?.arrives_at?;
             Some((own.sent.0, rival_at.checked_sub(own.arrives_at?)?))
         });
-        // With its own vote, it stays one short.
+        // The candidate keeps so few votes that, with its own, it stays one short of a majority.
         let surplus: Vec<_> = leads.skip(majority.saturating_sub(2)).collect();
         for (sent, lead_us) in surplus {
             let delay_ms = (lead_us + MARGIN_US).div_ceil(1_000);

@@ -12,8 +12,10 @@ use glassraft_world::{DurationRange, Setup, SystemKind};
 
 use super::writing::first_key;
 
-/// With a longer election timeout, or a longer time for a message and a sync, scripts and their clients would give up.
+/// The longest election timeout with which scripts and their clients do not give up.
 const MAX_TIMEOUT_US: Micros = 10_000_000;
+
+/// The longest time for a message and a sync with which scripts and their clients do not give up.
 const MAX_HOP_US: Micros = 400_000;
 
 /// A condition for offering a question, or for a part of its script.

@@ -23,7 +23,7 @@ const MIN_PAUSE_US: Micros = 20_000;
 /// Longer pauses without a fault are shortened to this, because a scene has a limited time.
 const MAX_CALM_US: Micros = 5_000_000;
 
-/// The longest pause without a fault before a read of what other nodes were told, which may miss that for ten seconds.
+/// The longest fault-free pause before a read of what other nodes were told. Such a read may be stale for ten seconds.
 const MAX_CALM_BEFORE_READ_US: Micros = 12_000_000;
 
 /// The prefix for a request that was answered. A client would have given up after this time.
@@ -66,7 +66,6 @@ pub struct FaultRecorder {
     /// The last changes of links, in their order. One line can name all links with the same change.
     changed: Vec<(LinkChange, Vec<(NodeId, NodeId)>)>,
     changed_at: Micros,
-    /// The number of nodes.
     nodes: u8,
     /// The latency with which the run began, as it is typed.
     latency: Option<String>,
@@ -109,7 +108,7 @@ impl FaultRecorder {
             [first, ..] if first.name.is_empty() => steps.remove(0).lines,
             _ => Vec::new(),
         };
-        // The first of them hold those for which a scene has no steps.
+        // A scene has a limited number of steps, so the earliest steps are merged.
         let surplus = steps.len().saturating_sub(MAX_STEPS);
         let joined: Vec<String> = steps
             .drain(1..=surplus)

@@ -57,7 +57,6 @@ impl Opening {
         Ok(())
     }
 
-    /// Starts the run.
     pub(crate) fn start(&self, setup: Setup, seed: u64) -> Result<Run, SceneError> {
         let mut run =
             Run::new(setup, seed).map_err(|error| SceneError::new(1, error.to_string()))?;

@@ -410,7 +410,7 @@ impl ScenePlayer {
                 answers: self.fill_all(&question.answers)?,
                 reasons: self.fill_reasons(&question.reasons)?,
                 right: question.right,
-                // Until the answer was played.
+                // A placeholder until the answer has been played.
                 reveal: part.clone(),
             }),
         };

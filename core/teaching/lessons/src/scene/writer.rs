@@ -126,7 +126,7 @@ fn code(text: &str) -> String {
     format!("{fence} {text} {fence}")
 }
 
-/// A text without line breaks, after which the rest would be read as another setting or block.
+/// Replaces the line breaks in a text, because what follows one would be read as another setting or block.
 fn one_line(text: &str) -> String {
     text.replace(['\n', '\r'], " ")
 }

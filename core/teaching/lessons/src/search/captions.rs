@@ -118,7 +118,7 @@ impl Events<'_> {
         })
     }
 
-    /// The term of a node's election. It may time out several times, and may have left that term by the end of the step.
+    /// The term of a node's election. The node may time out several times, and may have left that term by the end of the step.
     fn election_term(&self, node: NodeId) -> Option<u64> {
         let entered = self.of_node(node).filter_map(|event| match event {
             NodeEvent::Became {

@@ -333,7 +333,7 @@ impl Task {
             Section::Goal | Section::VariantGoal => {
                 return Err("a goal's conditions belong in a ```console block".to_owned());
             }
-            // It is for those who read the file.
+            // Prose in a solution is only for those who read the file.
             Section::Solution | Section::VariantSolution => {}
         }
         Ok(())

@@ -15,7 +15,7 @@ use glassraft_world::{
 /// The heartbeat interval, unless the question gives one or has a timeout of less than twice this.
 const HEARTBEAT_US: Micros = 50_000;
 
-/// Each time is a multiple of this, which leaves room to break a tie by a microsecond.
+/// The precision of all times in a question, which leaves room to break a tie by a microsecond.
 pub(super) const PRECISION_US: Micros = 100;
 
 /// The maximum number of successive timeouts of one node.

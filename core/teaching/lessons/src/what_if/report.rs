@@ -15,8 +15,9 @@ use crate::scene::Repair;
 #[derive(Debug, PartialEq, Eq)]
 pub struct Report {
     pub reach: Reach,
-    /// What qualifies the answer in `reach`. What that answer takes as given is in `assumptions`.
+    /// The caveats of the answer in `reach`.
     pub caveats: Vec<Wording>,
+    /// What the answer in `reach` takes as given.
     pub assumptions: Vec<Wording>,
     /// Each node's prospect of becoming leader. An impossible table has them only if a wrong change of members reaches it.
     pub prospects: Vec<Prospect>,

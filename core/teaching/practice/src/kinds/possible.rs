@@ -16,7 +16,7 @@ use crate::log::{shared, term_count};
 use crate::sketch::Sketch;
 use crate::topic::Topic;
 
-/// Half the tables are possible.
+/// The cases with their weights, which make half the tables possible.
 pub(super) const CASES: [(Flaw, usize); 4] = [
     (Flaw(None), 3),
     (Flaw(Some(Property::LogMatching)), 1),

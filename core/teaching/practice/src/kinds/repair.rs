@@ -16,7 +16,7 @@ use crate::log::{is_electable, shared, term_count};
 use crate::sketch::Sketch;
 use crate::topic::Topic;
 
-/// Each of the choices is equally likely.
+/// The cases with their weights, which make each of the choices equally likely.
 pub(super) const CASES: [(Trips, usize); 4] =
     [(Trips(2), 1), (Trips(3), 1), (Trips(4), 1), (Trips(5), 1)];
 
@@ -34,7 +34,7 @@ impl Case for Trips {
     }
 
     fn find(self, dice: &mut Dice) -> Option<Rc<dyn Subject>> {
-        // These are drawn first, so that they say nothing about the answer. Any of them allows each of the choices.
+        // The lengths and terms are drawn first, so that they say nothing about the answer. Any of them allows each of the choices.
         let own_length = 5 + dice.position(3);
         let (other_length, terms) = (own_length - 1 + dice.position(3), 3 + dice.position(2));
         let ((leader, follower), played) = Sketch::search(NODES, dice, |sketch, _| {

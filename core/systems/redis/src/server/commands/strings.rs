@@ -31,7 +31,6 @@ pub(super) fn strlen(call: &mut Call<'_>) -> CommandResult {
     now(Reply::count(text.map_or(0, Bytes::len)))
 }
 
-/// The options of `SET`.
 #[derive(Default)]
 struct SetOptions {
     only_if: Option<bool>,

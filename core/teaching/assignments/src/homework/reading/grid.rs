@@ -15,7 +15,7 @@ pub(super) struct Record {
 }
 
 impl Record {
-    /// Returns `None` for an empty row.
+    /// The row with these cells; `None` if it is empty.
     pub(super) fn new(line: usize, texts: &[String]) -> Option<Self> {
         let cell = |text: &String| Cell {
             text: text.trim().to_owned(),

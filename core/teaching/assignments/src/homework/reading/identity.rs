@@ -9,7 +9,7 @@ use super::{links, platforms};
 /// A column of numbers that begins below this value only counts its rows.
 const LEAST_IDENTIFIER: u64 = 3;
 
-/// From this many digits on, two columns do not share a number by chance.
+/// The number of digits from which two columns do not share a number by chance.
 const LONG_NUMBER_DIGITS: usize = 5;
 
 /// What forms write for a student who has not signed in.

@@ -6,7 +6,7 @@ use crate::review::Name;
 
 use super::identity::{Identity, Key, Scheme};
 
-/// If more rows than these share an identifier, a name or a word of one, it says nothing about them.
+/// The most rows that can share an identifier, a name or a word of a name before that says nothing about them.
 const MAX_ALIKE: usize = 200;
 
 /// The number of letters with which two similar names must have a word begin.
@@ -95,7 +95,7 @@ impl<'a> Matching<'a> {
         })
     }
 
-    /// Whether one class list has a row for each of two students.
+    /// Whether two students have separate rows in the same class list.
     fn are_listed_apart(&self, one: usize, other: usize) -> bool {
         self.any(one, other, &|own, theirs| {
             own.source == theirs.source && self.lists.contains(&own.source)

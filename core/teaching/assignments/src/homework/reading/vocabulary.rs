@@ -120,7 +120,7 @@ static KNOWN_WORDS: LazyLock<BTreeSet<&str>> = LazyLock::new(|| {
 #[derive(Clone, Copy)]
 pub(super) struct Meaning {
     pub(super) kind: Kind,
-    /// Whether it consists of known words only, like `Your link` but unlike `My link does not work`.
+    /// Whether the text consists of known words only, like `Your link` but unlike `My link does not work`.
     pub(super) is_exact: bool,
 }
 

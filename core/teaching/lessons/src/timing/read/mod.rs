@@ -118,7 +118,7 @@ fn gather(text: &str, naming: &Naming) -> Result<Said, Wording> {
                     .flatten()
                     .all(|token| matches!(token, Token::Time(_) | Token::Dash)));
         if heads_links(&clauses[place..], naming) {
-            // The links mean the same without it.
+            // A heading above the links adds nothing to their meaning.
         } else if is_one_of(first, "logs table") || is_bare && has_timeouts && !has_numbers {
             let logs = naming.in_table(if is_bare { clause } else { rest }, false)?;
             if said.logs.replace(logs).is_some() {

@@ -181,7 +181,7 @@ fn put_topics_first(all: &mut Vec<Token>) {
 }
 
 impl Said {
-    /// `None` if the tokens make no sense.
+    /// Adds what a clause states. Returns `None` if its tokens make no sense.
     pub(super) fn clause(&mut self, mut all: Vec<Token>) -> Option<()> {
         put_topics_first(&mut all);
         for token in &all {

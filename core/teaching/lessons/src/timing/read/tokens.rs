@@ -81,7 +81,6 @@ pub(super) fn unclear_fault() -> Wording {
     )
 }
 
-/// The tokens of a clause.
 pub(super) fn tokens(clause: &str, naming: &Naming) -> Result<Vec<Token>, Wording> {
     let plain = with_decimal_points(clause)?
         .replace("<->", "-")
@@ -99,7 +98,7 @@ pub(super) fn tokens(clause: &str, naming: &Naming) -> Result<Vec<Token>, Wordin
         if has_fault && is_occasion(spot, naming) {
             return Err(unclear_fault());
         }
-        // Neither says what the plain words would: an interval, and a cut in both directions.
+        // Taken word by word, "heartbeats take" would be misread as an interval, and "cut one" as a cut in both directions.
         if spot.has(0, "heartbeat heartbeats") && spot.has(1, "take takes")
             || spot.has(0, "cut") && spot.has(1, "one") && !found.contains(&Token::Arrow)
         {

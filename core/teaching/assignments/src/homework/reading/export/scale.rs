@@ -64,7 +64,7 @@ fn amount(points: u32) -> Wording {
     Wording::Amount(Dialect::Plain.decimal(points))
 }
 
-/// Removes the thousands separators. Of two different signs, as in `1,000.00` or `1.000,00`, the first can only be one.
+/// Removes a thousands separator. If a number has both a comma and a point, as in `1,000.00` or `1.000,00`, it is the first.
 fn without_grouping(number: &str) -> String {
     match number.matches([',', '.']).collect::<Vec<_>>()[..] {
         [first, second] if first != second => number.replace(first, ""),

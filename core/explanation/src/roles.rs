@@ -19,7 +19,7 @@ pub enum Station {
     Down,
     /// A follower without a vote.
     Learner,
-    /// A follower with a vote. Like any other role, a node keeps this one while it is paused.
+    /// A follower with a vote. A paused node keeps its role, whether this or another.
     Follower,
     /// The node asks for pre-votes.
     PreCandidate,

@@ -102,9 +102,11 @@ pub(crate) struct Model {
     /// What a node does in one transition, before and after a crash.
     pub(crate) evidence: Pool<Vec<Evidence>>,
     pub(crate) pasts: Pool<Past>,
-    /// One for each of `nodes`, `inputs` and `pasts`.
+    /// The outlook of each state in `nodes`.
     pub(crate) outlooks: Vec<Outlook>,
+    /// The address of each of the `inputs`.
     pub(crate) addresses: Vec<Address>,
+    /// The oldest term of each of the `pasts`.
     pub(crate) oldest_terms: Vec<u64>,
     /// The lists to which [`Transition::sent`] points, each after its length.
     pub(crate) sent: Vec<Id>,

@@ -81,7 +81,7 @@ pub(crate) struct Past {
     pub(crate) committed: Vec<(EntryId, u64)>,
     /// The first entry that was applied at each index.
     applied: BTreeMap<u64, EntryId>,
-    /// See [`Evidence::watched`].
+    /// The index and the term of each entry that has existed, and about whose loss the goal asks.
     pub(crate) watched: BTreeSet<(u64, u64)>,
     violated: BTreeSet<Promise>,
 }

@@ -78,7 +78,7 @@ impl Bounds {
             RuleChange::CountDuplicateVotes | RuleChange::KeepCountedVotes => (4, 2, 1, 1),
             // Only with an even number of members can two rival changes have majorities that do not overlap.
             RuleChange::ChangeBeforeOwnCommit => (4, 3, 1, 0),
-            // These take two configurations and one other entry.
+            // A violation takes two configurations and one other entry.
             RuleChange::OverlapChanges | RuleChange::UseCommittedConfiguration => (3, 2, 3, 0),
             // The snapshot needs a later term than its entry, and the next election a third one.
             RuleChange::SnapshotWithCurrentTerm => (3, 3, 2, 0),

@@ -92,7 +92,7 @@ impl<'a, V: Visitor> Steps<'a, V> {
             }
         }
         for &message in &model.earlier {
-            // Its sender is not certain, so the reply goes nowhere.
+            // The message's sender is not certain, so the reply goes nowhere.
             self.with(Part::Earlier(message), |steps| {
                 steps.deliver(message, Self::finish);
             });

@@ -33,7 +33,7 @@ impl Committable {
         let among = |latest: u64| {
             let mut own = before(log, term).len().max(state.table.hidden()) + 1..=log.len();
             let last = own.rfind(|&index| {
-                // It may have committed more under an earlier configuration.
+                // The leader may have committed more under an earlier configuration.
                 index <= state.least_commit(row)
                     || is_quorum(state.membership.of(log), &|other| {
                         replicated(state, row, other, latest) >= index

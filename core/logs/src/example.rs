@@ -220,7 +220,7 @@ impl Round {
         self.leader
     }
 
-    /// The other nodes that vote for the leader. With it, they are just a majority, or one of each list in a joint configuration.
+    /// The other nodes that vote for the leader. With the leader, they are a bare majority (of each list, in a joint configuration).
     #[must_use]
     pub fn voters(&self) -> &[NodeId] {
         &self.voters

@@ -142,7 +142,7 @@ pub enum Sentence {
 pub struct Passage {
     /// The highest term so far.
     pub term: u64,
-    /// The node that is up and leads that term afterwards.
+    /// The node that is up and leads `term` after the passage.
     pub leader: Option<NodeId>,
     /// What happens.
     pub history_steps: Vec<HistoryStep>,

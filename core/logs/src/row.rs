@@ -110,7 +110,7 @@ impl Row {
         Self { leads, ..self }
     }
 
-    /// This row, down or up.
+    /// This row with its node down or up.
     #[must_use]
     pub fn with_down(self, is_down: bool) -> Self {
         Self { is_down, ..self }

@@ -43,7 +43,7 @@ impl NodeStart {
         self.term
     }
 
-    /// The node's vote in that term.
+    /// The node's vote in its current term.
     #[must_use]
     pub fn vote(&self) -> Option<NodeId> {
         self.vote

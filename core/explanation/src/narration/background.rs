@@ -33,7 +33,7 @@ pub(super) fn is_background(event: &Event, sentence: &Sentence, frame: &Frame) -
         | Sentence::Committed { subject, .. }
         | Sentence::Applied { subject, .. } => frame.is_background(subject),
         Sentence::Conflict { object, .. } => object.head.writer == Writer::Kubernetes,
-        // It has hundreds of watches, and they all end with a node.
+        // Kubernetes has hundreds of watches, and they all end when their node stops.
         Sentence::LeaseExpired { .. }
         | Sentence::StreamEnded { .. }
         | Sentence::StreamBroke { .. } => true,

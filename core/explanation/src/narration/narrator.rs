@@ -275,7 +275,7 @@ impl Narrator {
     fn narrate_commit(&mut self, was: &NodeFrame, is: &NodeFrame, index: u64) -> Option<Sentence> {
         self.commit = index;
         if is.leader.is_some_and(|leader| leader != is.node) {
-            // Its leader committed this before the narration began.
+            // The node's leader committed this before the narration began.
             return None;
         }
         let named = last_written(is, was.commit + 1, index)?;

@@ -46,7 +46,7 @@ pub enum Sentence {
         node: NodeId,
         /// The term of the election.
         term: u64,
-        /// Whether its election timer has expired. A node can also have won a pre-vote, or a user or its leader asks for the
+        /// Whether the node's election timer has expired. Otherwise it has won a pre-vote, or a user or its leader has asked for the
         /// election.
         timed_out: bool,
     },
@@ -95,7 +95,7 @@ pub enum Sentence {
     StaleReply { node: NodeId, stale: Staleness },
     /// An event of a client program.
     Program {
-        /// The node beside which it runs.
+        /// The node beside which the program runs.
         node: NodeId,
         event: ProgramEvent,
     },
@@ -189,7 +189,7 @@ pub enum Sentence {
         subject: Subject,
         /// The voters that have synced the entry.
         copies: Tally,
-        /// Whether the node is a voter, and a single majority decides. During joint consensus there are two.
+        /// Whether the node is a voter and a single majority decides, unlike during joint consensus.
         is_counted: bool,
         /// The leader, if it does not know yet that a majority has the entry.
         unaware: Option<NodeId>,

@@ -47,7 +47,7 @@ pub enum Situation {
         leader: NodeId,
         /// The nodes that run.
         up: usize,
-        /// The number of all nodes.
+        /// The total number of nodes.
         of: usize,
         /// Whether the catalogs are empty.
         is_empty: bool,

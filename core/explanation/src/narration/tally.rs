@@ -7,7 +7,7 @@ use glassraft_base::NodeId;
 pub struct Tally {
     /// The number of voters that have voted for the candidate, or have the entry.
     pub count: usize,
-    /// The number of all voters.
+    /// The total number of voters.
     pub of: usize,
 }
 

@@ -12,7 +12,7 @@ pub struct Outcome {
     /// The number of events before the episode, and at its end.
     pub start: u64,
     pub events: u64,
-    /// The time from which it is shown. That is 1 µs after its last event, which has a stop and a caption of its own.
+    /// The time from which the outcome is shown. That is 1 µs after its last event, which has a stop and a caption of its own.
     pub at: Micros,
     /// What the outcome says; never empty.
     pub findings: Vec<Finding>,

@@ -24,7 +24,7 @@ const MAX_WRITES: usize = 64;
 struct Write {
     subject: Subject,
     changes_members: bool,
-    /// Whether it stands for requests that may differ although their subjects are equal, such as transactions. It has no fate then.
+    /// Whether the write stands for requests that may differ although their subjects are equal, such as transactions. It has no fate then.
     is_ambiguous: bool,
     /// The clients that still wait, and whether one has left without an answer.
     clients: Vec<RequestId>,
@@ -66,7 +66,7 @@ impl Write {
 
     fn on_commit(&mut self, system: SystemKind, node: &NodeFrame) {
         if system == SystemKind::ZooKeeper {
-            // Its snapshots can contain what is not committed yet, and do not tell which entries those are.
+            // ZooKeeper's snapshots can contain what is not committed yet, and do not tell which entries those are.
             self.is_ambiguous |= self
                 .open
                 .iter()
@@ -444,7 +444,7 @@ impl Requests {
         findings
     }
 
-    /// The latest other answers.
+    /// The latest answers to requests, apart from the fates of writes.
     pub(super) fn answers(&self, frame: &Frame) -> Vec<Finding> {
         let mut all = Vec::from_iter(
             self.answers

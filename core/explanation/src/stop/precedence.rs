@@ -263,7 +263,7 @@ impl Change<'_> {
                 .chain(told)
                 .flat_map(|part| self.with_failure(part)),
         );
-        // These end with a program's own words, after which no other sentence can begin.
+        // A sentence about typed input ends with a program's own words, after which no other sentence can begin.
         if all.len() > 1 {
             all.retain(|part| {
                 !matches!(

@@ -56,7 +56,7 @@ pub(super) fn story_event(
     Some((node, story_event))
 }
 
-/// Whether a node denies or ignores the request for a vote that has just arrived. `None` if it grants the request.
+/// The story event of a node that denies or ignores the request for a vote that has just arrived; `None` if it grants the request.
 fn withheld_vote(trace: &Trace, request: &Packet, frame: &Frame) -> Option<StoryEvent> {
     match answer_to(trace, EventId(frame.events - 1), request) {
         None => Some(StoryEvent::Ignored(request.from)),

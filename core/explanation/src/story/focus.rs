@@ -76,7 +76,7 @@ pub(super) fn choose<'a>(
         .filter(|(news, _)| news.0 >= action.start || is_open(&0))
         .map(|_| 0);
     let told = own.or(latest).map(|place| stories.remove(place));
-    // Those that were interrupted come first, and one of each topic is enough.
+    // Stories that were interrupted come first, and one of each topic is enough.
     stories.sort_by_key(|story| story.ahead.is_empty() || story.topic == Topic::Election);
     let mut others: Vec<Story> = Vec::new();
     for story in stories {

@@ -106,7 +106,7 @@ pub enum StoryEvent {
     Ignored(NodeId),
     /// The node's vote leaves no candidate of this term a chance.
     Split(u64),
-    /// The node's client is told to ask this node.
+    /// The node's client is told to ask this other node.
     Redirected(NodeId),
     /// The node takes this step of a read.
     Read(ReadStep),

@@ -81,7 +81,6 @@ impl Goal {
             .any(|(_, condition)| matches!(condition, Condition::Members(..)))
     }
 
-    /// Whether the goal asks about snapshots.
     pub(crate) fn names_snapshots(&self) -> bool {
         self.conditions
             .iter()

@@ -247,7 +247,7 @@ fn entry(words: &[&str]) -> Option<Entry> {
     })
 }
 
-/// `124`, `[9,10]`, or `-` for an empty log.
+/// Reads a log such as `124` or `[9,10]`, or `-` for an empty one.
 fn log(word: &str) -> Option<Vec<u64>> {
     let inside = word
         .strip_prefix('[')

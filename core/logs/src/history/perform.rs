@@ -106,7 +106,7 @@ impl Performance<'_> {
                     && !has_stood
                     && is_member(self.cluster.configuration(row), row)
         });
-        // These must learn of the term, because they end in it, or have to step down without a restart.
+        // The listeners must learn of the term, because they end in it, or have to step down without a restart.
         let listeners = plan.rows(|row, part| {
             let must_step_down = self.cluster.nodes[row].leads
                 && part.start.commit.max(part.end.commit) > 0

@@ -385,7 +385,7 @@ impl<'a> Parser<'a> {
                 next.is_word("candidate") || self.has_verb && next.is_word("leader follower")
             });
         if is_article || token.is_word("last") && self.sees(0, |next| next.is_word("applied")) {
-            // The next word says it all.
+            // Skip this word, because the next one carries the meaning.
         } else if is_cell(token) && !self.sees(0, |it| it.is_sign(":")) {
             self.clause.body.push(as_cell(token));
         } else if token.is_word("term terms") && self.heads_a_row() {
@@ -402,7 +402,7 @@ impl<'a> Parser<'a> {
                 && (is_labelled || has_log)
                 && !self.sees(0, |it| it.is_sign(":") && has_log)
         {
-            // It says nothing that the table does not.
+            // Skip this word, because it says nothing that the table does not.
         } else if !token.is_apart && self.clause.body.last().is_some_and(Token::is_number) {
             // In `1x3`, no new row begins.
             return Err(not_understood(token));

@@ -121,7 +121,7 @@ pub(super) fn check_numbers(head: &[Token], row: &[Token]) -> Result<(), TableEr
 }
 
 impl Columns {
-    /// Reads a line as the head of a table with columns of state; `None` if it is none.
+    /// Reads a line as the head of a table with columns of state; `None` if it is not one.
     pub(super) fn of(line: &[Token]) -> Option<Result<Self, TableError>> {
         match dividing_sign(line) {
             Some(found) => Self::divided(line, Divider::Sign(found)),

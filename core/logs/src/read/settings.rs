@@ -277,7 +277,7 @@ impl Draft<'_> {
         Ok(())
     }
 
-    /// Without names, the snapshot is for all nodes that have its last entry.
+    /// Gives nodes a snapshot. Without names, it is for all nodes that have its last entry.
     fn set_snapshot(
         &mut self,
         place: Place,

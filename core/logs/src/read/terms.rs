@@ -34,7 +34,7 @@ fn values(strip: &Strip) -> Vec<u64> {
 fn resembles_indexes(head: &[u64], rows: &[Strip]) -> bool {
     let logs: Vec<Vec<u64>> = rows.iter().map(values).collect();
     let is_shared = logs.iter().any(|log| log.starts_with(&head[..2]));
-    // As a log, it would have a term begin at another index than the other logs do.
+    // Read as a log, the first row would have a term begin at another index than the other logs do.
     let conflicts = head.iter().enumerate().any(|(at, term)| {
         let mut starts = logs
             .iter()
@@ -282,7 +282,7 @@ pub(super) fn logs(
                 && (strip.is_list
                     || highest.is_some_and(|it| it > 9 && cell.text.len() <= it.to_string().len())
                     || has_own_lines && has_ten && are_all_short);
-            // So is each number of `[112] [11]`, which may have been meant as two logs.
+            // Each number of `[112] [11]` is in doubt, because these may have been meant as two logs.
             let is_doubtful = if strip.is_list {
                 cell.text.len() > 1 && strips.iter().all(|it| it.cells.len() < 2)
             } else {

@@ -1,4 +1,4 @@
-//! How a candidate asks for votes. Its requests and the replies to them arrive in [`Server::deliver`].
+//! How a candidate asks for votes. [`Server::deliver`] handles the requests at the voters, and the replies at the candidate.
 
 use glassraft_base::{NodeId, Role};
 

@@ -90,7 +90,7 @@ fn too_long() -> String {
 /// What a command does, for the checks.
 pub(crate) fn operation(words: &[String]) -> Option<KeyAccess> {
     Some(match parse(words).ok()? {
-        // Its client has accepted a stale value.
+        // A client that reads locally accepts a stale value.
         Command::Get(_) if is_local_read(words) => return None,
         Command::Get(key) => KeyAccess::Read(key),
         Command::Put(key, value) => KeyAccess::Write(key, value),

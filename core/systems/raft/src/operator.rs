@@ -500,7 +500,7 @@ fn set(world: &mut World<PaperRaft>, setting: Setting) {
         {
             server.reset_timer(&mut host);
         } else if server.is_leader() {
-            // Its deadline may have passed while it was not allowed to send.
+            // The heartbeat timer's deadline may have passed while the leader was not allowed to send.
             server.report_timer(&mut host);
         }
     }

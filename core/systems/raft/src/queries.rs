@@ -18,7 +18,7 @@ use crate::store::{Command, Response};
 /// The maximum number of queries that wait at a leader. The oldest makes room, and its client tries again.
 const MAX_QUERIES: usize = 256;
 
-/// The changes that remove a safeguard.
+/// The rule changes that remove a safeguard of read-only queries.
 const CHANGES: [RuleChange; 3] = [
     ReadBeforeOwnCommit,
     ReadWithoutConfirmation,

@@ -1,4 +1,4 @@
-//! The events by which a node shows its state. The app draws the node from these alone.
+//! How a node reports its role, its commitIndex and its contents. The app knows a node only from its events.
 
 use std::rc::Rc;
 
@@ -28,7 +28,7 @@ impl Server {
         host.note(Note::Ruled(self.machine.node, ruling));
     }
 
-    /// Reports a new role, term, leader or vote. Any of the first three also ends what the node was doing as a leader.
+    /// Reports a new role, term, leader or vote. A new role, term or leader also ends what the node was doing as a leader.
     pub(crate) fn report_role(&mut self, host: &mut Host<'_>) {
         let raft = &self.raft;
         let (role, term, leader, vote) = (raft.role(), raft.term(), raft.leader(), raft.vote());

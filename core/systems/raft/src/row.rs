@@ -77,7 +77,7 @@ impl LoadedNode {
         }
     }
 
-    /// For example `1,2,4/4/n1/1/4,4,3/up`: the first six fields in their order. The others follow by name
+    /// The row as one word, such as `1,2,4/4/n1/1/4,4,3/up`, with the first six fields in their order. The others follow by name
     /// where they are needed, as in `/snapshot=2`, and a configuration by its index, as in `/3=n1,n2+n2,n3`.
     pub(crate) fn word(&self) -> String {
         let (log, vote) = (list(&self.log), list(self.vote.as_slice()));

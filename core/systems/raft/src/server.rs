@@ -15,7 +15,7 @@
 //! 3. The follower's `deliver` lets Raft check and append the entry. The reply leaves in [`Server::on_synced`].
 //! 4. In the leader's `deliver`, Raft commits the entry once a majority has it. After a rejection,
 //!    [`Server::on_follower_reply`] tries again with earlier entries.
-//! 5. [`Server::apply_committed`] executes the command and answers the client. The followers do the former once a later
+//! 5. [`Server::apply_committed`] executes the command and answers the client. The followers execute it once a later
 //!    AppendEntries has told them of the commit.
 //!
 //! Whatever is called from [`changes`] is for rules that the user breaks on purpose, and can be skipped on a first reading.

@@ -78,7 +78,7 @@ impl Server {
         (snapshot.index > log.snapshot_index() && !undoes_commit).then_some(shortening)
     }
 
-    /// Steps 5 to 8 of Figure 13.
+    /// Installs a leader's snapshot, by steps 5 to 8 of Figure 13.
     pub(crate) fn install(&mut self, snapshot: &Rc<Snapshot>, host: &mut Host<'_>) {
         let fate = self.fate_of_log(snapshot);
         if self.install_changed(snapshot, fate, host) {

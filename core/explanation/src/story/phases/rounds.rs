@@ -31,7 +31,7 @@ pub(super) struct Replication {
 }
 
 impl Replication {
-    /// Whether the entry is committed or its leader is gone, so that no phase of this round is left.
+    /// Whether no phase of this round is left: the leader is gone, or the entry is committed (in Redis, its copies have been told).
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let leader = &frame.nodes[self.leader.index()];
         leader.role() != Some(Role::Leader)

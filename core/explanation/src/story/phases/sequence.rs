@@ -73,7 +73,7 @@ impl Phases {
         }
     }
 
-    /// The phases that have begun at a time after this many events, the latest first.
+    /// The phases that have begun by the moment that `events` and `now` name, the latest first.
     pub fn until(&self, events: u64, now: Micros) -> impl Iterator<Item = &Phase> {
         let count = self
             .begun
@@ -85,7 +85,7 @@ impl Phases {
         scheduled.chain(self.begun.range(..count).rev())
     }
 
-    /// The phases that are known to begin later than a time after this many events, the earliest first.
+    /// The phases that are known to begin after the moment that `events` and `now` name, the earliest first.
     pub fn after(&self, events: u64, now: Micros) -> impl Iterator<Item = &Phase> {
         let count = self
             .begun
@@ -97,7 +97,7 @@ impl Phases {
         self.begun.range(count..).chain(scheduled)
     }
 
-    /// Collects the phases that the next event after a frame offers, after beginning the scheduled phase if its time has come.
+    /// Begins the scheduled phase if its time has come, and collects the phases that the next event after a frame offers.
     pub(in crate::story) fn prepare(
         &mut self,
         trace: &Trace,
@@ -141,8 +141,8 @@ impl Phases {
             .insert(0, Offer::new(Stage::Incident, Rank::Result, event));
     }
 
-    /// Begins the most important phase that the step which ends with a frame has offered, and schedules the next. `action` is the step's
-    /// first event, if the user has set it off.
+    /// Begins the most important phase that a step has offered, and schedules the next. `frame` is the end of the step, and `action` is
+    /// its first event, if the user has set it off.
     pub(in crate::story) fn end_step(
         &mut self,
         trace: &Trace,

@@ -74,7 +74,7 @@ impl Column {
         })
     }
 
-    /// A score that is the greater, the more the field looks like an index.
+    /// A score for how much the field looks like an index; greater is more.
     fn as_index(&self) -> [bool; 3] {
         [true, self.starts_alike, self.lowest <= 1].map(|sign| sign && self.counts)
     }

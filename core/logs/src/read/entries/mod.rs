@@ -220,7 +220,7 @@ impl<'a> Entries<'a> {
         Ok(Some(first))
     }
 
-    /// Compares the commands of the logs. A table has none, so it would call logs possible whose commands contradict each other.
+    /// Refuses logs whose commands contradict each other. A table keeps no commands, so it would call such logs possible.
     fn compare_commands(&self, logs: &[&[Entry]], fields: &Fields) -> Result<(), TableError> {
         let mut seen: Vec<(usize, u64, &Entry)> = Vec::new();
         for (at, entry) in logs.iter().flat_map(|log| log.iter().enumerate()) {

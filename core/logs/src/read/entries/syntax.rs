@@ -20,7 +20,7 @@ const MAX_DEPTH: usize = 8;
 pub(super) enum Shape {
     /// This sign joins the parts, as in `2.3` or `1:add`.
     Joined(char),
-    /// This bracket opens the parts, as in `{1 100}` or `(1, 'x')`.
+    /// The parts stand in brackets, of which this is the opening one, as in `{1 100}` or `(1, 'x')`.
     Tuple(char),
     /// The entry is a record with named fields, which are then the term, the index and the command.
     Named,

@@ -91,7 +91,7 @@ impl Clone for Adjusted {
 }
 
 impl Adjusted {
-    /// A follower with what the disk has.
+    /// A follower with the term, vote and log from its disk.
     pub(crate) fn new(machine: &Machine, mut log: Log) -> Self {
         let config = Config {
             id: machine.node.raft_id(),

@@ -174,7 +174,7 @@ fn compare_logs(candidate: (u64, u64), raft: &Adjusted, settings: Settings) -> O
         .or(raft.has_lost_last_term().then_some(candidate >= own))
 }
 
-/// Handles a reply to RequestVote of the node's own term.
+/// Handles a voter's reply of the node's own term.
 pub(super) fn on_vote(
     raft: &mut Adjusted,
     machine: &Machine,

@@ -14,7 +14,7 @@ pub struct Leftovers {
 }
 
 impl Leftovers {
-    /// This state after each node has got the name that stands at its index.
+    /// This state with other names for the nodes: each gets the one at its index in `names`.
     pub(crate) fn renamed(&self, names: &[NodeId]) -> Self {
         let mut renamed = self.clone();
         for indexes in [&mut renamed.matched, &mut renamed.next] {

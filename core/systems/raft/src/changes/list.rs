@@ -44,7 +44,7 @@ macro_rules! changes {
                 match self { $($(Self::$change => $name),+),+, $(Self::$late => $late_name),+ }
             }
 
-            /// The rule that it changes.
+            /// The rule that this change affects.
             #[must_use]
             pub fn rule(self) -> PaperRule {
                 match self { $($(Self::$change)|+ => PaperRule::$rule),+, $(Self::$late => PaperRule::$late_rule),+ }

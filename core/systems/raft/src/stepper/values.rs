@@ -81,7 +81,7 @@ impl NodeState {
         matches!(self.role, Some(Role::Leader))
     }
 
-    /// This state after each node has got the name that stands at its index.
+    /// This state with other names for the nodes: each gets the one at its index in `names`.
     #[must_use]
     pub fn renamed(&self, names: &[NodeId]) -> Self {
         let mut renamed = self.clone();

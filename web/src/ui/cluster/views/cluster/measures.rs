@@ -17,6 +17,63 @@ pub(super) const LETTERS_IN_ROW: f64 = 0.77;
 /// The height of the label between a node and its log, in the smallest letters.
 const STATUS_EM: f64 = 1.8;
 
+/// The part of a font size on a screen that is the same at every zoom.
+const FIXED_FONT_SHARE: f64 = 0.55;
+
+/// The part of a font size on a screen that grows with the zoom.
+const ZOOMED_FONT_SHARE: f64 = 0.45;
+
+/// The largest font size of a catalog's first value, as a part of the column's width.
+const MAX_VALUE_SHARE: f64 = 0.25;
+const MAX_PHONE_VALUE_SHARE: f64 = 0.3;
+
+/// The largest radius of a node, as a part of the column's width.
+const MAX_RADIUS_SHARE: f64 = 0.39;
+const MAX_PHONE_RADIUS_SHARE: f64 = 0.44;
+
+/// The largest font size of a catalog's further values, as a part of the column's width.
+const MAX_SECOND_SHARE: f64 = 0.28;
+
+/// The largest font size of a log entry, as a part of the column's width.
+const MAX_LOG_SHARE: f64 = 0.17;
+
+/// The font size that a log entry may have however narrow its column is.
+const NARROW_LOG_FONT_PX: f64 = 14.0;
+
+/// The largest height of a status label, as a part of the meter's height.
+const MAX_STATUS_SHARE: f64 = 0.56;
+
+/// The height of the catalogs' heading on a projector, in rows of a log. On a page it takes a whole row.
+const PROJECTED_HEADING_ROWS: f64 = 0.78;
+const MIN_HEADING_EM: f64 = 1.1;
+
+/// The largest part of the heading's height that its letters take.
+const LETTERS_IN_HEADING: f64 = 0.95;
+
+/// The distance from the centre of a node to the texts below it, apart from [`TEXT_GAP_PX`].
+const TEXT_BELOW_RADII: f64 = 1.2;
+const TEXT_GAP_PX: f64 = 1.0;
+
+/// The font size of a message, as a part of that of a log entry.
+const MESSAGE_FONT_SHARE: f64 = 0.88;
+
+/// The font size of a message with several words, as a part of that of a note.
+const PILL_FONT_SHARE: f64 = 0.8;
+const MIN_PILL_FONT_EM: f64 = 1.15;
+const HEXAGON_RADII: f64 = 1.05;
+
+/// The distance from the centre of a leader to the top of its crown, in radii of its hexagon.
+const CROWN_TOP_RADII: f64 = 1.42;
+const TIMER_RADII: f64 = 1.24;
+
+/// The font size at which the shapes of messages have a scale of 1.
+const UNSCALED_MESSAGE_FONT_PX: f64 = 11.0;
+
+/// The [`inset`] as a part of the column's width.
+const INSET_SHARE: f64 = 0.036;
+const MIN_INSET_PX: f64 = 2.0;
+const MAX_INSET_PX: f64 = 7.0;
+
 /// The font sizes and the heights that all columns share.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Measures {
@@ -71,8 +128,14 @@ impl Measures {
         let unit = least * zoom;
         // On a screen, the letters change less than the shapes.
         let (base, factor) = match kind {
-            _ if is_narrow => (PHONE, 0.55 + 0.45 * zoom / PHONE_ZOOM),
-            DisplayKind::Page => (PAGE, 0.55 + 0.45 * zoom / PAGE_ZOOM),
+            _ if is_narrow => (
+                PHONE,
+                FIXED_FONT_SHARE + ZOOMED_FONT_SHARE * zoom / PHONE_ZOOM,
+            ),
+            DisplayKind::Page => (
+                PAGE,
+                FIXED_FONT_SHARE + ZOOMED_FONT_SHARE * zoom / PAGE_ZOOM,
+            ),
             DisplayKind::Projected => (PROJECTED, unit / LEAST_PROJECTED_PX),
         };
         let font = |usual: f64, largest: f64| {
@@ -80,13 +143,16 @@ impl Measures {
                 .min(largest)
                 .max(least)
         };
-        // The largest parts of the column's width that the font of the first value and the radius of a node may take.
-        let (value_share, radius_share) = if is_narrow { (0.3, 0.44) } else { (0.25, 0.39) };
+        let (value_share, radius_share) = if is_narrow {
+            (MAX_PHONE_VALUE_SHARE, MAX_PHONE_RADIUS_SHARE)
+        } else {
+            (MAX_VALUE_SHARE, MAX_RADIUS_SHARE)
+        };
         let radius = (proportions.radius * unit).min(column * radius_share);
         Self {
             value: font(base.value, column * value_share),
-            second: font(base.second, column * 0.28),
-            log: font(base.log, (column * 0.17).max(14.0)),
+            second: font(base.second, column * MAX_SECOND_SHARE),
+            log: font(base.log, (column * MAX_LOG_SHARE).max(NARROW_LOG_FONT_PX)),
             title: font(base.title, f64::MAX),
             key: font(base.key, f64::MAX),
             small: font(base.small, f64::MAX),
@@ -99,14 +165,21 @@ impl Measures {
             radius,
             meter: proportions.meter * unit,
             status: if proportions.meter > STATUS_EM {
-                STATUS_EM.min(proportions.meter * 0.56) * unit
+                STATUS_EM.min(proportions.meter * MAX_STATUS_SHARE) * unit
             } else {
                 0.0
             },
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
-            heading: (pitch * if kind == DisplayKind::Page { 1.0 } else { 0.78 }).max(1.1) * unit,
+            heading: (pitch
+                * if kind == DisplayKind::Page {
+                    1.0
+                } else {
+                    PROJECTED_HEADING_ROWS
+                })
+            .max(MIN_HEADING_EM)
+                * unit,
             catalog_rows,
             catalog_height: catalog_rows as f64 * catalog_pitch * unit,
         }
@@ -129,12 +202,14 @@ impl Measures {
     }
 
     pub(super) fn heading_font(&self) -> f64 {
-        self.small.min(self.heading * 0.95).max(self.least)
+        self.small
+            .min(self.heading * LETTERS_IN_HEADING)
+            .max(self.least)
     }
 
     /// The distance from the centre of a node to the end of so many lines below it.
     pub(super) fn below(&self, lines: f64) -> f64 {
-        self.radius * 1.2 + 1.0 + lines * LINE * self.least
+        self.radius * TEXT_BELOW_RADII + TEXT_GAP_PX + lines * LINE * self.least
     }
 
     /// The distance from the centre of a node to the end of its shape and its texts.
@@ -144,40 +219,40 @@ impl Measures {
 
     /// The font size on and beside messages.
     pub(super) fn message(&self) -> f64 {
-        (self.log * 0.88).max(self.least)
+        (self.log * MESSAGE_FONT_SHARE).max(self.least)
     }
 
     /// The font size on a message that says several words.
     pub(super) fn pill(&self) -> f64 {
-        (self.small * 0.8)
-            .max(self.least * 1.15)
+        (self.small * PILL_FONT_SHARE)
+            .max(self.least * MIN_PILL_FONT_EM)
             .min(self.message())
     }
 
     /// The radius of the hexagon of a leader.
     pub(super) fn hexagon(&self) -> f64 {
-        self.radius * 1.05
+        self.radius * HEXAGON_RADII
     }
 
     /// The distance from the centre of a leader to the top of its crown.
     pub(super) fn crown(&self) -> f64 {
-        self.hexagon() * 1.42
+        self.hexagon() * CROWN_TOP_RADII
     }
 
     /// The outer radius of the election timer around a follower.
     pub(super) fn timer_radius(&self) -> f64 {
-        self.radius * 1.24
+        self.radius * TIMER_RADII
     }
 
     /// The factor for the shapes of messages.
     pub(super) fn scale(&self) -> f64 {
-        self.message() / 11.0
+        self.message() / UNSCALED_MESSAGE_FONT_PX
     }
 }
 
 /// The space between the edge of a column of this width and its entries or its catalog.
 pub(super) fn inset(column: f64) -> f64 {
-    (column * 0.036).clamp(2.0, 7.0)
+    (column * INSET_SHARE).clamp(MIN_INSET_PX, MAX_INSET_PX)
 }
 
 /// The smallest radius of a node that has room for its term.

@@ -17,7 +17,7 @@ use super::figures::{
     BAND_LETTERS, Band, Drawing, End, Label, Line, Sign, SignKind, Stretch, chip_width,
 };
 use super::in_flight::WAITS_BETWEEN;
-use super::label_placement::{Room, Side, Wish};
+use super::label_placement::{LabelRequest, Room, Side};
 use super::named_values::{Mention, has_value};
 use super::sheet::Sheet;
 use super::wording::{self, Tone};
@@ -316,7 +316,7 @@ impl Drafter<'_> {
             .font(BAND_LETTERS * self.excerpt.scale.fixed.max(0.75));
         // A wait that goes on needs the room of its longest label.
         let text = duration(ended.map_or(999_000, |(_, waited)| waited));
-        let wish = Wish {
+        let request = LabelRequest {
             x: start + width / 2.0,
             rows: &[self.sheet.em * 0.75],
             font,
@@ -327,8 +327,8 @@ impl Drafter<'_> {
         // If waits follow each other closely, every second one has its label at its foot.
         let rows = &[self.sheet.bottom - self.sheet.em * 0.15];
         let place = room
-            .place(&text, &wish)
-            .or_else(|| room.place(&text, &Wish { rows, ..wish }));
+            .place(&text, &request)
+            .or_else(|| room.place(&text, &LabelRequest { rows, ..request }));
         let until = ended.map_or(self.excerpt.events, |(event, _)| event);
         self.drawing.bands.push(Band {
             since: self.chart.axis.last_of(until).map_or(0, |point| point.last),
@@ -339,7 +339,7 @@ impl Drafter<'_> {
     }
 
     fn notes(&mut self, room: &mut Room) {
-        let mut wishes = Vec::new();
+        let mut candidates = Vec::new();
         for (event, note) in self.chart.notes(self.events.clone()).rev() {
             let is_replaced = note.until.is_some_and(|until| until < self.excerpt.events);
             let Some(y) = self.sheet.y(note.party).filter(|_| !is_replaced) else {
@@ -356,7 +356,7 @@ impl Drafter<'_> {
                 self.mark(event, at, note.party, &note.remark);
             }
             if self.inner.contains(&at.x) {
-                wishes.push((wording::rank(note.party, &note.remark), event, at, note));
+                candidates.push((wording::rank(note.party, &note.remark), event, at, note));
             }
         }
         // A message that has been under way since before the left edge says there what it carries.
@@ -372,22 +372,22 @@ impl Drafter<'_> {
             {
                 let x = self.inner.start + self.sheet.em;
                 let at = Point::new(x, line.from.toward(line.to, WAITS_BETWEEN.0).y);
-                wishes.push((1, event, at, note));
+                candidates.push((1, event, at, note));
             }
         }
-        wishes.sort_by_key(|(rank, ..)| *rank);
+        candidates.sort_by_key(|(rank, ..)| *rank);
         let excerpt = self.excerpt;
         for mention in excerpt.mentions.iter().filter(|mention| !mention.is_held) {
             let value = Some(&*mention.value);
-            let mut own = wishes
+            let mut own = candidates
                 .iter()
                 .filter(|(.., note)| has_value(&note.remark, &mention.value));
             if !own.any(|(_, event, at, note)| self.label(*event, *at, note, (0, value), room)) {
                 self.recall(mention, room);
             }
         }
-        wishes.truncate(MAX_LABELS);
-        for (rank, event, at, note) in wishes {
+        candidates.truncate(MAX_LABELS);
+        for (rank, event, at, note) in candidates {
             if self.drawing.labels.iter().all(|label| label.event != event) {
                 self.label(event, at, note, (rank, None), room);
             }
@@ -413,7 +413,7 @@ impl Drafter<'_> {
         let texts = wording::naming(voice, system, &note.remark, &mention.value);
         let label = texts.into_iter().find_map(|said| {
             let text = format!("← {said}");
-            let wish = |side| Wish {
+            let request = |side| LabelRequest {
                 x: self.inner.start + (text_em(&text) * 0.55 + 0.3) * em,
                 rows: &rows,
                 font: em,
@@ -422,7 +422,7 @@ impl Drafter<'_> {
                 max_crossings: usize::MAX,
             };
             let mut sides = [Side::Middle, Side::Right].into_iter();
-            let at = sides.find_map(|side| room.place(&text, &wish(side)))?;
+            let at = sides.find_map(|side| room.place(&text, &request(side)))?;
             Some(Label {
                 event,
                 text,
@@ -443,7 +443,7 @@ impl Drafter<'_> {
         room: &mut Room,
     ) -> bool {
         let class = wording::class(&note.remark);
-        let wish = Wish {
+        let request = LabelRequest {
             x: at.x,
             rows: &self.rows(at.y, note.party, &note.remark),
             font: self.sheet.em,
@@ -464,7 +464,7 @@ impl Drafter<'_> {
             Some(Label {
                 event,
                 class,
-                at: room.place(&text, &wish)?,
+                at: room.place(&text, &request)?,
                 text,
             })
         });
@@ -483,7 +483,7 @@ impl Drafter<'_> {
                 self.drawing.told.push((event, at));
                 return;
             }
-            // Their arrows are told.
+            // The arrows of these remarks stand for them, so they need no sign.
             Remark::Votes { .. } | Remark::ArrivesLate(_) => return,
             _ => party.is_client().then(|| SignKind::Dot {
                 is_failure: wording::class(remark) == "fails",

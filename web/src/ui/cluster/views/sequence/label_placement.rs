@@ -17,8 +17,8 @@ pub(super) struct Room {
     arrows: Vec<(Point, Point)>,
 }
 
-/// A label that wants to stand at a place.
-pub(super) struct Wish<'a> {
+/// Where a label should stand, and how it is set.
+pub(super) struct LabelRequest<'a> {
     pub(super) x: f64,
     /// The heights at which the label can stand, the best first.
     pub(super) rows: &'a [f64],
@@ -54,27 +54,27 @@ impl Room {
     }
 
     /// Takes the best free place for a text, and returns its middle.
-    pub(super) fn place(&mut self, text: &str, wish: &Wish<'_>) -> Option<Point> {
-        let letters_em = if wish.is_bold { bold_em } else { text_em };
-        let width = (letters_em(text) + 2.0 * PADDING_EM) * wish.font;
-        let aside = (width / 2.0 - wish.font * 0.5).max(wish.font * 0.5);
-        let clear = width / 2.0 + wish.font * 0.3;
-        let shifts: &[f64] = match wish.side {
+    pub(super) fn place(&mut self, text: &str, request: &LabelRequest<'_>) -> Option<Point> {
+        let letters_em = if request.is_bold { bold_em } else { text_em };
+        let width = (letters_em(text) + 2.0 * PADDING_EM) * request.font;
+        let aside = (width / 2.0 - request.font * 0.5).max(request.font * 0.5);
+        let clear = width / 2.0 + request.font * 0.3;
+        let shifts: &[f64] = match request.side {
             Side::Middle => &[0.0],
             Side::Near => &[0.0, aside, -aside],
             Side::Any => &[0.0, aside, -aside, clear, -clear],
             Side::Right => &[aside, clear, 0.0, -aside],
         };
         let places = shifts.iter().flat_map(|shift| {
-            let x = wish.x + shift;
-            wish.rows.iter().map(move |y| Point { x, y: *y })
+            let x = request.x + shift;
+            request.rows.iter().map(move |y| Point { x, y: *y })
         });
         let (crossings, best) = places
-            .map(|middle| Area::around(middle, width, HEIGHT_EM * wish.font))
+            .map(|middle| Area::around(middle, width, HEIGHT_EM * request.font))
             .filter(|area| self.is_free(area))
             .map(|area| (self.crossings(&area), area))
             .min_by_key(|(crossings, _)| *crossings)?;
-        (crossings <= wish.max_crossings).then(|| {
+        (crossings <= request.max_crossings).then(|| {
             self.taken.push(best);
             best.middle()
         })

@@ -15,6 +15,36 @@ use super::measures::Measures;
 /// The rows that a log keeps when it gives rows to catalogs that have more keys than room.
 const MIN_SHARED_LOG_ROWS: usize = 4;
 
+/// The heading of the catalogs may reach at least this part of the view's width.
+const MIN_HEADING_END_SHARE: f64 = 0.9;
+const PHONE_INDENT_PX: f64 = 4.0;
+const PAGE_INDENT_PX: f64 = 10.0;
+
+/// The indent beside a single column, as a part of the width of the labels.
+const SINGLE_NODE_INDENT_SHARE: f64 = 0.6;
+
+/// The indent on a projector, as a part of the width of the labels.
+const PROJECTED_INDENT_SHARE: f64 = 0.12;
+
+/// The space on the left and on the right of a side's title.
+const TITLE_INSET_PX: f64 = 14.0;
+const PHONE_TITLE_INSET_PX: f64 = 6.0;
+
+/// The space on the left and on the right of a meter.
+const METER_INSET_PX: f64 = 4.0;
+const PHONE_METER_INSET_PX: f64 = 1.0;
+
+/// The space above and below a meter.
+const METER_GAP_PX: f64 = 2.0;
+
+/// On a page, the font of a side's title exceeds that of a key by at most this much.
+const MAX_TITLE_OVER_KEY_PX: f64 = 1.0;
+const MIN_TITLE_FONT_PX: f64 = 13.0;
+
+/// The view's height as a multiple of the font size of the line that names the broken rules.
+const VIEW_HEIGHT_IN_BANNER_FONTS: f64 = 30.0;
+const MAX_BANNER_FONT_EM: f64 = 1.3;
+
 /// What stands below the logs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(super) enum Base {
@@ -65,7 +95,7 @@ impl Column {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Row {
     pub(super) top: f64,
-    /// The centre of a node that is fully raised, as a leader is.
+    /// The centre of a leader or a candidate.
     pub(super) high: f64,
     /// The centre of a follower.
     pub(super) low: f64,
@@ -129,16 +159,16 @@ impl Layout {
 
     /// Where the heading of the catalogs ends. It is longer than a single column is wide.
     pub(super) fn heading_end(&self) -> f64 {
-        self.right().max(self.size.width * 0.9)
+        self.right().max(self.size.width * MIN_HEADING_END_SHARE)
     }
 
     /// Where the texts at the left edge begin.
     pub(super) fn indent(&self) -> f64 {
         match (self.is_narrow(), self.kind) {
-            (true, _) => 4.0,
-            _ if self.columns.len() == 1 => self.labels * 0.6,
-            (false, DisplayKind::Page) => 10.0,
-            (false, DisplayKind::Projected) => self.labels * 0.12,
+            (true, _) => PHONE_INDENT_PX,
+            _ if self.columns.len() == 1 => self.labels * SINGLE_NODE_INDENT_SHARE,
+            (false, DisplayKind::Page) => PAGE_INDENT_PX,
+            (false, DisplayKind::Projected) => self.labels * PROJECTED_INDENT_SHARE,
         }
     }
 
@@ -146,7 +176,11 @@ impl Layout {
     pub(super) fn side_title(&self, side: usize) -> Option<Area> {
         let area = self.sides.get(side)?;
         let row = self.rows.get(side).or(self.rows.first())?;
-        let inset = if self.is_narrow() { 6.0 } else { 14.0 };
+        let inset = if self.is_narrow() {
+            PHONE_TITLE_INSET_PX
+        } else {
+            TITLE_INSET_PX
+        };
         let width = area.width - 2.0 * inset;
         Some(Area {
             x: area.x + inset,
@@ -159,13 +193,17 @@ impl Layout {
     /// The area between a node and its log, which holds its meter and its status label.
     pub(super) fn meter_area(&self, node: usize, lift: f64) -> Option<Area> {
         let (center, column) = (self.center(node, lift)?, self.columns.get(node)?);
-        let y = center.y + self.measures.foot() + 2.0;
-        let inset = if self.is_narrow() { 1.0 } else { 4.0 };
+        let y = center.y + self.measures.foot() + METER_GAP_PX;
+        let inset = if self.is_narrow() {
+            PHONE_METER_INSET_PX
+        } else {
+            METER_INSET_PX
+        };
         Some(Area {
             x: column.x + inset,
             y,
             width: column.width - 2.0 * inset,
-            height: self.rows.get(column.row)?.log - 2.0 - y,
+            height: self.rows.get(column.row)?.log - METER_GAP_PX - y,
         })
     }
 
@@ -179,7 +217,7 @@ impl Layout {
         self.rows.len() > 1
     }
 
-    /// The centre of a node. `lift` is 0 for a follower, and 1 for a leader.
+    /// The centre of a node. `lift` is 0 for a follower, and 1 for a leader or a candidate.
     pub(super) fn center(&self, node: usize, lift: f64) -> Option<Point> {
         let column = self.columns.get(node)?;
         let row = self.rows.get(column.row)?;
@@ -192,7 +230,11 @@ impl Layout {
     /// The size of the letters in the title of a side.
     pub(super) fn title_font(&self) -> f64 {
         match self.kind {
-            DisplayKind::Page => self.measures.title.min(self.measures.key + 1.0).max(13.0),
+            DisplayKind::Page => self
+                .measures
+                .title
+                .min(self.measures.key + MAX_TITLE_OVER_KEY_PX)
+                .max(MIN_TITLE_FONT_PX),
             DisplayKind::Projected => self.measures.title,
         }
     }
@@ -213,7 +255,7 @@ impl Layout {
 /// The size of the letters in the line that names the broken rules.
 pub(super) fn banner_font(kind: DisplayKind, size: Size) -> f64 {
     let least = least_font(kind, size);
-    (size.height / 30.0).clamp(least, 1.3 * least)
+    (size.height / VIEW_HEIGHT_IN_BANNER_FONTS).clamp(least, MAX_BANNER_FONT_EM * least)
 }
 
 #[cfg(test)]

@@ -24,7 +24,6 @@ const CUT_PX: (f64, f64) = (48.0, 8.0);
 
 /// The padding inside the box of a side, on a wide view and on a phone.
 const SIDE_PADDING_PX: (f64, f64) = (9.0, 1.5);
-
 const MAX_LOG_ROWS: usize = 10;
 
 /// The most rows of a log in a lesson in which nothing has been written.
@@ -35,6 +34,77 @@ const MAX_RISE: f64 = 3.0;
 
 /// The height of the lowest view whose columns end with a line for what a crashed node has kept.
 const LOWEST_WITH_NOTE_PX: f64 = 340.0;
+
+/// The space above the box of a side, if the sides stand in one row.
+const SIDE_TOP_PX: f64 = 2.0;
+
+/// The sum of the spaces above and below the box of a side, if the sides stand in one row.
+const SIDE_MARGINS_PX: f64 = 3.0;
+
+/// The space between two sides that stand one above the other.
+const STACKED_CUT_PX: f64 = 10.0;
+
+/// The space on the left and on the right of the box of a stacked side.
+const STACKED_INSET_PX: f64 = 2.0;
+
+/// The space above the box of a stacked side.
+const STACKED_TOP_PX: f64 = 1.0;
+
+/// The sum of the spaces above and below the box of a stacked side.
+const STACKED_MARGINS_PX: f64 = 2.0;
+
+/// Keeps a rounding error from costing the logs a row.
+const ROUNDING_TOLERANCE_PX: f64 = 0.01;
+
+/// The height that the note below a catalog needs beyond its font size.
+const NOTE_PADDING_PX: f64 = 2.0;
+
+/// The space below a catalog without a note, on a wide view and on a phone.
+const CATALOG_PADDING_PX: (f64, f64) = (5.0, 2.0);
+
+/// The height of the lines about the end of a student's program, as a multiple of the font size of a note.
+const PROGRAM_END_FONTS: f64 = 3.0;
+const PROGRAM_END_PADDING_PX: f64 = 14.0;
+
+/// The space below a log if nothing else stands there.
+const LOG_PADDING_PX: f64 = 8.0;
+
+/// The space below columns without a note, on a wide view and on a phone.
+const BOTTOM_MARGIN_PX: (f64, f64) = (6.0, 3.0);
+const BOTTOM_MARGIN_WITH_NOTE_PX: f64 = 3.0;
+
+/// The height that a node needs beyond its crown, its shape and its texts.
+const NODE_MARGINS_PX: f64 = 4.0;
+
+/// The space between a follower's texts and its status label.
+const FOLLOWER_GAP_PX: f64 = 2.0;
+
+/// The width that the labels on a phone need beyond that of a named key.
+const PHONE_KEY_PADDING_PX: f64 = 6.0;
+const MIN_PHONE_LABELS_PX: f64 = 50.0;
+const MAX_PHONE_LABELS_PX: f64 = 100.0;
+const PHONE_RIGHT_MARGIN_PX: f64 = 2.0;
+
+/// The width of the labels on a page, as a part of the view's width.
+const PAGE_LABELS_SHARE: f64 = 0.122;
+const MIN_PAGE_LABELS_PX: f64 = 104.0;
+const MAX_PAGE_LABELS_PX: f64 = 140.0;
+const PAGE_RIGHT_MARGIN_PX: f64 = 14.0;
+
+/// The margins on a projector are measured in units, of which the view's width has this many.
+const PROJECTED_WIDTH_UNITS: f64 = 80.0;
+const MIN_PROJECTED_LABELS_UNITS: f64 = 9.9;
+const MAX_PROJECTED_LABELS_UNITS: f64 = 16.0;
+const PROJECTED_RIGHT_MARGIN_UNITS: f64 = 2.1;
+
+/// The factor by which the labels on a projector allow for a key that is wider than in the smallest letters.
+const PROJECTED_KEY_SCALE: f64 = 1.2;
+const PROJECTED_KEY_PADDING_EM: f64 = 3.2;
+
+/// The gap between two columns, as a part of the distance from one column to the next.
+const GAP_SHARE: f64 = 0.052;
+const MIN_GAP_PX: f64 = 4.0;
+const MAX_GAP_PX: f64 = 12.0;
 
 impl Layout {
     pub(in crate::ui::cluster::views) fn new(needs: &Needs, size: Size, kind: DisplayKind) -> Self {
@@ -111,8 +181,8 @@ impl Plan<'_> {
             0.0
         };
         let cuts = self.groups.len().saturating_sub(1) as f64;
-        // A bridge stands in the first gap.
         let columns = self.needs.nodes.max(1) as f64;
+        // A bridge stands in the first gap.
         let bridge_gap = if self.bridge.is_some() {
             cut / 2.0
         } else {
@@ -147,9 +217,9 @@ impl Plan<'_> {
             x += padding;
             sides.push(Area {
                 x: left,
-                y: top + 2.0,
+                y: top + SIDE_TOP_PX,
                 width: x - left,
-                height: self.free_height() - 3.0,
+                height: self.free_height() - SIDE_MARGINS_PX,
             });
             if let (0, Some(bridge)) = (index, self.bridge)
                 && let Some(place) = places.get_mut(bridge.index())
@@ -182,8 +252,8 @@ impl Plan<'_> {
             return measures;
         }
         let room = (measures.log_height + spare(&measures)).max(0.0);
-        let rows =
-            (1..=self.max_log_rows()).rfind(|rows| *rows as f64 * measures.pitch <= room + 0.01);
+        let rows = (1..=self.max_log_rows())
+            .rfind(|rows| *rows as f64 * measures.pitch <= room + ROUNDING_TOLERANCE_PX);
         measures.set_log_rows(rows.unwrap_or(0));
         measures.log_height = measures.log_height.max(self.needs.log_height.min(room));
         measures
@@ -214,28 +284,31 @@ impl Plan<'_> {
     fn borders(&self, measures: &Measures) -> [f64; 3] {
         let base = match self.needs.base {
             Base::Catalogs if self.has_note() => {
-                measures.heading + measures.catalog_height + measures.heading_font() + 2.0
+                measures.heading
+                    + measures.catalog_height
+                    + measures.heading_font()
+                    + NOTE_PADDING_PX
             }
             Base::Catalogs | Base::EnlargedCatalogs => {
-                measures.heading + measures.catalog_height + self.wide_or_narrow((5.0, 2.0))
+                measures.heading + measures.catalog_height + self.wide_or_narrow(CATALOG_PADDING_PX)
             }
-            Base::ProgramEnds => 14.0 + 3.0 * measures.small,
-            Base::Nothing => 8.0,
+            Base::ProgramEnds => PROGRAM_END_PADDING_PX + PROGRAM_END_FONTS * measures.small,
+            Base::Nothing => LOG_PADDING_PX,
         };
         [
             if self.is_split { measures.pitch } else { 0.0 },
             base,
             if self.has_note() {
-                3.0
+                BOTTOM_MARGIN_WITH_NOTE_PX
             } else {
-                self.wide_or_narrow((6.0, 3.0))
+                self.wide_or_narrow(BOTTOM_MARGIN_PX)
             },
         ]
     }
 
     /// How far a leader could stand above the others in a row of this height.
     fn rise(&self, height: f64, measures: &Measures) -> f64 {
-        let node = measures.crown() + measures.foot() + 4.0;
+        let node = measures.crown() + measures.foot() + NODE_MARGINS_PX;
         height - self.borders(measures).iter().sum::<f64>() - measures.log_height - node
     }
 
@@ -247,7 +320,7 @@ impl Plan<'_> {
         let spare = (self.rise(height, measures) - highest).max(0.0) / 2.0;
         let (top, end) = (y + title, y + height - below - spare);
         let log = end - base - measures.log_height;
-        let low = log - measures.status - measures.foot() - 2.0;
+        let low = log - measures.status - measures.foot() - FOLLOWER_GAP_PX;
         Row {
             top,
             high: (top + measures.crown() + spare).min(low),
@@ -267,7 +340,7 @@ impl Plan<'_> {
         let pitch = (self.size.width - labels - right) / places_in_row as f64;
         let gap = self.gap(pitch);
         let width = pitch - gap;
-        let cut = if self.is_split { 10.0 } else { 0.0 };
+        let cut = if self.is_split { STACKED_CUT_PX } else { 0.0 };
         let count = self.groups.len().max(1) as f64;
         let height = (self.free_height() - cut * (count - 1.0)) / count;
         let measures = self.largest_fitting(height, width);
@@ -287,16 +360,16 @@ impl Plan<'_> {
                 }
             }
             rows.push(self.row(top, height, &measures));
-            // The bridge stands outside.
+            // The bridge stands outside the side's box.
             let end = match extra {
                 Some(_) => labels + group.len() as f64 * pitch,
-                None => self.size.width - 2.0,
+                None => self.size.width - STACKED_INSET_PX,
             };
             sides.push(Area {
-                x: 2.0,
-                y: top + 1.0,
-                width: end - 2.0,
-                height: height - 2.0,
+                x: STACKED_INSET_PX,
+                y: top + STACKED_TOP_PX,
+                width: end - STACKED_INSET_PX,
+                height: height - STACKED_MARGINS_PX,
             });
         }
         self.finish(measures, places, rows, sides, labels)
@@ -337,23 +410,40 @@ impl Plan<'_> {
         let width = self.size.width;
         match (self.is_narrow, self.kind) {
             (true, _) => {
-                let for_key = self.needs.key_em * least_font(self.kind, self.size) + 6.0;
+                let for_key =
+                    self.needs.key_em * least_font(self.kind, self.size) + PHONE_KEY_PADDING_PX;
                 let spare = width - self.needs.nodes as f64 * ROOMY_COLUMN_PX;
-                (for_key.min(spare).clamp(50.0, 100.0), 2.0)
+                (
+                    for_key
+                        .min(spare)
+                        .clamp(MIN_PHONE_LABELS_PX, MAX_PHONE_LABELS_PX),
+                    PHONE_RIGHT_MARGIN_PX,
+                )
             }
+            // A single column takes the middle third.
             _ if self.needs.nodes == 1 => (width / 3.0, width / 3.0),
-            (false, DisplayKind::Page) => ((width * 0.122).clamp(104.0, 140.0), 14.0),
+            (false, DisplayKind::Page) => (
+                (width * PAGE_LABELS_SHARE).clamp(MIN_PAGE_LABELS_PX, MAX_PAGE_LABELS_PX),
+                PAGE_RIGHT_MARGIN_PX,
+            ),
             (false, DisplayKind::Projected) => {
-                let unit = width / 80.0;
+                let unit = width / PROJECTED_WIDTH_UNITS;
                 // The letters of a key all have the same width.
-                let for_key = (1.2 * self.needs.key_em + 3.2) * least_font(self.kind, self.size);
-                (for_key.clamp(9.9 * unit, 16.0 * unit), 2.1 * unit)
+                let for_key = (PROJECTED_KEY_SCALE * self.needs.key_em + PROJECTED_KEY_PADDING_EM)
+                    * least_font(self.kind, self.size);
+                (
+                    for_key.clamp(
+                        MIN_PROJECTED_LABELS_UNITS * unit,
+                        MAX_PROJECTED_LABELS_UNITS * unit,
+                    ),
+                    PROJECTED_RIGHT_MARGIN_UNITS * unit,
+                )
             }
         }
     }
 
     fn gap(&self, pitch: f64) -> f64 {
-        (pitch * 0.052).clamp(4.0, 12.0)
+        (pitch * GAP_SHARE).clamp(MIN_GAP_PX, MAX_GAP_PX)
     }
 
     fn finish(

@@ -21,7 +21,7 @@ const FEWER_PASSES: &str = "--config=target.wasm32-unknown-unknown.rustflags=['-
     cgscc(inline,function(sroa,early-cse,instcombine<no-verify-fixpoint>,simplifycfg)),\
     globaldce,mergefunc']";
 
-/// Only repeats a default. Without any flag for this target, cargo would use the user's `build.rustflags`, such as a native linker.
+/// A flag that only repeats a default. With none for this target, cargo would use the user's `build.rustflags`, such as a native linker.
 const USUAL_PASSES: &str = "--config=target.wasm32-unknown-unknown.rustflags=['-Cdebuginfo=0']";
 
 /// What the app is built for.

@@ -13,7 +13,7 @@ use glassraft_hosting::gzip;
 
 const MODULE: &str = "app-0123456789abcdef.wasm";
 
-/// The number of progress reports that the launcher sends in a minute.
+/// The most progress reports that a test asks for, which take about a minute.
 const MAX_REPORTS: usize = 120;
 
 struct Checkout(PathBuf);

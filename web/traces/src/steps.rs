@@ -96,7 +96,6 @@ fn fates(test: &Test) -> Vec<Fate> {
     all
 }
 
-/// The event at a line.
 pub(crate) fn event_at(test: &Test, line: u32) -> Option<&Event> {
     let place = test.events.binary_search_by_key(&line, |event| event.line);
     test.events.get(place.ok()?)

@@ -40,7 +40,7 @@ pub enum Notice {
         /// Whether the parent is the cluster of a process, on which the user may not act.
         only_watches: bool,
     },
-    /// A question or a change of members needed this preparation first.
+    /// A question or a change of members needed this preparation.
     Prepared(Preparation),
     /// The user's action has taken the place of a question's later acts.
     QuestionReplaced,

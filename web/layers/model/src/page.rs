@@ -149,7 +149,7 @@ impl ExportFormat {
     pub fn write(self, run: &Run) -> String {
         let mut text = String::new();
         let events = run.trace().since(EventId(0));
-        // A string takes everything.
+        // Writing to a string cannot fail.
         let _infallible = match self {
             Self::Text => export::text(&mut text, events),
             Self::JsonLines => export::json_lines(&mut text, events),

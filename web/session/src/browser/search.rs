@@ -25,7 +25,7 @@ pub fn has_command_key() -> bool {
             .is_ok_and(|name| name.contains("Mac OS"))
 }
 
-/// Ctrl-K or Cmd-K. On a Mac, a field keeps the former, which deletes the rest of the line there.
+/// Whether the key is Ctrl-K or Cmd-K. On a Mac, a field keeps Ctrl-K, which deletes the rest of the line there.
 pub fn is_search_key(event: &KeyboardEvent) -> bool {
     let is_k =
         event.key().eq_ignore_ascii_case("k") || !event.key().is_ascii() && event.code() == "KeyK";

@@ -454,7 +454,7 @@ pub struct EventDetail {
     pub kind: &'static str,
     pub fields: Vec<EventField>,
     pub causes: Option<CauseChain>,
-    /// The events that this event caused directly.
+    /// The direct effects of this event.
     pub effects: Vec<EventRow>,
     pub has_more_effects: bool,
 }

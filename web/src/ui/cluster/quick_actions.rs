@@ -69,7 +69,7 @@ fn QuickActions() -> Html {
     let takes_messages = use_view(|view| {
         view.setup.system_kind() == SystemKind::Raft && view.nodes() > 1 && view.allows("hand")
     });
-    // Then `kubectl` writes.
+    // In a cluster with Kubernetes, `kubectl` does the writing.
     let has_kubernetes = use_view(|view| view.throttled.frame.has_kubernetes());
     let is_live = use_view(|view| {
         view.throttled
@@ -120,7 +120,7 @@ fn QuickActions() -> Html {
             }
             if picture == Picture::Sequence { <RoutineSwitch /> }
             <InspectionButtons />
-            // It stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
+            // The paragraph stays when it is empty, because Yew needs a lasting element after a component that may draw nothing.
             <p hidden={is_cut}>
                 <span>
                     if is_live { { texts::quick_actions::live_note() } } else if may_drag { { terms_html(texts::quick_actions::note()) } }

@@ -6,8 +6,7 @@ use glassraft_base::kubernetes::{self, Head, ObjectWrite};
 use crate::texts::kubernetes as texts;
 use crate::texts::{Argument, Phrase, Piece, phrase, told};
 
-/// What people ask about an object: `5 replicas`. Of other kinds it is the name, or else the kind. `None` if the value
-/// is no object.
+/// The [`known_fact`] of an object, or else its name, or else its kind; `None` if the value is not an object.
 pub fn fact(value: &[u8]) -> Option<String> {
     let Head { kind, name, .. } = Head::read(b"", value)?;
     let name = if name.is_empty() { kind } else { name };

@@ -154,7 +154,7 @@ pub fn side(up: Tally, is_old: bool) -> String {
     }
 }
 
-/// For screen readers: who is on the same side as a node.
+/// Tells a screen reader which nodes are on the same side of a partition as a node.
 pub fn cut_off_with(others: &[NodeId]) -> String {
     match others {
         [] => views::alone().to_owned(),

@@ -102,7 +102,6 @@ struct Inner {
     served_file: RefCell<Option<String>>,
 }
 
-/// The link to a run.
 struct RunLink {
     branch: BranchId,
     actions: usize,

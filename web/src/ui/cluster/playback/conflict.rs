@@ -23,7 +23,7 @@ const RIGHT_PX: f64 = 190.0;
 
 /// The event that has just broken linearizability.
 fn just_broken(view: &View) -> Option<EventId> {
-    // Those of a student's program are in a chart of its own.
+    // The violations of a student's program have a chart of their own.
     if view.setup.system_kind() == SystemKind::Maelstrom {
         return None;
     }

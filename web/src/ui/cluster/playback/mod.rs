@@ -128,7 +128,7 @@ fn Pace() -> Html {
             store.send(SessionCommand::SetSpeed(*chosen));
         }
     });
-    // The last speed is no pace.
+    // The last speed, as fast as the machine allows, is left out.
     let last = Speed::ALL.len() - 2;
     html! {
         <Dropdown test_id="time-menu" label={texts::playback::speed()}>

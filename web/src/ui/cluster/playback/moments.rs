@@ -17,7 +17,7 @@ pub(super) struct MomentScale {
     pub(super) width: f64,
 }
 
-/// Draws the moments. `to_x` converts times to CSS pixels.
+/// Draws the moments of a lesson's steps. `to_x` converts times to CSS pixels.
 pub(super) fn moments(
     scene: &LessonView,
     scale: MomentScale,

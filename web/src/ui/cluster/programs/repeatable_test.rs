@@ -87,7 +87,7 @@ pub(crate) fn Repeat() -> Html {
     html! {
         <div class="repeat">
             if may_act {
-                // It stays while the runs go on, and keeps the focus.
+                // The button stays while the runs go on, and keeps the focus.
                 <button type="button" data-testid="repeat-run" aria-disabled={is_running.then_some("true")} onclick={repeat}>
                     { texts::violation::repeat() }
                 </button>

@@ -12,7 +12,7 @@ use crate::texts::raft_rules;
 use crate::words::rules::{Reasoning, explain, explain_stop};
 use crate::words::{Phrase, keyed_writes};
 
-/// Whether a question awaits its answer. The rule that has decided the latest step is often that answer, or leads straight to it.
+/// Whether a lesson's question awaits its answer. The rule that has decided the latest step is often that answer, or leads straight to it.
 pub(super) fn is_question_open(view: &View) -> bool {
     let scene = view.throttled.lesson.as_ref();
     scene.is_some_and(LessonView::waits_for_answer)

@@ -11,7 +11,7 @@ use crate::words::rules::{Check, Group, Note, Reasoning, Rule, on_disk, uncommit
 use super::catalogue::{Catalogue, InForce};
 use super::explained_step::{Explained, is_question_open, reasoning};
 
-/// The rules for lessons, tasks, embedded pages and the speaker, which have no Explain panel.
+/// The rules for lessons, tasks, embedded pages and the speaker, which lack the panel beside the picture.
 #[component]
 pub(crate) fn RulesPanel() -> Html {
     let store = use_store();

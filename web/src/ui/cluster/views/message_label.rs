@@ -97,7 +97,7 @@ pub(super) fn news(view: &View, flight: &InFlightMessage) -> (Option<News>, Opti
         {
             (None, None)
         }
-        // Its words would crowd out the acknowledgement that has just decided it.
+        // The words about a commit would crowd out the acknowledgement that has just decided it.
         (news @ Some(News::Commit), _)
             if flight.sent_at == view.now || has_newer || packet.label != 0 =>
         {

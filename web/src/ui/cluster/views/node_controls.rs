@@ -92,7 +92,7 @@ pub(super) fn dots(
     towards: (f64, f64),
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    // It must not cover the name of a small node.
+    // The button must not cover the name of a small node.
     let at = (radius * 0.86).max(radius * 0.5 + 9.5);
     let scale = (radius / 36.0).clamp(1.0, 2.0);
     html! {

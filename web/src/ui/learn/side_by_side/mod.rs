@@ -87,7 +87,7 @@ pub(crate) fn SideBySide(props: &SideBySideProps) -> Html {
                         { texts::scenes::show_answer() }<kbd>{ "→" }</kbd>
                     </button>
                 }
-                // Those of the verdict stand below the table.
+                // The notes of the verdict stand below the table.
                 if !column.is_verdict() { { for column.notes.iter().map(|note| html! { <small>{ text_html(note) }</small> }) } }
             </th>
         }

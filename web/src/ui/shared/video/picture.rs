@@ -62,7 +62,6 @@ pub(super) struct Picture {
     pub(super) system: SystemKind,
 }
 
-/// The size of a video of this width.
 pub(super) fn video_size(width: u16) -> (u16, u16) {
     (width, width / 16 * 9)
 }

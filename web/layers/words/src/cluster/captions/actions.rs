@@ -193,7 +193,7 @@ fn span(min_us: Micros, max_us: Micros) -> Phrase {
     }
 }
 
-/// The sentence about one change that is made in several places of a cluster of `nodes` nodes. `single` gives the sentence about one place.
+/// The sentence about one change in several places of a cluster with this many nodes. `single` gives the sentence for one place.
 pub(crate) fn several(
     all: &[Rc<Action>],
     nodes: usize,

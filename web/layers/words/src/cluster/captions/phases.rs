@@ -137,7 +137,7 @@ fn failure_detection(system: SystemKind, wait_us: Micros) -> Phrase {
     }
 }
 
-/// The name of a phase in the Explain panel.
+/// The name of a phase in the panel beside the picture.
 pub fn title(stage: Stage) -> &'static str {
     match stage {
         Stage::Request => stages::request(),

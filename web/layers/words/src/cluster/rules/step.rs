@@ -136,7 +136,7 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
         if let Some(ignored) = election::lease(walk, message) {
             return Some(ignored);
         }
-        // These carry a term that has not begun.
+        // A pre-vote request and a granted pre-vote carry a term that has not begun.
         let is_trial = packet.kind == MessageKind::PreVoteRequest
             || packet.kind == MessageKind::PreVoteResponse && !packet.reject;
         if !is_trial {

@@ -21,7 +21,7 @@ pub struct ProgramLine {
     /// The time at which the line was last written.
     pub at: Micros,
     pub event: EventId,
-    /// The event that first wrote the line, if it was repeated.
+    /// The event that wrote the line for the first time in this row.
     pub first: EventId,
     pub text: String,
     pub count: usize,

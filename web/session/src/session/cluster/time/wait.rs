@@ -52,7 +52,6 @@ pub(crate) struct Wait {
 }
 
 impl Wait {
-    /// Starts to wait for a condition.
     pub(crate) fn start(&mut self, condition: ConditionWait, full_speed: bool) {
         *self = Self {
             condition: Some(condition),

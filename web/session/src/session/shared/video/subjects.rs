@@ -109,7 +109,7 @@ fn write(run: &Run, shown: Position) -> Option<(Subject, Position, Vec<Step>)> {
         let has = |wanted: fn(StepName) -> bool| steps.iter().any(|(_, name)| wanted(*name));
         let is_logged = has(|name| name == StepName::Logged);
         if is_begin(told) && (is_logged || is_request(told) && told.0 != around[first].0) {
-            // The same is written once more.
+            // Another write of the same value begins here.
             break;
         }
         let name = match &told.1 {

@@ -102,7 +102,7 @@ fn diagram(
     selected: Party,
     select: &UseStateSetter<Option<Party>>,
 ) -> Html {
-    // Those that tell a node first are never left out.
+    // The messages that tell a node first are never left out.
     let mut drawn: Vec<&Telling> = spread.tellings.iter().collect();
     drawn.sort_by_key(|one| one.told != Novelty::First);
     drawn.truncate(MAX_DRAWN);

@@ -90,7 +90,7 @@ pub(crate) fn Console() -> Html {
     });
     let store = use_store();
     let question = use_view(|view| view.typed_question().map(SearchRequest::words));
-    // It is only hidden, because Yew would otherwise replace the prompt beside it, which has the focus.
+    // The button is only hidden, because Yew would otherwise replace the prompt beside it, which has the focus.
     let offer = html! {
         <button type="button" class="console-search" data-testid="console-search" aria-haspopup="dialog" hidden={question.is_none()}
             onclick={store.on_click(SessionCommand::Search(question.clone()))}>{ texts::search::offer() }</button>

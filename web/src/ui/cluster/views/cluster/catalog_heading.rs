@@ -90,7 +90,7 @@ pub(super) fn CatalogHeading(props: &CatalogHeadingProps) -> Html {
     );
     let title = match system {
         _ if content.keys.are_services => texts::views::services(),
-        // Its catalog is a list of services.
+        // In Consul, “catalog” means the list of services.
         SystemKind::Consul => texts::views::keys(),
         _ => texts::views::catalog(),
     };

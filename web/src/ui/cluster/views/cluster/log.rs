@@ -18,7 +18,6 @@ const WIDTH_FOR_TERM_EM: f64 = 6.0;
 /// The space before the term.
 const INDENT_EM: f64 = 0.35;
 
-/// The entry below the pointer.
 pub(in crate::ui::cluster::views) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
     let target = event.target_dyn_into::<Element>()?;
     let chip = target.closest("[data-entry-term]").ok()??;

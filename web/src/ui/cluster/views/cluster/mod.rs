@@ -17,7 +17,7 @@
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
 //! | a real cluster | [`member_health`] |
 //!
-//! A leader stands above its followers. How far a node is raised is its *lift*, from 0 for a follower to 1 for a leader.
+//! Leaders and candidates stand above the followers. How far a node is raised is its *lift*, from 0 to 1.
 
 mod broken_rules;
 mod caption_focus;

@@ -25,7 +25,7 @@ use super::node_label::NodeLabel;
 pub(super) struct NodeProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
-    /// How high the node stands: 0 for a follower, 1 for a leader.
+    /// How high the node stands: 0 for a follower, 1 for a leader or a candidate.
     pub(super) lift: f64,
     /// Whether the node leaves out its role and its term.
     pub(super) names_only: bool,

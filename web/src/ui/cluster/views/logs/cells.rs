@@ -70,7 +70,7 @@ fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
         }
         let (below, font) = (area(sheet, column), (sheet.log_font * 0.62).max(sheet.heights.least));
         let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
-        // It ends above the letters of the entry that has taken its place.
+        // The small cell ends above the letters of the entry that has taken its place.
         let (bottom, height) = ((below.y + font * 0.5).min(-sheet.log_font * 0.42), font * 1.1);
         let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
         let middle = small.middle();
@@ -319,7 +319,7 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
     };
     let mark = |name: &'static str, index: u64, x: f64, shape: Html| {
         let is_folded = sheet.column_of(index).is_some_and(Column::is_fold);
-        // Both can be in one fold.
+        // The marks of nextIndex and matchIndex can be in the same fold, so their labels go to opposite sides.
         let (class, beside) = if name == "nextIndex" {
             ("start", size)
         } else {

@@ -131,7 +131,7 @@ impl Field {
             Self::Role(_, usual_em) => widest.max(usual_em * self.font(heights)),
             Self::Selector => font * 1.5,
             Self::HiddenKeys => small * 2.2,
-            // It has room for a usual value from the start, so that the log does not move with each write.
+            // The field has room for a usual value from the start, so that the log does not move with each write.
             Self::Catalog(..) => (widest * 1.13 + font).max(small * 5.4),
             _ => widest.max(heading) + small * 0.6,
         }

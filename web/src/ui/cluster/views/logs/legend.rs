@@ -43,7 +43,7 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
     if items.iter().rev().skip(1).map(width).sum::<f64>() > end - heights.margin {
         items = in_use(sheet, false);
     }
-    // It begins below the logs if it can.
+    // The legend begins below the logs if it can.
     let whole: f64 = items.iter().map(width).sum();
     let mut x = sheet.log_left.min(end - whole).max(heights.margin);
     let drawn = items.iter().filter_map(|item| {

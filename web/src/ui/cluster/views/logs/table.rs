@@ -172,7 +172,7 @@ fn catalog_headings(sheet: &Sheet) -> Option<Html> {
         }
     });
     let title = match sheet.system {
-        // Its catalog is a list of services.
+        // In Consul, “catalog” means the list of services.
         SystemKind::Consul => texts::logs_view::keys(),
         _ => texts::logs_view::catalog(),
     };

@@ -115,7 +115,7 @@ pub(super) fn Events(props: &EventsProps) -> Html {
 pub(super) struct SignsProps {
     pub(super) drawing: PtrEq<Drawing>,
     pub(super) sheet: Rc<Sheet>,
-    /// From this event on, the signs are pale because they follow the shown moment.
+    /// From this event on, the signs are pale because they come after the shown moment.
     pub(super) ahead: u64,
 }
 

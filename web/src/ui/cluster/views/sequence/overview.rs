@@ -30,7 +30,7 @@ const EM: f64 = 12.0;
 const NUMBER_GAP: f64 = 84.0;
 const TICK_GAP: f64 = 70.0;
 
-/// With more times, the axis would need digits that durations do not show.
+/// The most ticks on the axis. With more, it would need digits that durations do not show.
 const MAX_TICKS: f64 = 14.0;
 
 /// An overview at a width. An element with `data-line` stands for exactly that line.

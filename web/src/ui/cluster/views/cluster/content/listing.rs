@@ -18,9 +18,9 @@ pub(in crate::ui::cluster::views) struct Browsing {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(in crate::ui::cluster::views) struct Listing {
     pub(in crate::ui::cluster::views) keys: Vec<Rc<[u8]>>,
-    /// How many of the keys in sight some node has.
+    /// The number of keys in sight that at least one node has.
     pub(in crate::ui::cluster::views) shown: usize,
-    /// How many keys some node has, whether in sight or not.
+    /// The number of keys that at least one node has, whether in sight or not.
     pub(in crate::ui::cluster::views) total: usize,
     /// The number of keys on which the nodes differ.
     pub(in crate::ui::cluster::views) differing: usize,

@@ -13,10 +13,10 @@ use glassraft_run::{Frame, NodeFrame, NodeState, Run};
 use glassraft_world::{Setup, SetupError};
 
 use super::entries::{EntryId, OutputLimits};
-use super::wait_limit::Patience;
 use super::shell::prompt::prompt_host;
 use super::shell::script::{CommandReader, TextCommand};
 use super::terminal::{Console, Place};
+use super::wait_limit::Patience;
 
 /// How long a new cluster may take to elect a leader, in µs.
 const MAX_START_US: Micros = 60_000_000;

@@ -148,7 +148,13 @@ impl Console {
     }
 
     /// Parses a line, and hands its commands to the shell.
-    fn parse_and_start(&mut self, run: &mut Run, id: EntryId, place: &Place, line: &str) -> Started {
+    fn parse_and_start(
+        &mut self,
+        run: &mut Run,
+        id: EntryId,
+        place: &Place,
+        line: &str,
+    ) -> Started {
         if let Err(output) = self.check_limits(line) {
             return Started::Ended(output);
         }
@@ -203,7 +209,8 @@ impl Console {
             if let Some(output) = ended {
                 self.state.entries.finish(id, output);
             } else if has_asked && rounds >= MAX_COMMANDS_PER_INSTANT {
-                let error = ShellError::TooMany("commands at one instant", MAX_COMMANDS_PER_INSTANT);
+                let error =
+                    ShellError::TooMany("commands at one instant", MAX_COMMANDS_PER_INSTANT);
                 self.kill(run, id, error.into());
             }
             if has_asked {
@@ -251,7 +258,13 @@ impl Console {
     }
 
     /// Starts a line that bypasses the shell, because it belongs to a session of a client such as `redis-cli`.
-    fn start_in_session(&mut self, run: &mut Run, id: EntryId, place: &Place, line: &str) -> Started {
+    fn start_in_session(
+        &mut self,
+        run: &mut Run,
+        id: EntryId,
+        place: &Place,
+        line: &str,
+    ) -> Started {
         let job = line
             .trim_end()
             .strip_suffix('&')
@@ -364,7 +377,11 @@ impl Console {
     pub fn interrupt(&mut self, run: &mut Run) {
         self.waiting.clear();
         while let Some(id) = self.time_advancing_entry().map(|entry| entry.id) {
-            self.kill(run, id, CommandOutput::failure("interrupted", EXIT_INTERRUPTED));
+            self.kill(
+                run,
+                id,
+                CommandOutput::failure("interrupted", EXIT_INTERRUPTED),
+            );
         }
     }
 
@@ -529,7 +546,9 @@ impl Console {
     }
 
     fn find_running(&self, is_wanted: impl Fn(&dyn Process) -> bool) -> Option<&Rc<ConsoleEntry>> {
-        let found = self.unpaused_commands().find(|command| is_wanted(&*command.process))?;
+        let found = self
+            .unpaused_commands()
+            .find(|command| is_wanted(&*command.process))?;
         self.entry(found.entry)
     }
 

@@ -2,11 +2,11 @@
 
 use glassraft_base::{Configuration, NodeId, Wording, wording};
 
-use crate::snapshot_terms::{self, Guess};
 use crate::error::TableError;
 use crate::membership::{Changes, Membership, plain, sides};
 use crate::rank::length;
 use crate::row::Row;
+use crate::snapshot_terms::{self, Guess};
 use crate::violation::Cell;
 
 /// The most nodes in a table.

@@ -8,8 +8,8 @@ use std::collections::{BTreeMap, BTreeSet};
 use bytes::Bytes;
 use glassraft_run::check::Linearizability;
 
-use super::simplification::Call;
 use super::prefixes::{Prefix, ReadValues};
+use super::simplification::Call;
 
 /// How many steps the search may take before it leaves the key to the checker of the core: a fixed number, and more for
 /// each operation.

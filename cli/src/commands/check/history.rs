@@ -11,8 +11,8 @@ use glassraft_run::check::{Effect, KeySpan, Linearizability, LinearizabilityChec
 
 use super::appends::judge_appends;
 use super::event::Event;
-use super::simplification::{Call, simplify};
 use super::operation::Moment;
+use super::simplification::{Call, simplify};
 
 /// A history up to an event.
 #[derive(Default)]

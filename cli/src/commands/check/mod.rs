@@ -7,13 +7,13 @@
 
 mod appends;
 mod event;
-mod simplification;
 mod history;
 mod log;
 mod maps;
 mod nesting;
 mod operation;
 mod prefixes;
+mod simplification;
 
 use std::ffi::OsString;
 use std::process::ExitCode;

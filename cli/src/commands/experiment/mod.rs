@@ -1,9 +1,9 @@
 //! `glassraft experiment`: measures many failovers or writes.
 
-mod threads;
 mod json;
 mod options;
 mod report;
+mod threads;
 
 use std::process::ExitCode;
 
@@ -14,9 +14,9 @@ use glassraft_share::link;
 use crate::arguments::{BaseUrl, Strict};
 use crate::list_option::{self, Item};
 use crate::output::Output;
-use threads::Driver;
 pub(crate) use options::command;
 use options::{Format, Options};
+use threads::Driver;
 
 /// Runs the trials, and prints their results. It keeps the measures of only one series at a time.
 ///

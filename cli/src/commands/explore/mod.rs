@@ -1,9 +1,9 @@
 //! `glassraft explore`: searches all states of the paper's Raft within small bounds.
 
-mod threads;
 mod json;
 mod options;
 mod report;
+mod threads;
 
 use std::io::Write as _;
 use std::process::ExitCode;

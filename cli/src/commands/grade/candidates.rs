@@ -5,8 +5,8 @@ use std::fs::File;
 use std::io::Read as _;
 use std::path::{Path, PathBuf};
 
-use crate::programs::quoted;
 use crate::hand_ins::entries;
+use crate::programs::quoted;
 
 use super::archives::{Archives, is_archive};
 

@@ -5,8 +5,8 @@ use std::path::{Path, PathBuf};
 use anyhow::{Context as _, ensure};
 use glassraft_assignments::homework::is_named_by_platform;
 
-use crate::programs::{from_anywhere, quoted};
 use crate::hand_ins::entries;
+use crate::programs::{from_anywhere, quoted};
 
 use super::archives::{Archives, is_archive};
 use super::attachments;

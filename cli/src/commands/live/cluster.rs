@@ -19,10 +19,10 @@ use glassraft_world::{Action, ActionError, Setup};
 use tokio::sync::{mpsc, oneshot, watch};
 use tokio::time::timeout;
 
+pub(super) use super::console_lines::LineResult;
 pub(super) use super::driver::{Caller, Process, Refusal};
 use super::driver::{Command, Driver, MAX_WAITING_COMMANDS, MAX_WAITING_RESPONSES, micros};
 use super::feed::Publisher;
-pub(super) use super::console_lines::LineResult;
 use super::metrics::Metrics;
 use super::record;
 use crate::programs::{Processes, ProgramCommand, Programs};

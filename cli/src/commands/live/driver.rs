@@ -14,8 +14,8 @@ use glassraft_share::{PackedLog, run_log};
 use glassraft_world::{Action, ActionError, EventId, EventKind, NodeEvent, StreamEvent};
 use tokio::sync::{mpsc, oneshot, watch};
 
-use super::feed::Publisher;
 use super::console_lines::{LineResult, Lines};
+use super::feed::Publisher;
 use super::metrics::{Metrics, Observer};
 use super::record::Resumed;
 use crate::programs::{Heard, Programs};

@@ -173,7 +173,12 @@ fn etcdctl_program(command: &ParsedCommand<'_>, variables: &Variables) -> Progra
 }
 
 /// Starts a command of etcdutl, which works on files and connects to no node. `tool` is the tool that the user has typed.
-fn start_offline(context: &CommandContext<'_>, tool: Tool, path: &str, program: Box<dyn Program>) -> Started {
+fn start_offline(
+    context: &CommandContext<'_>,
+    tool: Tool,
+    path: &str,
+    program: Box<dyn Program>,
+) -> Started {
     let mut client = ClientState::new(ClientOptions::local(context.node), Stdin::empty());
     if tool == Tool::Etcdctl {
         let note = format!("`etcdctl {path}' is `etcdutl {path}' since etcd 3.6");
@@ -196,7 +201,11 @@ fn refuse_unsimulated_flags(command: &ParsedCommand<'_>) -> Result<(), CommandOu
 }
 
 /// The output for an invalid output format. It may begin with a prompt, because etcdctl asks for the password first.
-fn output_format_error(error: CommandOutput, asks_password: bool, notes: &[OutputLine]) -> CommandOutput {
+fn output_format_error(
+    error: CommandOutput,
+    asks_password: bool,
+    notes: &[OutputLine],
+) -> CommandOutput {
     let mut output = if asks_password {
         CommandOutput::success(PROMPT)
     } else {

@@ -219,7 +219,10 @@ fn not_found(name: &str) -> CommandOutput {
         None => "Type `help' for a list of commands.".to_owned(),
     };
     let name = displayed(name);
-    CommandOutput::failure(format!("bash: {name}: command not found\n{help}"), EXIT_NOT_FOUND)
+    CommandOutput::failure(
+        format!("bash: {name}: command not found\n{help}"),
+        EXIT_NOT_FOUND,
+    )
 }
 
 /// Starts a line for the session that a client program has at a node. A final `&` makes it a job.
@@ -243,7 +246,11 @@ pub(crate) fn start_nested(context: &mut CommandContext<'_>, words: &[String]) -
 }
 
 /// Refuses a `set` that would change the options of bash.
-fn refuse_shell_options(system: SystemKind, name: &str, arguments: &[Token]) -> Result<(), CommandOutput> {
+fn refuse_shell_options(
+    system: SystemKind,
+    name: &str,
+    arguments: &[Token],
+) -> Result<(), CommandOutput> {
     if system == SystemKind::Etcd
         && name == "set"
         && arguments

@@ -5,9 +5,9 @@ mod items;
 mod json;
 mod messages;
 mod numbering;
+mod request_entries;
 mod runs;
 mod saves;
-mod request_entries;
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;

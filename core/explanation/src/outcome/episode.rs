@@ -281,7 +281,8 @@ impl Episode {
             .find(|own| own.state == NodeState::Paused(Role::Leader));
         paused
             .map(|old| Finding::Unaware(old.node))
-            .or((self.elections_until_victory > 1).then_some(Finding::Elections(self.elections_until_victory)))
+            .or((self.elections_until_victory > 1)
+                .then_some(Finding::Elections(self.elections_until_victory)))
     }
 
     /// Whether the leader has yet to show that it lasts.
@@ -362,7 +363,9 @@ impl Episode {
     ) -> Option<Finding> {
         match &self.message {
             Some(Finding::Dropped) if has_new_leader => None,
-            Some(Finding::Dropped) if let Some(nodes) = caught_up(&self.missed_entries, leader, frame) => {
+            Some(Finding::Dropped)
+                if let Some(nodes) = caught_up(&self.missed_entries, leader, frame) =>
+            {
                 Some(Finding::Resent(leader.node, nodes))
             }
             other => other.clone(),

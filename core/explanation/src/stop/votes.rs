@@ -23,10 +23,16 @@ impl Change<'_> {
         // A vote names its term.
         let is_term_named = role.is_some() || matches!(answer, Some(Highlight::Narrated(..)));
         let term = self.new_term_or_leader().filter(|_| !is_term_named);
-        [role, self.leadership_transfer(), term, answer, self.wasted_vote()]
-            .into_iter()
-            .flatten()
-            .collect()
+        [
+            role,
+            self.leadership_transfer(),
+            term,
+            answer,
+            self.wasted_vote(),
+        ]
+        .into_iter()
+        .flatten()
+        .collect()
     }
 
     /// The node starts an election, wins it, or steps down.

@@ -3,8 +3,8 @@
 
 use std::collections::BTreeSet;
 
-use super::term_plan::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
+use super::term_plan::{Ballot, Learning, Plan, Reign};
 use crate::history_step::{Duty, HistoryStep};
 use crate::table::node;
 

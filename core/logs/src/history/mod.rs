@@ -14,19 +14,19 @@ mod milestones;
 mod narrate;
 mod perform;
 mod plan;
-mod term_plan;
 mod search;
 mod sequel;
 mod stage;
+mod term_plan;
 mod tree;
 
 use std::collections::BTreeSet;
 
 use self::cluster::Cluster;
 use self::plan::Planner;
-use self::term_plan::{Demand, Plan};
 use self::search::{Election, Event, Search};
 pub(crate) use self::sequel::sequel;
+use self::term_plan::{Demand, Plan};
 use self::tree::{Set, Tree, members};
 use crate::consistency;
 use crate::example::{Example, Move, Round};

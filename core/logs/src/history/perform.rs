@@ -3,8 +3,8 @@
 use std::cmp::Reverse;
 
 use super::cluster::Cluster;
-use super::term_plan::{Ballot, Learning, Plan, Reign};
 use super::stage::Performance;
+use super::term_plan::{Ballot, Learning, Plan, Reign};
 use super::tree::{Tree, members};
 use crate::example::{Move, Round};
 use crate::history_step::{Duty, HistoryStep};

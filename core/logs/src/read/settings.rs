@@ -7,11 +7,11 @@ use super::doubts::{Doubt, Doubts};
 use super::phrases::Members;
 use super::terms::Marked;
 use super::tokens::{Token, is_among, is_plain_name};
-use crate::snapshot_terms;
 use crate::error::{Place, TableError};
 use crate::membership::Changes;
 use crate::rank::length;
 use crate::row::{Row, commit_everywhere};
+use crate::snapshot_terms;
 use crate::table::{
     MAX_FIRST_INDEX, MAX_ROWS, MAX_TERM, first_index_out_of_range, node, snapshot_out_of_range,
     term_out_of_range, too_many_rows,

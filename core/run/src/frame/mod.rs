@@ -6,7 +6,6 @@
 //! ([`SharedLog`]) and keys ([`SharedKeyspace`]) with each other as far as they agree.
 
 mod answers;
-mod kubernetes_work;
 mod catalogs;
 mod compare;
 mod exchange;
@@ -14,6 +13,7 @@ mod followed_leader;
 mod in_flight;
 mod key_frames;
 mod key_index;
+mod kubernetes_work;
 mod lease_timers;
 mod links;
 mod logs;

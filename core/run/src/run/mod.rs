@@ -3,8 +3,8 @@
 mod changes;
 mod inbox;
 mod key_history;
-mod memo;
 mod kubernetes_work;
+mod memo;
 mod raft_step;
 mod recording;
 mod search;

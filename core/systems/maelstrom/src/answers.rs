@@ -16,9 +16,9 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_world::promises::{Promise, Reporter};
 use glassraft_world::{Event, EventId, EventKind, Exercise, NodeEvent, Outcome, Workload};
 
-use super::fault_free_period::Calm;
 use super::counter::Counter;
 use super::exact_json::{distinct, in_one_line};
+use super::fault_free_period::Calm;
 use super::operations::{Answer, Asked};
 use super::request;
 

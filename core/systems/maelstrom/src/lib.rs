@@ -26,16 +26,15 @@
 //! [`NodeEvent::Heard`]: glassraft_world::NodeEvent::Heard
 
 mod answers;
-mod fault_free_period;
 mod clients;
 mod counter;
 mod exact_json;
+mod fault_free_period;
 pub mod figures;
 mod hints;
 pub mod kafka;
 pub mod line;
 mod message;
-mod workload_mix;
 mod node;
 mod operations;
 mod promises;
@@ -46,6 +45,7 @@ mod services;
 mod state;
 mod stores;
 pub mod transactions;
+mod workload_mix;
 
 pub use fault_free_period::{MESSAGES_LEFT_OUT, RECOVERY_US};
 pub use hints::HINT;

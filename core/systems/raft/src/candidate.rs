@@ -25,7 +25,12 @@ impl Server {
     }
 
     /// Sends RequestVote to the other voters, once the candidate's term and vote are on its disk.
-    pub(crate) fn ask_voters(&mut self, request: &Rpc, reaches: impl Fn(NodeId) -> bool, host: &mut Host<'_>) {
+    pub(crate) fn ask_voters(
+        &mut self,
+        request: &Rpc,
+        reaches: impl Fn(NodeId) -> bool,
+        host: &mut Host<'_>,
+    ) {
         for peer in self.machine.peers() {
             if self.raft.configuration().is_voter(peer) {
                 self.send_when_synced(peer, request.clone(), !reaches(peer), host);

@@ -42,6 +42,7 @@ mod name;
 mod node;
 mod operator;
 mod order;
+mod order_words;
 mod queries;
 mod replication;
 mod reporting;
@@ -55,7 +56,6 @@ mod stepper;
 mod store;
 mod system;
 mod timers;
-mod order_words;
 
 pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
 pub use commands::{command_in, is_local_read, is_request_name, redirection_in};

@@ -12,9 +12,9 @@ use glassraft_logs::{Table, TableError};
 use glassraft_world::{Action, ActionClass, Fault, ORDER_PROGRAM, OutsideFault};
 
 use crate::deferral::Deferral;
+use crate::order_words::{list, number, read_list, read_optional};
 use crate::row::LoadedNode;
 use crate::settings::Setting;
-use crate::order_words::{list, number, read_list, read_optional};
 
 /// An order to a cluster of the paper's Raft. The cluster refuses one that makes no sense.
 ///

@@ -4,8 +4,8 @@ use glassraft_base::{Configuration, NodeId};
 use glassraft_logs::{Table, TableError};
 
 use crate::configuration::encode;
-use crate::store::Proposal;
 use crate::order_words::{list, number, read_list, read_optional};
+use crate::store::Proposal;
 
 /// A node in a table, with nothing left open.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -3,7 +3,6 @@
 //! They hold no state of the cluster and call no function of the browser, so every layer may use
 //! them.
 
-mod typed_question;
 mod assignment;
 mod class;
 mod condition;
@@ -39,10 +38,10 @@ mod settings;
 mod table_draft;
 mod table_figure;
 mod task;
+mod typed_question;
 mod undoable;
 mod video;
 
-pub use typed_question::reads_like_question;
 pub use assignment::{Author, OpenAssignment};
 pub use class::{
     ClassOrder, ClassReport, PhoneQuestion, PhoneResult, PhoneScreen, PhoneTexts, PhoneTranslation,
@@ -83,5 +82,6 @@ pub use search::{MAX_SEARCH_CHARS, SearchRequest, Unavailable};
 pub use settings::{Speed, Theme};
 pub use table_draft::{Answered, Asked, FIRST_TABLE, TableDraft, TableTopic};
 pub use task::{TaskOwner, TaskToOpen};
+pub use typed_question::reads_like_question;
 pub use undoable::Undoable;
 pub use video::{StepName, VideoFormat, VideoSubject};

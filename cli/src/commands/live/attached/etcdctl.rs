@@ -16,8 +16,8 @@ use tokio::io::{AsyncBufReadExt as _, AsyncRead, AsyncWriteExt as _, BufReader};
 use tokio::process::{Child, Command};
 use tokio::sync::{mpsc, oneshot};
 
-use crate::commands::live::feed::Board;
 use crate::commands::live::console_lines::LineResult;
+use crate::commands::live::feed::Board;
 
 use super::access::{Access, FLAGS, variable};
 use super::poll::Watcher;

@@ -7,6 +7,7 @@
 
 mod access;
 mod address;
+mod certificate_syntax;
 mod client;
 mod clusters;
 mod connection;
@@ -16,7 +17,6 @@ mod keys;
 mod latencies;
 mod poll;
 mod roster;
-mod certificate_syntax;
 mod transport;
 mod trust;
 mod typed_flags;
@@ -40,8 +40,8 @@ use glassraft_world::{Setup, SystemKind};
 use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
-use super::feed::Board;
 use super::console_lines::LineResult;
+use super::feed::Board;
 use super::page::{self, Followed, Posted, Purpose};
 use crate::interrupt;
 use crate::server::accept;

@@ -91,12 +91,14 @@ impl Parsed {
             .chain(parsed.fields.issuer().iter());
         parsed.require(
             names.into_iter().all(|part| {
-                certificate_syntax::is_text(&part.value) && certificate_syntax::has_small_arcs(part.oid.as_bytes())
+                certificate_syntax::is_text(&part.value)
+                    && certificate_syntax::has_small_arcs(part.oid.as_bytes())
             }),
             "has an unreadable subject or issuer; reissue it with names in UTF-8",
         )?;
         let extensions = parsed.fields.extensions().into_iter().flatten();
-        let malformed = Vec::from_iter(extensions.filter_map(certificate_syntax::malformed)).join(" and ");
+        let malformed =
+            Vec::from_iter(extensions.filter_map(certificate_syntax::malformed)).join(" and ");
         parsed.require(
             malformed.is_empty(),
             &format!("has an invalid value for {malformed}; correct that and reissue it"),

@@ -36,7 +36,8 @@ pub(crate) fn put_request(
     flags: &FlagSet,
     input: Option<&str>,
 ) -> Result<PutRequest, CommandOutput> {
-    const MISSING_ARGUMENTS: &str = "put command needs 1 argument and input from stdin or 2 arguments";
+    const MISSING_ARGUMENTS: &str =
+        "put command needs 1 argument and input from stdin or 2 arguments";
     let ignore_value = flags.is_set("ignore-value");
     let (key, value) = match flags.arguments.as_slice() {
         [key] if ignore_value => (key, ""),

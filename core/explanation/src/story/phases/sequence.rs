@@ -154,7 +154,11 @@ impl Phases {
             self.collect_offers(trace, news, step, action.is_some(), frame);
         }
         let mut offers = take(&mut self.offers);
-        offers.retain(|offer| offer.shared.is_none_or(|shared| !self.shared.contains(&shared)));
+        offers.retain(|offer| {
+            offer
+                .shared
+                .is_none_or(|shared| !self.shared.contains(&shared))
+        });
         self.shared
             .extend(offers.iter().filter_map(|offer| offer.shared));
         let best = offers

@@ -7,8 +7,8 @@
 //! - `moment.rs`: the moments, and what happens in them;
 //! - `entry_reports.rs`: what the nodes have reported of a write.
 
-mod moment;
 mod entry_reports;
+mod moment;
 
 pub use moment::{Client, Heard, Moment, What};
 

@@ -4,9 +4,9 @@
 //! write to its log, and responds when it has applied the entry. Every input ends with
 //! [`Server::settle`], which handles what has become ready.
 
+mod agent_calls;
 mod calls;
 mod leader;
-mod agent_calls;
 mod raft;
 mod raft_node;
 mod reads;

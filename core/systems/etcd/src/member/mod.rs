@@ -34,9 +34,9 @@
 //! last messages leave; here they have been sent by then.)
 
 mod database;
-mod new_cluster;
 mod identity;
 mod membership;
+mod new_cluster;
 mod restore;
 mod server;
 mod snapshot;

@@ -339,7 +339,9 @@ impl ClusterChecker {
             return;
         }
         node.renewed_leases_at = Some(now);
-        let lost = node.acknowledged_before_election.filter(|(revision, _)| *revision > node.revision);
+        let lost = node
+            .acknowledged_before_election
+            .filter(|(revision, _)| *revision > node.revision);
         if let Some((revision, acknowledged_at)) = lost {
             let evidence = write_lost(revision, acknowledged_at, leader);
             report.violation(Promise::Durability, evidence);
@@ -535,7 +537,12 @@ impl ClusterChecker {
 }
 
 /// Describes how a leader has changed or removed an entry. `entries` holds the old entry and the new one.
-fn describe_overwrite(leader: NodeId, term: u64, index: u64, entries: [Option<&LogEntry>; 2]) -> String {
+fn describe_overwrite(
+    leader: NodeId,
+    term: u64,
+    index: u64,
+    entries: [Option<&LogEntry>; 2],
+) -> String {
     let had = EntryText(entries[0]);
     let has = match entries[1] {
         Some(has) => EntryText(Some(has)).to_string(),

@@ -11,16 +11,16 @@
 //! - `config.rs`, `info.rs` and `info_sections.rs`: settings, and what `INFO` and `ROLE` say.
 
 mod blocked_clients;
-mod random_choices;
 mod commands;
 mod config;
 mod execute;
 mod info;
+mod info_sections;
 mod primary;
+mod random_choices;
 mod replica;
 mod replication;
 mod saved_files;
-mod info_sections;
 mod session;
 mod state;
 mod stream;

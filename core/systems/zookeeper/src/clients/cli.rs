@@ -8,10 +8,10 @@ use glassraft_base::{Change, RequestId};
 use glassraft_world::{Environment, Outcome, ProgramEvent, World};
 
 use super::arguments::Mistake;
-use super::endings::{close_session, end_line, end_line_with, go_on, leave};
+use super::command_table::COMMANDS;
 use super::commands::{Step, parse};
 use super::connection::{send_later, send_waiting};
-use super::command_table::COMMANDS;
+use super::endings::{close_session, end_line, end_line_with, go_on, leave};
 use super::older_forms::renewed;
 use super::print::{self, Deletion, Print, Then};
 use super::state::user;

@@ -15,10 +15,10 @@
 
 mod arguments;
 mod cli;
-mod endings;
+mod command_table;
 mod commands;
 mod connection;
-mod command_table;
+mod endings;
 mod netcat;
 mod older_forms;
 mod options;
@@ -29,8 +29,8 @@ mod split;
 mod state;
 mod workload;
 
-pub(super) use commands::{operation, value};
 pub use command_table::is_request_name;
+pub(super) use commands::{operation, value};
 pub(crate) use session::{close_connections, on_client_timer};
 pub(super) use split::split_line;
 pub(super) use state::{Client, ClientTimer, Clients, Heard, Sent};

@@ -7,8 +7,8 @@ use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{Environment, ProgramEvent, ProgramHandler, ScheduledEvent, World};
 
 use super::cli::type_line;
-use super::endings::prompt;
 use super::connection::{connect, disconnect, send_waiting};
+use super::endings::prompt;
 use super::netcat::{send_word, start_netcat};
 use super::options::Options;
 use super::session::{on_client_timer, on_told};

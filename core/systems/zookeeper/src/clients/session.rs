@@ -10,8 +10,8 @@ use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::{DurationRange, Environment, ScheduledEvent, World};
 
 use super::cli::end_command;
-use super::endings::show_event;
 use super::connection::{check_later, connect, disconnect, send, send_later, send_waiting};
+use super::endings::show_event;
 use super::netcat::end_netcat;
 use super::print;
 use super::state::{ClientTimer, Link, Pending, PromptState, User};

@@ -14,10 +14,10 @@ mod broadcast;
 mod clients;
 mod election;
 mod follower;
+mod four_letter_words;
 mod leader;
 mod state;
 mod synchronization;
 mod ticks;
-mod four_letter_words;
 
 pub(super) use state::Server;

@@ -1,7 +1,7 @@
 //! The controls that only the paper's Raft has.
 
-mod message_form;
 mod manual_mode;
+mod message_form;
 
-pub(crate) use message_form::{HandForm, ask_for_message};
 pub(crate) use manual_mode::ManualMode;
+pub(crate) use message_form::{HandForm, ask_for_message};

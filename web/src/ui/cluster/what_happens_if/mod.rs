@@ -1,10 +1,10 @@
 //! "What happens if …": a few questions on the first screen, and all of them in a dialog.
 
-mod question_list;
 mod other_systems;
+mod question_list;
 
-pub(crate) use question_list::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
 pub(crate) use other_systems::AskElsewhere;
+pub(crate) use question_list::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
 
 use glassraft_lessons::questions::{Arrangement, WhatIf};
 use yew::prelude::*;

@@ -1,16 +1,16 @@
 //! Elements and hooks that several panels use.
 
-mod headerless_layout;
 mod button;
 mod callback;
 mod column_headers;
 mod copy_button;
 mod density;
+mod destination_layout;
 mod dialog;
 mod dropdown;
 mod file_button;
 mod fit;
-mod destination_layout;
+mod headerless_layout;
 mod inspection_head;
 mod key;
 mod lost_focus;
@@ -26,17 +26,17 @@ mod select;
 mod text_em;
 mod visible_rows;
 
-pub(crate) use headerless_layout::Alone;
 pub(crate) use button::Button;
 pub(crate) use callback::callback;
 pub(crate) use column_headers::column_headers;
 pub(crate) use copy_button::CopyButton;
 pub(crate) use density::density_class;
+pub(crate) use destination_layout::{Hub, Tile};
 pub(crate) use dialog::{Dialog, DialogButton, DialogContentProps};
 pub(crate) use dropdown::Dropdown;
 pub(crate) use file_button::{FileButton, OnFile};
 pub(crate) use fit::{fits_height, set_fit, shrink_until, use_fit};
-pub(crate) use destination_layout::{Hub, Tile};
+pub(crate) use headerless_layout::Alone;
 pub(crate) use inspection_head::inspection_head;
 pub(crate) use key::{key_button, key_hint};
 pub(crate) use lost_focus::use_lost_focus;

@@ -130,7 +130,12 @@ impl Server {
     }
 
     /// Records the attributes that a member has published about itself.
-    fn apply_attributes(&mut self, id: u64, attributes: &ClusterMemberAttrSetRequest, host: &mut Host<'_>) {
+    fn apply_attributes(
+        &mut self,
+        id: u64,
+        attributes: &ClusterMemberAttrSetRequest,
+        host: &mut Host<'_>,
+    ) {
         let is_own = self.identity.is_own_request(id);
         self.cluster.set_attributes(attributes, is_own);
         self.report_applied(Changes::new(), host);

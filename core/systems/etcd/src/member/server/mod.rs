@@ -240,7 +240,8 @@ impl Server {
 
     /// Reports when the election timer will expire, if that time has changed.
     fn report_election_timer(&mut self, host: &mut Host<'_>) {
-        let is_running = !self.raft.is_leader() && self.raft.is_voter() && self.cluster.is_admitted();
+        let is_running =
+            !self.raft.is_leader() && self.raft.is_voter() && self.cluster.is_admitted();
         let now = host.now();
         let exact_at = self.exact_timer.as_mut().map(|timer| {
             timer.follow(&mut self.raft, &self.identity, now);

@@ -79,7 +79,9 @@ impl Session {
         }
         // Only now is it known whether the leg's last event begins a phase. If so, it stays unseen until the caption has been read.
         let known_events = self.run().trace().count_until(end);
-        let phase_change = self.next_phase_at(speed, known_events).filter(|at| *at <= end);
+        let phase_change = self
+            .next_phase_at(speed, known_events)
+            .filter(|at| *at <= end);
         let is_held = unread_ms > 0.0 && phase_change.is_some_and(|at| at > now);
         end = phase_change.map_or(end, |at| (at - Micros::from(is_held)).max(now));
         if is_recorded {

@@ -519,7 +519,10 @@ impl Clone for RaftNode {
         raw.on_persist_ready(ready);
 
         copy_raft(original, &mut raw.raft);
-        let writes = self.writes.iter().map(|write| PendingWrite { ready, ..*write });
+        let writes = self
+            .writes
+            .iter()
+            .map(|write| PendingWrite { ready, ..*write });
         Self {
             raw,
             last_ready: ready,

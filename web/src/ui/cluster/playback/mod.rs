@@ -5,10 +5,10 @@ mod labels;
 mod moments;
 mod no_return;
 mod requests;
-mod ribbon;
-mod story;
+mod term_bar;
 mod thin_timeline;
 mod timeline;
+mod violation_chart;
 
 pub(crate) use thin_timeline::ThinTimeline;
 
@@ -28,8 +28,8 @@ use crate::words;
 
 use conflict::Conflict;
 use requests::Requests;
-use story::Story;
 use timeline::Timeline;
+use violation_chart::Story;
 
 /// The kinds of steps in the order of the menu.
 const KINDS: [StepKind; 6] = [

@@ -14,8 +14,8 @@ use crate::session::{
 use crate::ui::shared::widgets::{PtrEq, px};
 use crate::{texts, words};
 
-use super::story::has_story;
 use super::timeline::{Scale, use_times};
+use super::violation_chart::has_story;
 
 /// The height of a row, and of a request in it, in CSS pixels.
 const ROW_PX: f64 = 18.0;

@@ -10,7 +10,7 @@ use crate::session::use_view;
 use crate::ui::shared::widgets::px;
 
 use super::moments::{MomentScale, moments};
-use super::ribbon::{Naming, ribbon};
+use super::term_bar::{Naming, ribbon};
 use super::timeline::{use_times, window};
 
 #[component]

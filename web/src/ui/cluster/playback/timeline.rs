@@ -17,7 +17,7 @@ use crate::{texts, words};
 use super::labels::{Mark, fits_before, marks};
 use super::moments::{MomentScale, moments};
 use super::no_return::{MARK_PX, NoReturnMarks};
-use super::ribbon::{Naming, ribbon};
+use super::term_bar::{Naming, ribbon};
 
 /// The free space at both ends, in CSS pixels.
 const SIDE_PX: f64 = 14.0;

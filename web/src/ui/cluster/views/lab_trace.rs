@@ -9,7 +9,7 @@ use crate::model::{DisplayState, FigureEntry, Ring};
 use crate::ui::shared::widgets::px;
 
 use super::log_table::{LEFT, PITCH, TOP, draw_entry, framed};
-use super::shapes::node_shape;
+use super::node_and_message_shapes::node_shape;
 
 /// The room for a node's term and vote.
 const BALLOT_WIDTH: f64 = 160.0;

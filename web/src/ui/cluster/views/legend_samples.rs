@@ -7,7 +7,9 @@ use yew::prelude::*;
 use crate::model::{DisplayState, MessageFlag};
 use crate::words::legend::Mark;
 
-use super::shapes::{cross, cut_mark, flag_shape, message_shape, node_shape, tick};
+use super::node_and_message_shapes::{
+    cross, cut_mark, flag_shape, message_shape, node_shape, tick,
+};
 
 const NODES: [(Mark, DisplayState); 10] = [
     (Mark::Leader, DisplayState::Up(Role::Leader)),

@@ -11,7 +11,7 @@ use crate::ui::shared::widgets::px;
 
 use super::geometry::{Area, Point};
 use super::logs::{cell_body, cell_rect};
-use super::shapes::node_shape;
+use super::node_and_message_shapes::node_shape;
 use super::text_width::text_em;
 
 /// The distance between two cells. The figure is drawn in these units, and then scaled to its place.

@@ -21,9 +21,9 @@ use crate::words;
 
 use super::display::{DisplayKind, least_font};
 use super::geometry::Point;
+use super::node_and_message_shapes::node_shape;
 use super::node_controls::{NodeControls, UPPER_RIGHT, dots};
 use super::seen_messages::arrivals;
-use super::shapes::node_shape;
 use super::text_width::{letters, text_em};
 use super::timer::{arc, passed};
 use super::wrapped_text::{LEADING, line, paragraph, widest, wrap};

@@ -10,7 +10,7 @@ use crate::session::{ClassCommand, use_store};
 use crate::texts;
 use crate::ui::shared::widgets::{QrCode, phrase_html};
 
-use super::figures::{DotArea, dots};
+use super::dots_and_bars::{DotArea, dots};
 
 /// When to say what helps if no phone comes, in ms.
 const PATIENCE_MS: u32 = 60_000;

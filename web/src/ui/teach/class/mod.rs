@@ -1,6 +1,6 @@
 //! The class votes: the code for its phones, the open vote, and both votes beside what happened.
 
-mod figures;
+mod dots_and_bars;
 mod for_phones;
 mod join;
 mod languages;

@@ -13,7 +13,7 @@ use crate::session::{Store, use_store, use_view};
 use crate::ui::shared::widgets::PtrEq;
 use crate::{texts, words};
 
-use super::figures::bar;
+use super::dots_and_bars::bar;
 use super::for_phones::pieces;
 use super::languages::{languages, send};
 use super::vote::Count;

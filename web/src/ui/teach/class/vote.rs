@@ -17,7 +17,7 @@ use crate::ui::cluster::views::Views;
 use crate::ui::learn::lessons::{letter, text_html};
 use crate::ui::shared::widgets::{phrase_html, px};
 
-use super::figures::{DotArea, bar, dots};
+use super::dots_and_bars::{DotArea, bar, dots};
 
 /// The width for which a view of a phone is drawn, in pixels.
 pub(super) const PHONE_WIDTH: f64 = 390.0;

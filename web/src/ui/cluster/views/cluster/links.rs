@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::model::MenuTarget;
 use crate::session::use_view;
 use crate::ui::cluster::menu::OpenMenu;
-use crate::ui::cluster::views::shapes::cut_mark;
+use crate::ui::cluster::views::node_and_message_shapes::cut_mark;
 use crate::ui::shared::widgets::px;
 use crate::words;
 

@@ -11,7 +11,7 @@
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
 //! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
 //! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_heading`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
-//! | messages and clients | [`traffic`], [`messages`], [`message_paths`], [`message_queues`], [`client_box`], [`free_space`] |
+//! | messages and clients | [`traffic`], [`message_placement`], [`message_paths`], [`message_queues`], [`client_box`], [`free_space`] |
 //! | the network | [`links`], [`partition`], [`drag`] |
 //! | notices and help | [`first_click`], [`broken_rules`], [`legend`] |
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
@@ -44,8 +44,8 @@ mod member_health;
 mod mesh;
 mod mesh_places;
 mod message_paths;
+mod message_placement;
 mod message_queues;
-mod messages;
 mod meter;
 mod meter_counts;
 mod meter_drawing;

@@ -13,8 +13,8 @@ use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::lesson_focus::{Named, use_named};
+use crate::ui::cluster::views::node_and_message_shapes::node_shape;
 use crate::ui::cluster::views::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
-use crate::ui::cluster::views::shapes::node_shape;
 use crate::words;
 
 use super::layout::Layout;

@@ -14,7 +14,7 @@ use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
 use crate::ui::cluster::views::lesson_focus::use_named;
-use crate::ui::cluster::views::shapes::hatch;
+use crate::ui::cluster::views::node_and_message_shapes::hatch;
 use crate::ui::shared::widgets::px;
 
 use super::broken_rules::BrokenRulesLabel;

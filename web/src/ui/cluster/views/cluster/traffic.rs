@@ -11,7 +11,7 @@ use crate::ui::cluster::views::client;
 
 use super::free_space::Space;
 use super::layout::Layout;
-use super::messages::Messages;
+use super::message_placement::Messages;
 use super::{client_box, message_queues};
 
 #[derive(PartialEq, Properties)]

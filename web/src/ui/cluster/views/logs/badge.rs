@@ -10,8 +10,8 @@ use crate::{texts, words};
 
 use super::super::appearance::{NodeAppearance, role};
 use super::super::geometry::Point;
+use super::super::node_and_message_shapes::node_shape;
 use super::super::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
-use super::super::shapes::node_shape;
 use super::super::text_width::text_em;
 use super::super::timer::{arc, passed};
 

@@ -38,7 +38,7 @@ use super::client::ClientMarks;
 use super::data::Fingerprint;
 use super::display::DisplayKind;
 use super::lesson_focus::use_named;
-use super::shapes::hatch;
+use super::node_and_message_shapes::hatch;
 
 pub(super) use cells::{body as cell_body, rect as cell_rect};
 pub(crate) use legend::marks_of_logs;

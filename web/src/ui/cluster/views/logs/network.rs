@@ -13,8 +13,8 @@ use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::shared::widgets::px;
 
 use super::super::geometry::Point;
-use super::super::messages::{Mark, MovingMessage, moving};
-use super::super::shapes::cut_mark;
+use super::super::message_marks::{Mark, MovingMessage, moving};
+use super::super::node_and_message_shapes::cut_mark;
 use super::lane::Lane;
 use super::sheet::Sheet;
 

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::ui::cluster::views::appearance::{display_state, is_outdated};
 use crate::ui::cluster::views::geometry::Point;
-use crate::ui::cluster::views::shapes::node_shape;
+use crate::ui::cluster::views::node_and_message_shapes::node_shape;
 use crate::ui::cluster::views::text_width::text_em;
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};

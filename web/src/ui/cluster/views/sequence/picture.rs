@@ -14,7 +14,7 @@ use crate::texts::{self, Voice};
 use crate::ui::cluster::entry_texts::key_lengths;
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::lesson_focus::use_named;
-use crate::ui::cluster::views::shapes::hatch;
+use crate::ui::cluster::views::node_and_message_shapes::hatch;
 use crate::ui::cluster::views::text_width::text_em;
 use crate::ui::shared::widgets::{PtrEq, px};
 

@@ -20,8 +20,8 @@ use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::geometry::Point;
-use super::message_label::{Saying, news};
-use super::shapes::{cross, flag_shape, message_shape, tick};
+use super::message_wording::{Saying, news};
+use super::node_and_message_shapes::{cross, flag_shape, message_shape, tick};
 use super::text_width::bold_em;
 use super::undelivered::{current_losses, waits};
 

@@ -12,10 +12,10 @@ use crate::model::{MenuTarget, MessageFlag, as_shown};
 use crate::session::{Store, View, use_store, use_view};
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::geometry::{Area, Point};
-use crate::ui::cluster::views::message_label::Saying;
-use crate::ui::cluster::views::messages::{
+use crate::ui::cluster::views::message_marks::{
     Mark, MovingMessage, moving, pill, spelled_size, word_size,
 };
+use crate::ui::cluster::views::message_wording::Saying;
 use crate::ui::cluster::views::text_width::text_em;
 use crate::words;
 

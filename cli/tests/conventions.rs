@@ -323,6 +323,13 @@ fn task_check_has_its_own_help() {
 }
 
 #[test]
+fn a_printed_page_leaves_out_comments_of_several_lines() {
+    let page = text(&run(&folder(), "manual --print etcd-basics").stdout);
+    assert!(page.contains("etcdctl endpoint health"), "{page}");
+    assert!(!page.contains("<!--") && !page.contains("-->"), "{page}");
+}
+
+#[test]
 fn a_page_of_the_manual_has_several_names() {
     let folder = folder();
     let page = |name| text(&run(&folder, &format!("manual --print {name}")).stdout);

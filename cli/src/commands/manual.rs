@@ -134,9 +134,10 @@ fn section<'a>(file: &str, text: &'a str, anchor: &str) -> Option<&'a str> {
 
 /// Markdown without the comments, which a browser does not show either.
 fn without_comments(markdown: &str) -> String {
-    let mut text = String::new();
+    let (mut text, mut is_open) = (String::new(), false);
     for line in markdown.lines() {
-        let is_comment = line.trim_start().starts_with("<!--") && line.ends_with("-->");
+        let is_comment = is_open || line.trim_start().starts_with("<!--");
+        is_open = is_comment && !line.contains("-->");
         if is_comment || line.is_empty() && text.ends_with("\n\n") {
             continue;
         }

@@ -1,4 +1,4 @@
-//! The rules in the Explain panel, and the line with the deciding rule.
+//! The rules in the panel beside the picture, and the line with the deciding rule.
 
 use anyhow::{Result, ensure};
 

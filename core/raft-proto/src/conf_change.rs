@@ -20,7 +20,7 @@ pub trait ConfChangeI {
     /// The change in the format that can change several nodes.
     fn into_v2(self) -> ConfChangeV2;
 
-    /// The same, without a copy if possible.
+    /// This change as a `ConfChangeV2`, without a copy if possible.
     fn as_v2(&self) -> Cow<'_, ConfChangeV2>;
 
     /// The change, if it is in the format for one node.

@@ -31,7 +31,7 @@ pub enum StartError {
     NoValue { part: String },
     /// An unknown name.
     UnknownName { name: String },
-    /// The same name occurs twice.
+    /// A name occurs twice.
     Twice { name: &'static str },
     /// There is no such system.
     System {

@@ -1,7 +1,7 @@
 //! What is recorded beside the events. Notes have no number, and are part of no text, hash or export, so new kinds of
 //! them leave old runs as they were.
 //!
-//! The Logs view and the Explain panel need facts that no event reports, such as nextIndex and the hint in a rejection. A
+//! The Logs view and the panel with the rules need facts that no event reports, such as nextIndex and the hint in a rejection. A
 //! `RaftStep` (`core/run/src/run/raft_step.rs`) gathers what one node did in response to one input, and
 //! `web/layers/words/src/cluster/rules/` derives the deciding rule from it.
 

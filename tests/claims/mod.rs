@@ -25,7 +25,7 @@
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
 //! - `changes`: the stories, lessons and tasks of changed rules, and the view in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
-//! - `in_sight`: that a picture shows what its lesson names;
+//! - `visible_data`: that a picture shows what its lesson names;
 //! - `clean`: that the Cluster view can be read, and draws what a lesson needs;
 //! - `projected`: that the pictures and votes of lessons and lectures agree with their texts;
 //! - `squeezed`: pictures with hardly any room;
@@ -46,7 +46,6 @@ mod clean;
 mod endings;
 mod first_chapter;
 mod improvised;
-mod in_sight;
 mod keys;
 mod knowledge;
 mod kubernetes;
@@ -68,6 +67,7 @@ mod sequence;
 mod squeezed;
 mod stepping;
 mod tables;
+mod visible_data;
 mod what_if;
 mod whole_paper;
 

@@ -90,7 +90,7 @@ fn only_a_lesson_that_explains_them_shows_the_addresses_of_members() {
     }
 }
 
-/// The text names them without a slash, so `in_sight` does not take them for keys.
+/// The text names them without a slash, so `visible_data` does not take them for keys.
 #[test]
 fn the_keys_of_figure_12_are_projected_wherever_its_text_names_them() {
     let lesson = built_in_scenes().find(|it| it.name == "figure-12").unwrap();

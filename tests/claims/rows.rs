@@ -2,10 +2,10 @@
 
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
-use glassraft_lessons::in_sight::WantedKeys;
 use glassraft_lessons::questions::{Arrangement, MembershipChange};
 use glassraft_lessons::scene::Named;
 use glassraft_lessons::sides::Sides;
+use glassraft_lessons::visible_data::WantedKeys;
 use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 use regex::Regex;

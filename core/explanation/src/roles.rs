@@ -14,7 +14,7 @@ const MAX_TRANSITIONS: usize = 4_096;
 
 /// A state of the diagram, in the order of a node's rise.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Station {
+pub enum DiagramRole {
     /// Crashed, halted or removed.
     Down,
     /// A follower without a vote.
@@ -29,7 +29,7 @@ pub enum Station {
     Leader,
 }
 
-impl Station {
+impl DiagramRole {
     /// Where a node stands.
     #[must_use]
     pub fn of(node: &NodeFrame) -> Self {
@@ -86,8 +86,8 @@ pub enum Reason {
 pub struct Transition {
     pub node: NodeId,
     pub event: EventId,
-    pub from: Station,
-    pub to: Station,
+    pub from: DiagramRole,
+    pub to: DiagramRole,
     pub reason: Reason,
 }
 
@@ -98,7 +98,7 @@ pub struct Transitions {
     /// What the present input would be the reason for.
     input: Option<Reason>,
     /// The station and the term of the next event's node before it.
-    was: Option<(Station, u64)>,
+    was: Option<(DiagramRole, u64)>,
 }
 
 impl Transitions {
@@ -124,7 +124,7 @@ impl Transitions {
     pub(crate) fn prepare(&mut self, event: &Event, fact: &Fact<'_>, before: &Frame) {
         self.was = before
             .node(event.node())
-            .map(|node| (Station::of(node), node.term));
+            .map(|node| (DiagramRole::of(node), node.term));
         self.input = match (fact, &event.kind) {
             (Fact::TimedOut, _) => Some(Reason::Timeout),
             (Fact::LostQuorum, _) => Some(Reason::NoQuorum),
@@ -145,7 +145,7 @@ impl Transitions {
         let (Some((from, term)), Some(is)) = (self.was, frame.node(event.node())) else {
             return;
         };
-        let to = Station::of(is);
+        let to = DiagramRole::of(is);
         let is_loaded = event.cause().is_some() && event.cause() == frame.loaded_at();
         if is_loaded || from == to && !matches!(fact, Fact::Stood { .. } | Fact::Polled) {
             return;
@@ -157,15 +157,15 @@ impl Transitions {
                 .any(|change| rules.contains(&change.rule()))
         };
         let reason = match (fact, self.input) {
-            _ if to == Station::Down => Reason::Stop,
-            _ if from == Station::Down => Reason::Start,
+            _ if to == DiagramRole::Down => Reason::Stop,
+            _ if from == DiagramRole::Down => Reason::Start,
             (Fact::Won { .. }, _) if is_changed(&[PaperRule::Campaign, PaperRule::CountVotes]) => {
                 Reason::ChangedRules
             }
             (Fact::Stood { .. }, _) if is_changed(&[PaperRule::Timeout]) => Reason::ChangedRules,
             (Fact::Won { .. }, _) => Reason::Votes,
             (Fact::Stood { .. } | Fact::Polled, Some(Reason::Timeout))
-                if from != Station::Follower =>
+                if from != DiagramRole::Follower =>
             {
                 Reason::NoWinner
             }

@@ -1,9 +1,9 @@
 //! What teaches with a run: scenes, tasks and lectures.
 //!
 //! - [`advance`] brings a run to the app's next stop, or to the first stop of a write;
-//! - [`fresh_values`] chooses values that a run has not written yet, and [`shelves`] the keys for them;
+//! - [`fresh_values`] chooses values that a run has not written yet, and [`automatic_writes`] the keys for them;
 //! - [`harm`] has the verdict on each change to the paper's Raft, and a run that shows it;
-//! - [`in_sight`] chooses the entries and keys that a picture has to show;
+//! - [`visible_data`] chooses the entries and keys that a picture has to show;
 //! - [`lecture`] puts slides, lessons and votes in the order in which they are presented;
 //! - [`paper`] reads configurations, snapshots and queries from the frames of the paper's Raft;
 //! - [`questions`] arranges in a run what a class asks about: "What happens if …";
@@ -15,17 +15,17 @@
 //! - [`what_if`] decides what the app and the program say about a table of logs.
 
 pub mod advance;
+pub mod automatic_writes;
 mod by_system_id;
 pub mod fresh_values;
 pub mod harm;
-pub mod in_sight;
 pub mod lecture;
 pub mod paper;
 pub mod questions;
 pub mod scene;
 pub mod search;
-pub mod shelves;
 pub mod sides;
 pub mod task;
 pub mod timing;
+pub mod visible_data;
 pub mod what_if;

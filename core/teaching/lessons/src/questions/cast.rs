@@ -17,8 +17,8 @@ use glassraft_console::{notation, prompt_node};
 use glassraft_run::Run;
 use glassraft_world::SystemKind;
 
+use crate::automatic_writes::first_shelf;
 use crate::fresh_values::fresh_values;
-use crate::shelves::first_shelf;
 
 use super::voters::ConnectedVoters;
 use super::writing::write_line;

@@ -1,21 +1,21 @@
 //! The labels of the Roles view.
 
 use glassraft_base::Role;
-use glassraft_explanation::roles::{Reason, Station};
+use glassraft_explanation::roles::{DiagramRole, Reason};
 use glassraft_world::SystemKind;
 
 use crate::cluster::views::role;
 use crate::model::DisplayState;
 use crate::texts::{Voice, roles};
 
-pub fn station(of: Station) -> &'static str {
+pub fn station(of: DiagramRole) -> &'static str {
     let state = match of {
-        Station::Down => return roles::down(),
-        Station::Learner => DisplayState::Learner,
-        Station::Follower => DisplayState::Up(Role::Follower),
-        Station::PreCandidate => DisplayState::Up(Role::PreCandidate),
-        Station::Candidate => DisplayState::Up(Role::Candidate),
-        Station::Leader => DisplayState::Up(Role::Leader),
+        DiagramRole::Down => return roles::down(),
+        DiagramRole::Learner => DisplayState::Learner,
+        DiagramRole::Follower => DisplayState::Up(Role::Follower),
+        DiagramRole::PreCandidate => DisplayState::Up(Role::PreCandidate),
+        DiagramRole::Candidate => DisplayState::Up(Role::Candidate),
+        DiagramRole::Leader => DisplayState::Up(Role::Leader),
     };
     role(Voice::Technical, SystemKind::Raft, state)
 }

@@ -3,8 +3,8 @@
 use glassraft_base::NodeId;
 use glassraft_base::kubernetes::is_own_key;
 use glassraft_explanation::narration::recent_keys;
+use glassraft_lessons::automatic_writes::next_shelf;
 use glassraft_lessons::fresh_values::fresh_values;
-use glassraft_lessons::shelves::next_shelf;
 use glassraft_world::SystemKind;
 
 use crate::model::{Draft, Prompt};

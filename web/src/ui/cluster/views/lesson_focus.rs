@@ -4,9 +4,9 @@ pub(super) use glassraft_lessons::scene::Named;
 
 use std::rc::Rc;
 
-use glassraft_lessons::in_sight::in_texts;
 use glassraft_lessons::scene::{PlayedScene, Text};
 use glassraft_lessons::task::PreparedTask;
+use glassraft_lessons::visible_data::in_texts;
 use yew::prelude::*;
 
 use crate::session::{View, use_view};

@@ -1,8 +1,8 @@
 //! The lines do what their labels say.
 
 use glassraft_console::BlockingConsole;
+use glassraft_lessons::automatic_writes::next_shelf;
 use glassraft_lessons::fresh_values::fresh_values;
-use glassraft_lessons::shelves::next_shelf;
 use glassraft_run::Told;
 
 use crate::cluster::systems::first_key;

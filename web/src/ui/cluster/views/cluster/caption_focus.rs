@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_explanation::story::Topic;
-use glassraft_lessons::in_sight::CaptionFocus;
+use glassraft_lessons::visible_data::CaptionFocus;
 
 use crate::session::View;
 

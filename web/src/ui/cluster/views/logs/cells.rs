@@ -1,8 +1,8 @@
 //! The log in a row: its snapshot, entries and folds, and the marks that point into it.
 
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::in_sight::lagging_applied;
 use glassraft_lessons::paper::{snapshot_of, undiscarded};
+use glassraft_lessons::visible_data::lagging_applied;
 use glassraft_raft::configuration_of;
 use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;

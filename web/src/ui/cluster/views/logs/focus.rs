@@ -3,10 +3,10 @@
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::in_sight::{
+use glassraft_lessons::paper::{configuration_entries, undiscarded};
+use glassraft_lessons::visible_data::{
     NamedEntries, compared, first_conflict, first_difference, lagging_applied, leaders, of_users,
 };
-use glassraft_lessons::paper::{configuration_entries, undiscarded};
 use glassraft_run::{Frame, RaftStep};
 use glassraft_world::PeerProgress;
 use glassraft_world::raft_log::LogEntry;

@@ -1,7 +1,7 @@
 //! What a cell says beside its term, and how much room that takes.
 
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::in_sight::NamedEntries;
+use glassraft_lessons::visible_data::NamedEntries;
 use glassraft_run::Frame;
 use glassraft_world::raft_log::LogEntry;
 

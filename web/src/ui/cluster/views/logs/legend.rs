@@ -1,7 +1,7 @@
 //! The legend. It explains the marks that are in use, as far as one line has room. The help lists all of them.
 
-use glassraft_lessons::in_sight::lagging_applied;
 use glassraft_lessons::paper::{configuration_entries, undiscarded};
+use glassraft_lessons::visible_data::lagging_applied;
 use yew::prelude::*;
 
 use crate::texts;

@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_lessons::in_sight::{MAX_KEYS, WantedKeys, hidden_keys, is_contradicted, leaders};
 use glassraft_lessons::paper::has_own_members;
 use glassraft_lessons::sides::Sides;
+use glassraft_lessons::visible_data::{
+    MAX_KEYS, WantedKeys, hidden_keys, is_contradicted, leaders,
+};
 use glassraft_run::{Frame, NodeFrame, RaftStep};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{RaftMessage, SystemKind};

@@ -1,8 +1,8 @@
 //! A row in sentences, for screen readers. It includes what a small picture leaves out.
 
 use glassraft_base::NodeId;
-use glassraft_lessons::in_sight::{first_conflict, first_where, is_contradicted};
 use glassraft_lessons::paper::undiscarded;
+use glassraft_lessons::visible_data::{first_conflict, first_where, is_contradicted};
 use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 

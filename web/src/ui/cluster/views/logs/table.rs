@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_lessons::in_sight::hidden_keys;
+use glassraft_lessons::visible_data::hidden_keys;
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 use yew::prelude::*;

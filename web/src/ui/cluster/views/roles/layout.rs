@@ -2,7 +2,7 @@
 //!
 //! The boxes form one row. An arrow to the next box runs above them, and every other arrow has a lane of its own below.
 
-use glassraft_explanation::roles::{Reason, Station, Transition};
+use glassraft_explanation::roles::{DiagramRole, Reason, Transition};
 
 use crate::browser::Size;
 use crate::texts::roles;
@@ -20,7 +20,7 @@ const BOX_EM: (f64, f64) = (5.5, 15.0);
 /// The box of a station.
 #[derive(Clone, Copy, PartialEq)]
 pub(super) struct Place {
-    pub(super) station: Station,
+    pub(super) station: DiagramRole,
     pub(super) x: f64,
     pub(super) width: f64,
 }
@@ -33,7 +33,7 @@ impl Place {
 
 #[derive(Clone, PartialEq)]
 pub(super) struct Arrow {
-    pub(super) ends: (Station, Station),
+    pub(super) ends: (DiagramRole, DiagramRole),
     pub(super) text: &'static str,
     pub(super) is_lit: bool,
     /// The arrow's start, its two corners and its tip.
@@ -52,32 +52,35 @@ pub(super) struct Diagram {
 }
 
 /// The arrows that are always drawn.
-fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), &'static str)> {
+fn usual(
+    stations: &[DiagramRole],
+    checks_quorum: bool,
+) -> Vec<((DiagramRole, DiagramRole), &'static str)> {
     let rising = stations.windows(2).map(|pair| {
         let why = match pair[0] {
-            Station::Down if pair[1] == Station::Learner => {
+            DiagramRole::Down if pair[1] == DiagramRole::Learner => {
                 return ((pair[0], pair[1]), roles::start_as_learner());
             }
-            Station::Down => Reason::Start,
-            Station::Learner => Reason::Membership,
-            Station::Follower => Reason::Timeout,
-            Station::PreCandidate => Reason::PreVotes,
-            Station::Candidate | Station::Leader => Reason::Votes,
+            DiagramRole::Down => Reason::Start,
+            DiagramRole::Learner => Reason::Membership,
+            DiagramRole::Follower => Reason::Timeout,
+            DiagramRole::PreCandidate => Reason::PreVotes,
+            DiagramRole::Candidate | DiagramRole::Leader => Reason::Votes,
         };
         ((pair[0], pair[1]), reason(why))
     });
-    let first = if stations.contains(&Station::PreCandidate) {
-        Station::PreCandidate
+    let first = if stations.contains(&DiagramRole::PreCandidate) {
+        DiagramRole::PreCandidate
     } else {
-        Station::Candidate
+        DiagramRole::Candidate
     };
     let falling = [
         (
-            (Station::Candidate, Station::Follower),
+            (DiagramRole::Candidate, DiagramRole::Follower),
             roles::leader_or_term(),
         ),
         (
-            (Station::Leader, Station::Follower),
+            (DiagramRole::Leader, DiagramRole::Follower),
             if checks_quorum {
                 roles::term_or_no_quorum()
             } else {
@@ -85,17 +88,20 @@ fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), 
             },
         ),
         (
-            (Station::PreCandidate, Station::Follower),
+            (DiagramRole::PreCandidate, DiagramRole::Follower),
             reason(Reason::Leader),
         ),
         (
-            (Station::Candidate, Station::PreCandidate),
+            (DiagramRole::Candidate, DiagramRole::PreCandidate),
             reason(Reason::NoWinner),
         ),
     ];
-    let past_learner = stations
-        .contains(&Station::Learner)
-        .then(|| ((Station::Down, Station::Follower), reason(Reason::Start)));
+    let past_learner = stations.contains(&DiagramRole::Learner).then(|| {
+        (
+            (DiagramRole::Down, DiagramRole::Follower),
+            reason(Reason::Start),
+        )
+    });
     rising
         .chain([((first, first), reason(Reason::NoWinner))])
         .chain(
@@ -110,15 +116,15 @@ fn usual(stations: &[Station], checks_quorum: bool) -> Vec<((Station, Station), 
 impl Diagram {
     /// Lays out the diagram. The boxes do not depend on the `lit` transition, so they stand still. A low picture labels only that arrow.
     pub(super) fn new(
-        stations: &[Station],
+        stations: &[DiagramRole],
         checks_quorum: bool,
         lit: Option<Transition>,
         size: Size,
         least: f64,
     ) -> Self {
-        let weight = |station: &Station| match station {
-            Station::Down => 0.6,
-            Station::Follower => 1.35,
+        let weight = |station: &DiagramRole| match station {
+            DiagramRole::Down => 0.6,
+            DiagramRole::Follower => 1.35,
             _ => 1.0,
         };
         let font = (size.height / 21.5)
@@ -193,7 +199,7 @@ impl Diagram {
         diagram
     }
 
-    pub(super) fn place(&self, station: Station) -> Place {
+    pub(super) fn place(&self, station: DiagramRole) -> Place {
         *self
             .places
             .iter()
@@ -202,13 +208,13 @@ impl Diagram {
     }
 
     /// The middle and the width of the room between the middles of two boxes, which leaves a loop free.
-    fn span(&self, (from, to): (Station, Station)) -> (f64, f64) {
+    fn span(&self, (from, to): (DiagramRole, DiagramRole)) -> (f64, f64) {
         let [left, right] = [from, to].map(|station| self.place(station).at(0.5));
         (f64::midpoint(left, right), right - left - 1.8 * self.font)
     }
 
     /// An arrow to the next box, or a loop that rises above this many lines of their labels.
-    fn above(&self, ends: (Station, Station), text: &'static str, lines: f64) -> Arrow {
+    fn above(&self, ends: (DiagramRole, DiagramRole), text: &'static str, lines: f64) -> Arrow {
         let (from, to, font, (middle, room)) = (
             self.place(ends.0),
             self.place(ends.1),
@@ -243,12 +249,17 @@ impl Diagram {
     fn pre_vote_lanes(&self) -> f64 {
         self.places
             .iter()
-            .any(|place| place.station == Station::PreCandidate)
+            .any(|place| place.station == DiagramRole::PreCandidate)
             .into()
     }
 
     /// An arrow in a lane below the boxes, with its label beneath it. Each lane encloses those before it.
-    fn below(&self, ends: (Station, Station), text: &'static str, is_sparse: bool) -> Arrow {
+    fn below(
+        &self,
+        ends: (DiagramRole, DiagramRole),
+        text: &'static str,
+        is_sparse: bool,
+    ) -> Arrow {
         let (from, to, font, edge) = (
             self.place(ends.0),
             self.place(ends.1),
@@ -257,21 +268,21 @@ impl Diagram {
         );
         let inner = self.pre_vote_lanes();
         let ([start, end], depth) = match ends {
-            (Station::PreCandidate, Station::Follower) => ([0.3, 0.8], 0.0),
-            (Station::Candidate, Station::PreCandidate) => ([0.3, 0.7], 0.0),
-            (Station::Down, Station::Follower) => ([0.8, 0.06], 0.0),
-            (Station::Candidate, Station::Follower) if inner > 0.0 => ([0.8, 0.42], inner),
-            (Station::Candidate, Station::Follower) => ([0.5, 0.75], 0.0),
-            (Station::Leader, Station::Follower) => ([0.8, 0.3], inner + 1.0),
-            (Station::Leader, _) => ([0.92, 0.5], inner + 2.0),
-            (_, Station::Follower) => ([0.15, 0.15], inner + 2.0),
+            (DiagramRole::PreCandidate, DiagramRole::Follower) => ([0.3, 0.8], 0.0),
+            (DiagramRole::Candidate, DiagramRole::PreCandidate) => ([0.3, 0.7], 0.0),
+            (DiagramRole::Down, DiagramRole::Follower) => ([0.8, 0.06], 0.0),
+            (DiagramRole::Candidate, DiagramRole::Follower) if inner > 0.0 => ([0.8, 0.42], inner),
+            (DiagramRole::Candidate, DiagramRole::Follower) => ([0.5, 0.75], 0.0),
+            (DiagramRole::Leader, DiagramRole::Follower) => ([0.8, 0.3], inner + 1.0),
+            (DiagramRole::Leader, _) => ([0.92, 0.5], inner + 2.0),
+            (_, DiagramRole::Follower) => ([0.15, 0.15], inner + 2.0),
             _ => ([0.15, 0.5], inner + 2.0),
         };
         let xs = [from.at(start), to.at(end)];
         let y = edge + font * (1.2 + depth * if is_sparse { 0.6 } else { LANE_EM + LEADING });
         let label = vec![text.to_owned()];
         // The candidate's label is longer than its arrow, and must not cross the leader's.
-        let leftmost = if ends == (Station::Candidate, Station::Follower) {
+        let leftmost = if ends == (DiagramRole::Candidate, DiagramRole::Follower) {
             to.at(0.3) + (widest(&label) / 2.0) * font
         } else {
             0.0
@@ -287,7 +298,7 @@ impl Diagram {
     }
 
     /// The middle and the size of the cell for one of `count` tokens in a box.
-    pub(super) fn cell(&self, station: Station, number: usize, count: usize) -> (Point, Size) {
+    pub(super) fn cell(&self, station: DiagramRole, number: usize, count: usize) -> (Point, Size) {
         let (place, title) = (self.place(station), 1.8 * self.font);
         let size = |columns: usize| Size {
             width: (place.width - 4.0) / columns as f64,

@@ -4,7 +4,7 @@ mod layout;
 mod token;
 
 use glassraft_base::NodeId;
-use glassraft_explanation::roles::Station;
+use glassraft_explanation::roles::DiagramRole;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
@@ -29,13 +29,13 @@ pub(super) struct RolesPictureProps {
 }
 
 /// The paper's three roles, and the other stations that apply at the moment.
-fn stations(view: &View) -> Vec<Station> {
+fn stations(view: &View) -> Vec<DiagramRole> {
     let (nodes, lit) = (
         &view.throttled.frame.nodes,
         view.throttled.insight.transitions.first(),
     );
     let is_used = |wanted| {
-        nodes.iter().any(|node| Station::of(node) == wanted)
+        nodes.iter().any(|node| DiagramRole::of(node) == wanted)
             || lit.is_some_and(|it| it.from == wanted || it.to == wanted)
     };
     let has_pre_vote = view.setup.system_kind() == SystemKind::Etcd
@@ -45,11 +45,13 @@ fn stations(view: &View) -> Vec<Station> {
                 .unwrap_or(&view.setup.options)
                 .pre_vote
         });
-    let mut all = vec![Station::Down];
-    all.extend(is_used(Station::Learner).then_some(Station::Learner));
-    all.push(Station::Follower);
-    all.extend((has_pre_vote || is_used(Station::PreCandidate)).then_some(Station::PreCandidate));
-    all.extend([Station::Candidate, Station::Leader]);
+    let mut all = vec![DiagramRole::Down];
+    all.extend(is_used(DiagramRole::Learner).then_some(DiagramRole::Learner));
+    all.push(DiagramRole::Follower);
+    all.extend(
+        (has_pre_vote || is_used(DiagramRole::PreCandidate)).then_some(DiagramRole::PreCandidate),
+    );
+    all.extend([DiagramRole::Candidate, DiagramRole::Leader]);
     all
 }
 
@@ -58,12 +60,12 @@ pub(super) fn RolesPicture(props: &RolesPictureProps) -> Html {
     let (size, least) = (props.size, least_font(props.kind, props.size));
     let (all, transitions) =
         use_view(|view| (stations(view), view.throttled.insight.transitions.clone()));
-    let nodes: Vec<(NodeId, Station)> = use_view(|view| {
+    let nodes: Vec<(NodeId, DiagramRole)> = use_view(|view| {
         view.throttled
             .frame
             .nodes
             .iter()
-            .map(|node| (node.node, Station::of(node)))
+            .map(|node| (node.node, DiagramRole::of(node)))
             .collect()
     });
     let checks_quorum = use_view(|view| match view.setup.system_kind() {

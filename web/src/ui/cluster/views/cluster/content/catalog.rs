@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::kubernetes;
-use glassraft_lessons::in_sight::newest_index;
+use glassraft_lessons::visible_data::newest_index;
 use glassraft_run::Frame;
 
 use crate::ui::cluster::views::data::{Instance, KeyValues, ShownValue, instances};

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_lessons::in_sight::WantedKeys;
+use glassraft_lessons::visible_data::WantedKeys;
 use glassraft_run::{Frame, KeyIndex};
 
 /// The part of the enlarged catalogs that the user looks at.

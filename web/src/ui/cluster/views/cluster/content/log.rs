@@ -1,7 +1,7 @@
 //! What each node has in the rows of the logs.
 
 use glassraft_explanation::narration::Subject;
-use glassraft_lessons::in_sight::first_where;
+use glassraft_lessons::visible_data::first_where;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 

@@ -9,7 +9,7 @@ mod rows;
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_lessons::in_sight::{
+use glassraft_lessons::visible_data::{
     CaptionFocus, NamedEntries, WantedKeys, newest_index, newest_keys,
 };
 use glassraft_run::{Frame, KeyIndex, NodeFrame, NodeState};

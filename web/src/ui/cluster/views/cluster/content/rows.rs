@@ -6,7 +6,7 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_lessons::in_sight::{Folding, NamedEntries, conflicts, newest_index, of_users};
+use glassraft_lessons::visible_data::{Folding, NamedEntries, conflicts, newest_index, of_users};
 use glassraft_run::Frame;
 
 use super::super::measures::{LETTERS_IN_ROW, Measures};

@@ -1,6 +1,6 @@
 //! What a single node knows: its own state, and what it has received.
 //!
-//! A [`Witness`] looks only at the events of its node, and a [`Knowledge`] refers to no other node's state. Whatever is drawn from
+//! A [`NodeObserver`] looks only at the events of its node, and a [`Knowledge`] refers to no other node's state. Whatever is drawn from
 //! it therefore cannot give away a crash, a cut link or a message that is still under way.
 
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -100,7 +100,7 @@ impl Knowledge {
 
 /// Reads the events of one node. It forgets what the trace has dropped, except for the last contact with each peer.
 #[derive(Clone, Debug)]
-pub struct Witness {
+pub struct NodeObserver {
     node: NodeId,
     frame: Frame,
     /// The messages from each peer, by the number of events. A crash wipes them from the node's memory.
@@ -112,7 +112,7 @@ pub struct Witness {
     notices: bool,
 }
 
-impl Witness {
+impl NodeObserver {
     /// Begins at the oldest event that a run still has.
     #[must_use]
     pub fn new(run: &Run, node: NodeId) -> Self {

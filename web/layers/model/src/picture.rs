@@ -12,8 +12,8 @@ pub struct PictureChoice {
     /// The view of the open lesson or task at its current pause.
     scripted: Option<Picture>,
     /// The node whose knowledge takes the place of the view, by the user's choice and by the lesson's at a pause.
-    witness: Option<NodeId>,
-    scripted_witness: Option<(NodeId, usize)>,
+    observer: Option<NodeId>,
+    scripted_observer: Option<(NodeId, usize)>,
     /// Whether the user has overridden the lesson's choice to show only what one node knows.
     is_revealed: bool,
     /// Whether the catalogs of the Cluster view are enlarged.
@@ -24,13 +24,13 @@ impl PictureChoice {
     /// Records the view that the user has chosen. `None` leaves the choice to the lesson.
     pub fn choose(&mut self, picture: Option<Picture>) {
         self.is_enlarged &= picture.is_some();
-        (self.chosen, self.witness, self.is_revealed) = (picture, None, picture.is_some());
+        (self.chosen, self.observer, self.is_revealed) = (picture, None, picture.is_some());
     }
 
     /// Chooses what an address asks for.
     pub fn choose_from(&mut self, address: &str) {
         self.choose(link::picture_of(address).and_then(|name| Picture::parse(&name)));
-        (self.witness, self.is_revealed) = (link::witness_of(address), false);
+        (self.observer, self.is_revealed) = (link::witness_of(address), false);
         self.is_enlarged = link::has_whole_catalog(address);
     }
 
@@ -45,23 +45,23 @@ impl PictureChoice {
 
     /// Shows only what a node knows, or everything.
     pub fn see_as(&mut self, node: Option<NodeId>) {
-        (self.witness, self.is_revealed) = (node, true);
+        (self.observer, self.is_revealed) = (node, true);
     }
 
     /// Follows the lesson's choice of such a node, which overrides the user's at each such pause.
-    pub fn follow_witness(&mut self, scripted: Option<(NodeId, usize)>) {
-        if scripted != self.scripted_witness {
-            self.witness
-                .take_if(|_| self.is_revealed || self.scripted_witness.is_some());
-            (self.scripted_witness, self.is_revealed) = (scripted, false);
+    pub fn follow_observer(&mut self, scripted: Option<(NodeId, usize)>) {
+        if scripted != self.scripted_observer {
+            self.observer
+                .take_if(|_| self.is_revealed || self.scripted_observer.is_some());
+            (self.scripted_observer, self.is_revealed) = (scripted, false);
         }
     }
 
     /// The node whose knowledge is shown.
-    pub fn witness(self, system: SystemKind) -> Option<NodeId> {
-        self.witness
+    pub fn observer(self, system: SystemKind) -> Option<NodeId> {
+        self.observer
             .or(self
-                .scripted_witness
+                .scripted_observer
                 .filter(|_| !self.is_revealed)
                 .map(|(node, _)| node))
             .filter(|_| matches!(system, SystemKind::Etcd | SystemKind::Raft))
@@ -85,7 +85,7 @@ impl PictureChoice {
 
     /// Forgets the lesson of a run that was replaced.
     pub fn forget_lesson(&mut self) {
-        (self.scripted, self.scripted_witness) = (None, None);
+        (self.scripted, self.scripted_observer) = (None, None);
     }
 
     /// The view to show for a system.
@@ -105,7 +105,7 @@ impl PictureChoice {
         if self.is_enlarged {
             pictured = link::with_whole_catalog(&pictured);
         }
-        match self.witness.and(self.witness(system)) {
+        match self.observer.and(self.observer(system)) {
             Some(node) => link::with_witness(&pictured, node),
             None => pictured,
         }

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_explanation::knowledge::{Belief, Source, Witness};
+use glassraft_explanation::knowledge::{Belief, NodeObserver, Source};
 use glassraft_run::{NodeState, Run, SEARCH_LIMIT_US, StepKind, TimelineSpan};
 use glassraft_world::EventId;
 
@@ -25,17 +25,17 @@ impl View {
 }
 
 impl Session {
-    pub(crate) fn witness(&self) -> Option<Rc<Witness>> {
+    pub(crate) fn observer(&self) -> Option<Rc<NodeObserver>> {
         let node = self.playback.frame().node(self.seen_by?)?.node;
-        Some(self.caches.witness(self.branch(), self.run(), node))
+        Some(self.caches.observer(self.branch(), self.run(), node))
     }
 
     /// Takes from a view what would give the rest of the cluster away.
     pub(crate) fn narrowed(&self, whole: ThrottledView) -> ThrottledView {
-        let Some(witness) = self.witness() else {
+        let Some(observer) = self.observer() else {
             return whole;
         };
-        let knowledge = witness.knowledge(self.run(), &whole.frame, whole.now);
+        let knowledge = observer.knowledge(self.run(), &whole.frame, whole.now);
         let step =
             knowledge
                 .as_ref()
@@ -45,7 +45,7 @@ impl Session {
                     Source::Event(_) => None,
                 });
         let lanes = whole.frame.nodes.iter().map(|lane| {
-            witness
+            observer
                 .beliefs()
                 .iter()
                 .map(|belief| believed(belief, lane.node, self.seen_by))
@@ -79,9 +79,9 @@ impl Session {
     }
 
     /// The virtual time per real time, if only one node is shown.
-    pub(crate) fn witness_pace(&self, flight_ms: f64) -> Option<f64> {
-        let (witness, now) = (self.witness()?, self.playback.now());
-        let last = witness.observations().iter().rfind(|it| it.at <= now);
+    pub(crate) fn observer_pace(&self, flight_ms: f64) -> Option<f64> {
+        let (observer, now) = (self.observer()?, self.playback.now());
+        let last = observer.observations().iter().rfind(|it| it.at <= now);
         Some(pace::after_observation(
             self.setup(),
             last.map_or(now, |it| now - it.at),
@@ -100,8 +100,8 @@ impl Session {
         let timer = self.playback.frame().nodes[node.index()].election_timer;
         let limit = timer.map_or(0, |it| it.expires_at).max(shown.at) + SEARCH_LIMIT_US;
         let next = |run: &Run| {
-            let witness = self.caches.witness(branch, run, node);
-            let all = witness.observations();
+            let observer = self.caches.observer(branch, run, node);
+            let all = observer.observations();
             all.get(all.partition_point(|it| it.events <= shown.events))
                 .map(|it| EventId(it.events - 1))
         };
@@ -122,8 +122,8 @@ impl Session {
 
     /// The number of events at the previous thing that the shown node has noticed.
     pub(crate) fn previous_observation(&self) -> Option<u64> {
-        let (witness, shown) = (self.witness()?, self.playback.shown());
-        let last = witness
+        let (observer, shown) = (self.observer()?, self.playback.shown());
+        let last = observer
             .observations()
             .iter()
             .rfind(|it| (it.events, it.at) < (shown.events, shown.at));
@@ -131,10 +131,10 @@ impl Session {
     }
 }
 
-/// What the witness takes a node to be doing.
-fn believed(belief: &Belief, node: NodeId, witness: Option<NodeId>) -> TimelineSpan {
+/// What the observer takes a node to be doing.
+fn believed(belief: &Belief, node: NodeId, observer: Option<NodeId>) -> TimelineSpan {
     let state = match belief.state {
-        own if witness == Some(node) => own,
+        own if observer == Some(node) => own,
         NodeState::Up(_) if belief.leader == Some(node) => NodeState::Up(Role::Leader),
         _ => NodeState::Down,
     };

@@ -70,7 +70,7 @@ impl Coursework {
     }
 
     /// The node through whose eyes the lesson looks, and its current pause.
-    pub(crate) fn witness(&self) -> Option<(NodeId, usize)> {
+    pub(crate) fn observer(&self) -> Option<(NodeId, usize)> {
         let scene = self.lesson.as_ref()?;
         Some((scene.focus.as_ref()?[scene.current].seen_by?, scene.current))
     }

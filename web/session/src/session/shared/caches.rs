@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
-use glassraft_explanation::knowledge::Witness;
+use glassraft_explanation::knowledge::NodeObserver;
 use glassraft_explanation::outcome::Outcomes;
 use glassraft_explanation::sequence::{Chart, Recorder};
 use glassraft_explanation::story::{Stories, Story};
@@ -24,7 +24,7 @@ use crate::session::view::EventListing;
 type Explained = ((BranchId, Promise, EventId), Rc<Explanation>);
 
 /// What a node has seen of a branch.
-type Witnessed = ((BranchId, NodeId), Rc<Witness>);
+type Observed = ((BranchId, NodeId), Rc<NodeObserver>);
 
 /// Each cache notices by itself that another branch is active. Ids of branches are unique only within a run, so another
 /// run needs new caches.
@@ -36,7 +36,7 @@ pub(crate) struct Caches {
     event_list: RefCell<Option<EventList>>,
     explained: RefCell<Option<Explained>>,
     stories: RefCell<Option<(BranchId, Stories)>>,
-    witness: RefCell<Option<Witnessed>>,
+    observer: RefCell<Option<Observed>>,
     insight: RefCell<Option<Rc<Insight>>>,
     /// The recorders of the sequence diagram: one without the heartbeats that change nothing, and one with them.
     charts: [RefCell<Option<Recorder>>; 2],
@@ -103,13 +103,13 @@ impl Caches {
     }
 
     /// What a node has seen of the active branch. It is copied if the caller keeps it until the next call.
-    pub(crate) fn witness(&self, branch: BranchId, run: &Run, node: NodeId) -> Rc<Witness> {
-        let mut cached = self.witness.borrow_mut();
+    pub(crate) fn observer(&self, branch: BranchId, run: &Run, node: NodeId) -> Rc<NodeObserver> {
+        let mut cached = self.observer.borrow_mut();
         cached.take_if(|(of, _)| *of != (branch, node));
-        let (_, witness) =
-            cached.get_or_insert_with(|| ((branch, node), Rc::new(Witness::new(run, node))));
-        Rc::make_mut(witness).read(run);
-        Rc::clone(witness)
+        let (_, observer) =
+            cached.get_or_insert_with(|| ((branch, node), Rc::new(NodeObserver::new(run, node))));
+        Rc::make_mut(observer).read(run);
+        Rc::clone(observer)
     }
 
     /// A story of an earlier insight, as it stands after this many events.

@@ -453,10 +453,10 @@ fn update_picture(view: &mut View, session: &mut Session) {
         .as_ref()
         .is_some_and(|remote| remote.report.is_some());
     view.picture_choice
-        .follow_witness(session.coursework.witness());
+        .follow_observer(session.coursework.observer());
     let seen_by = view
         .picture_choice
-        .witness(view.setup.system_kind())
+        .observer(view.setup.system_kind())
         .filter(|node| !is_real && session.playback.frame().node(*node).is_some());
     // The console and the tools know everything.
     view.drawer

@@ -89,7 +89,7 @@ impl Session {
             || self.console.advances_time()
             || self.playback.wait().is_waiting()
             || self.coursework.task_waits(now);
-        self.witness_pace(flight_ms)
+        self.observer_pace(flight_ms)
             .or_else(|| self.lesson_pace(flight_ms))
             .or_else(|| self.pace_of_alternative(flight_ms))
             .unwrap_or_else(|| {

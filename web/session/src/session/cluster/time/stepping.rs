@@ -66,9 +66,9 @@ impl Session {
             self.finish_opening()?;
             self.announce_branch(&[], line);
         }
-        if let Some(witness) = self.seen_by {
+        if let Some(observer) = self.seen_by {
             self.submit(node, line.to_owned())?;
-            return self.step_as(witness);
+            return self.step_as(observer);
         }
         begin_write(&mut self.console, self.branches.run_mut(), node, line);
         let last = EventId(self.event_count().saturating_sub(1));

@@ -54,11 +54,17 @@ impl Session {
             .context("the session has no ID")?;
         session.url = format!("{}/{id}", session.url);
         if capabilities["browserName"] == "chrome" {
-            // A full browser would save files in the user's own folder. The headless shell ignores the preference for another one.
-            let behaviour = json!({ "behavior": "allow", "downloadPath": session.downloads });
-            session.developer_tools("Browser.setDownloadBehavior", &behaviour)?;
+            session.direct_downloads()?;
         }
         Ok(session)
+    }
+
+    /// Makes Chromium save files in [`Self::downloads`] for as long as the present tab exists. A full browser would save them in the
+    /// user's own folder, and the headless shell ignores the preference for another one.
+    fn direct_downloads(&self) -> Result<()> {
+        let behaviour = json!({ "behavior": "allow", "downloadPath": self.downloads });
+        self.developer_tools("Browser.setDownloadBehavior", &behaviour)
+            .map(drop)
     }
 
     /// The folder in which the browser saves files. It is removed when the window is closed or passed on.
@@ -157,6 +163,7 @@ impl Session {
         }
         self.developer_tools("Network.clearBrowserCache", &json!({}))?;
         self.remove_downloads();
+        self.direct_downloads()?;
         self.take_log().map(drop)
     }
 

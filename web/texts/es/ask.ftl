@@ -59,7 +59,7 @@ add = Añadir
 replace = Sustituir
 
 # in-steps = Write step by step
-in-steps = Escribir paso a paso
+in-steps = Escribir por pasos
 
 # reads = Read
 reads = Leer

@@ -59,7 +59,7 @@ add = Adicionar
 replace = Substituir
 
 # in-steps = Write step by step
-in-steps = Escrever passo a passo
+in-steps = Escrever por passos
 
 # reads = Read
 reads = Ler

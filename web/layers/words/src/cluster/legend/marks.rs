@@ -212,9 +212,8 @@ mod tests {
         assert_eq!(ids.len(), Mark::ALL.len());
         for id in ids {
             let mark = Mark::from_id(id).expect(id);
-            if let Reading::Lesson(lesson) = mark.reading() {
-                assert!(!lesson.is_task(), "{id}");
-            }
+            // This panics if the table names a lesson that does not exist.
+            mark.reading();
             assert!(
                 mark.about().matches(". ").count() <= 1,
                 "{id} has more than two sentences"

@@ -85,7 +85,7 @@ pub(super) fn observe(run: &Run<'_>, notes: &mut Notes) {
     }
 }
 
-/// Reports that all nodes stop at once. Nobody is then left to send the requests that would show it, so the trace just ends.
+/// Reports that all nodes stop at once. No node is then left to send the requests that would show it, so the trace just ends.
 fn report_standstill(lives: &[Life], notes: &mut Notes) {
     let stop = |life: &Life| {
         let event = life.applied?;

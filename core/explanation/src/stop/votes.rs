@@ -141,7 +141,7 @@ impl Change<'_> {
         }
     }
 
-    /// Why the vote that the node has just cast, perhaps for itself, may elect nobody.
+    /// Why the vote that the node has just cast, perhaps for itself, may not lead to a winner.
     fn wasted_vote(&self) -> Option<Highlight> {
         self.reports().find(|(_, report)| {
             matches!(report, Fact::Voted { .. } | Fact::VotedForItself { .. })

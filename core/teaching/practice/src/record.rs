@@ -87,7 +87,7 @@ impl Record {
         QuestionId::on_topic(id.kind(), id.topic(), dice)
     }
 
-    /// Random numbers that depend on the number of answers, so that even a constant seed goes on to new questions.
+    /// Random numbers that depend on the number of answers, so that even a constant seed yields new questions.
     fn dice(&self, seed: u64) -> Dice {
         Dice::new(&[seed, self.answered().into()])
     }

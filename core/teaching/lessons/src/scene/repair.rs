@@ -26,7 +26,7 @@ pub struct Repair {
     accepted: (u64, u64),
     /// Whether the request that the follower accepts is InstallSnapshot.
     is_snapshot: bool,
-    /// The last index in the follower's snapshot afterwards, where `log` goes on; 0 without one.
+    /// The last index in the follower's snapshot afterwards, which `log` follows; 0 without one.
     snapshot: u64,
     snapshot_term: u64,
     log: Vec<u64>,

@@ -64,7 +64,7 @@ impl Report {
 pub enum Reach {
     /// A history leads to the logs.
     Yes {
-        /// The number of elections in the history; `None` if a count of its rounds might omit elections that nobody wins.
+        /// The number of elections in the history; `None` if a count of its rounds might omit elections without a winner.
         elections: Option<usize>,
         /// The terms in which the history needs a leader that the table does not show.
         unshown_terms: Vec<u64>,

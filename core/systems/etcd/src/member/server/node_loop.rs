@@ -271,7 +271,7 @@ impl Server {
 
 /// Special cases: etcd's own messages, joining members, stalled disks, exact timers and broken rules.
 impl Server {
-    /// Does etcd's own part of handling a message. Returns whether the message goes on to Raft.
+    /// Does etcd's own part of handling a message. Returns whether Raft should receive the message.
     #[inline]
     fn screen_message(&mut self, message: &mut Message, host: &mut Host<'_>) -> bool {
         match message.get_msg_type() {

@@ -41,7 +41,7 @@ pub(super) struct Drawing {
 pub(super) struct Band {
     /// The last event before the wait.
     pub(super) since: u64,
-    /// The first event after the wait, and the wait's length; `None` while it goes on.
+    /// The first event after the wait, and the wait's length; `None` until the wait has ended.
     pub(super) ended: Option<(u64, Micros)>,
     pub(super) x: Range<f64>,
     /// Where the band's label stands, and its font size.

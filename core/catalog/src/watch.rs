@@ -165,7 +165,7 @@ impl WatchStream {
 
     /// Handles a client's message on the stream and returns the response, if there is one.
     ///
-    /// Here and below, `header` names the answering member; its revision is filled in.
+    /// In all methods of the stream, `header` names the answering member, and the stream fills in its revision.
     pub fn request(
         &mut self,
         request: &WatchRequest,

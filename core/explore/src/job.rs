@@ -8,7 +8,7 @@ use crate::state::{Cluster, Delayed, State, agree, hash};
 use crate::steps::{Part, Steps, Visitor};
 use crate::symmetry::{Id, id};
 
-/// How many of the clusters that it has looked up a job remembers.
+/// The size of a job's cache of recently looked-up clusters.
 const MAX_RECENT: usize = 64;
 
 /// A share of the work, which any thread can run.

@@ -18,7 +18,7 @@ use crate::symmetry::{Id, NONE, Symmetry, id};
 /// The most real nodes that are kept for further inputs.
 const MAX_SPARE_NODES: usize = 512;
 
-/// The memory for an entry in a value of a pool, which keeps two copies.
+/// The memory for one log entry in a pooled value, of which the pool keeps two copies.
 const ENTRY_BYTES: u64 = 32;
 
 pub(crate) struct Learner {

@@ -14,7 +14,7 @@
 //! one representative of all states that differ only in the names of the nodes. States that differ only in their
 //! delayed messages take their other steps together.
 //!
-//! The `stateright` crate does not fit here. Its checkers run in threads of their own, whereas a page has to search
+//! The `stateright` crate does not fit here. Its checkers run in threads of their own, whereas the app has to search
 //! in slices, and it uses symmetry only in a depth-first search, which does not find the shortest run.
 //!
 //! - `question.rs`, `goal/`, `error.rs`, `outcome.rs`: what is asked, and the answer;

@@ -46,7 +46,7 @@ impl<T> Memo<T> {
     }
 }
 
-/// The cluster that stands for all with the same future as another one, apart from the names of the nodes.
+/// The canonical form of a cluster, which stands for all clusters with the same future, apart from the names of the nodes.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Form {
     pub(crate) cluster: Cluster,
@@ -82,7 +82,8 @@ pub(crate) struct Outlook {
     /// A number for the node's term and its role together.
     pub(crate) stance: Id,
     pub(crate) is_up: bool,
-    /// A changed rule can let a log outgrow the bounds. Such a state is checked, but has no successors.
+    /// Whether the state is within the bounds. A changed rule can let a log outgrow them, and such a state is checked, but has no
+    /// successors.
     pub(crate) is_within_bounds: bool,
 }
 
@@ -112,7 +113,7 @@ pub(crate) struct Model {
     pub(crate) sent: Vec<Id>,
     /// The messages that were in flight at the start.
     pub(crate) earlier: Vec<Id>,
-    /// By the state of a node and an input.
+    /// The known transitions, by the state of a node and an input.
     pub(crate) transitions: Memo<Transition>,
     /// What can still matter of a message, by the stance of its receiver and the message.
     pub(crate) essences: Vec<Vec<Option<Id>>>,

@@ -67,7 +67,8 @@ impl Bounds {
         widest.unwrap_or_default()
     }
 
-    /// A change that needs more of one thing gets less of another, so that its search can still end.
+    /// The usual bounds for one change. If it needs one bound to be higher, it gets a lower one elsewhere, so that its search can still
+    /// end.
     fn of_change(change: RuleChange) -> Self {
         let (nodes, terms, entries, messages) = match change {
             // As in Figure 8, two leaders create rival entries, a third replicates one of them, and a fourth overwrites it.

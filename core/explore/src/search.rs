@@ -21,7 +21,7 @@ use crate::way;
 /// The most states in any search, so that 32 bits can number them.
 const MAX_STATES: u64 = 4_000_000_000;
 
-/// A unit of work is one successor, and an input to a real node takes about as long as this many.
+/// The cost of giving a real node one input, in units of work. One unit is the time to compute one successor.
 const WORK_OF_INPUT: usize = 32;
 
 /// A search that advances when it is told to.
@@ -69,7 +69,7 @@ impl Search {
         Ok(search)
     }
 
-    /// Starts again with another bound on delayed messages. Like the methods below, it fails if the search has ended.
+    /// Starts again with another bound on delayed messages. Returns `Err` if the search has ended.
     fn begin(&mut self, messages: u8) -> Result<(), Ending> {
         (self.messages, self.earlier_states) = (messages, self.seen.states.count);
         (self.seen, self.next, self.done) = (Seen::new(self.learner.model.size), 0, 0);

@@ -1,7 +1,7 @@
 //! The states that a search has reached, in the order in which it reached them.
 //!
 //! Whole states are kept, and not only their hashes, so that a collision cannot hide one. The memory comes in small
-//! parts, because growing a single table would block a page and double its size for a moment.
+//! parts, because growing a single table would block the app and double the table's size for a moment.
 
 use std::ops::{Index, IndexMut};
 

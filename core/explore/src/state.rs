@@ -41,7 +41,7 @@ impl Delayed {
         })
     }
 
-    /// The set with a message for which it has room. The highest number is in the lowest bits.
+    /// This set with `message` added, for which it must have room. The highest number is in the lowest bits.
     #[inline]
     pub(crate) fn with(self, message: Id) -> Self {
         let (field, mut shift) = (u64::from(message) + 1, 0);

@@ -22,12 +22,12 @@ pub(crate) enum Part {
     Delayed(Id),
 }
 
-/// What becomes of the steps.
+/// A callback for the steps from a state.
 pub(crate) trait Visitor {
     /// Whether the visitor wants to know the parts of each step. Otherwise they are left empty, which is faster.
     const WANTS_PARTS: bool;
 
-    /// A step leads to this state.
+    /// Visits the state to which a step leads.
     fn visit(&mut self, state: &State, parts: &[Part], gaps: &mut Vec<Gap>);
 }
 
@@ -67,14 +67,14 @@ impl<'a, V: Visitor> Steps<'a, V> {
         }
     }
 
-    /// Returns whether the state has successors.
+    /// Prepares for the steps from `origin`. Returns whether that state has successors.
     fn begin(&mut self, origin: &State, room: u32) -> bool {
         (self.origin, self.state, self.room) = (*origin, *origin, room);
         let mut nodes = origin.cluster[..self.model.size].iter();
         nodes.all(|node| self.model.outlooks[*node as usize].is_within_bounds)
     }
 
-    /// Visits the steps that do not depend on which messages are delayed, after which at most `room` are.
+    /// Visits the steps that do not depend on which messages are delayed. At most `room` messages are delayed after each.
     pub(crate) fn visit_moves(&mut self, origin: &State, room: u32) {
         let model = self.model;
         if !self.begin(origin, room) {

@@ -73,7 +73,7 @@ impl Symmetry {
     }
 }
 
-/// Numbered values. With each value, it has all renamed forms of it.
+/// A set of numbered values, which also holds every renamed form of each value.
 pub(crate) struct Pool<T> {
     pub(crate) values: Vec<T>,
     ids: BTreeMap<T, Id>,

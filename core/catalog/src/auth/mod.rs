@@ -105,7 +105,7 @@ impl AuthStore {
                 .all(|user| are_ascending(&mut user.roles.iter()))
     }
 
-    /// Ends a change.
+    /// Ends a change by taking the next auth revision.
     fn finish_change(&mut self) {
         self.revision += 1;
         invariant!(self.has_names_in_order());

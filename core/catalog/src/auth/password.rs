@@ -1,6 +1,6 @@
 //! Stored passwords.
 //!
-//! etcd uses bcrypt. Its lowest cost would block the page for too long, as every member computes
+//! etcd uses bcrypt. Its lowest cost would block the app for too long, as every member computes
 //! the hash. PBKDF2 with SHA-1 is fast enough here; it is no protection for a real password.
 
 use base64::engine::Engine as _;
@@ -33,7 +33,7 @@ impl Password {
         }
     }
 
-    /// The password of a request in the log: its hash, or the password itself, where no member has hashed it.
+    /// The password of a request in the log. Decodes its hash or, if no member has hashed it yet, hashes the plain text.
     pub(crate) fn of_request(password: &str, hashed: &str, salt: u64) -> Self {
         let hashed = STANDARD
             .decode(hashed)

@@ -12,8 +12,8 @@ pub type Pair = (Bytes, Bytes);
 /// that it fills (4).
 pub(super) const HEADER_BYTES: usize = 16;
 
-/// Elements follow the header, and their keys and values follow them. One of a branch has the distance to its key (4
-/// bytes), the size of that (4), and a page (8). One of a leaf has flags, the distance, and both sizes (4 each).
+/// The size of an element. Elements follow the header, and their keys and values follow them. A branch element has the offset of its key (4
+/// bytes), the key's size (4), and a page (8). A leaf element has flags, the offset, and both sizes (4 each).
 pub(super) const ELEMENT_BYTES: usize = 16;
 
 /// The value of a bucket has its root page (8 bytes) and a counter (8). If the page is 0, a leaf follows in its place.
@@ -25,7 +25,7 @@ pub(super) const LEAF: u16 = 0x02;
 pub(super) const META: u16 = 0x04;
 pub(super) const FREELIST: u16 = 0x10;
 
-/// A meta page has these two, the size of a page and flags (4 bytes each), the root bucket (16), the page of the
+/// A meta page holds this magic number, the version, the page size and flags (4 bytes each), the root bucket (16), the page of the
 /// freelist, the number of pages, the number of the transaction, and a checksum of all that (8 each).
 pub(super) const MAGIC: u32 = 0xED0C_DAED;
 pub(super) const VERSION: u32 = 2;

@@ -87,7 +87,7 @@ impl Order {
         both.find(|order| order.number(page, HEADER_BYTES, 4) == Some(MAGIC.into()))
     }
 
-    /// The number of `size` bytes at a place.
+    /// Reads an integer of `size` bytes at the offset `at`.
     fn number(self, bytes: &[u8], at: usize, size: usize) -> Option<u64> {
         let digits = bytes.get(at..)?.get(..size)?.iter();
         let append = |high: u64, low: &u8| high << 8 | u64::from(*low);
@@ -258,7 +258,7 @@ impl Database {
         Ok(seen.len())
     }
 
-    /// A page with the further ones that it fills.
+    /// The bytes of a page, including its overflow pages.
     fn page(&self, id: usize) -> Option<Bytes> {
         let rest = self.file.get(id.checked_mul(self.page_bytes)?..)?;
         let size = self
@@ -273,7 +273,7 @@ impl Database {
     }
 }
 
-/// The places of the elements of a page.
+/// The offsets of the elements of a page.
 fn elements(order: Order, page: &[u8]) -> Option<impl DoubleEndedIterator<Item = usize> + use<>> {
     let places = 0..order.index(page, 10, 2)?;
     Some(places.map(|place| HEADER_BYTES + place * ELEMENT_BYTES))

@@ -101,7 +101,7 @@ fn add_level(
     let (mut pages, mut first) = (Vec::new(), 0);
     while first < pairs.len() || pages.is_empty() {
         let mut used = HEADER_BYTES;
-        // With two on each page, the next level is smaller.
+        // A page takes at least two pairs, so that the next level is smaller.
         let fitting = pairs[first..]
             .iter()
             .enumerate()

@@ -42,6 +42,8 @@ impl Catalog {
         Ok(())
     }
 
+    /// Checks whether a revision can be compacted.
+    ///
     /// # Errors
     /// [`compact`](Self::compact) would refuse the revision.
     pub fn check_compaction(&self, revision: i64) -> Result<(), Error> {

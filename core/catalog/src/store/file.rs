@@ -25,11 +25,11 @@ const COMPACTIONS: [&str; 2] = ["scheduledCompactRev", "finishedCompactRev"];
 const AUTH_ENABLED: &str = "authEnabled";
 const AUTH_REVISION: &str = "authRevision";
 
-/// The key of a version is its revision: 8 bytes, `_`, and 8 bytes. That of a deletion ends with this mark.
+/// The length of a version's key, which is its revision: 8 bytes, `_`, and 8 bytes. The key of a deletion has `TOMBSTONE` after that.
 const REVISION_BYTES: usize = 17;
 const TOMBSTONE: u8 = b't';
 
-/// How a hash of bcrypt begins.
+/// The prefix of a bcrypt hash.
 const BCRYPT: &[u8] = b"$2";
 
 /// `authpb.User`.

@@ -11,7 +11,6 @@ use super::super::auth::AuthStore;
 /// The replicated state that changes seldom.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Metadata {
-    /// The leases by identifier.
     pub(crate) leases: OrdMap<i64, Arc<Lease>>,
     /// The active alarms, ascending by type and member, without duplicates.
     pub(crate) alarms: Vec<AlarmMember>,

@@ -70,7 +70,7 @@ impl Catalog {
         self.image().encode_to_vec()
     }
 
-    /// Encodes the store as if it was compacted, and had only these of its keys. It keeps the leases that they need.
+    /// Encodes the store as if it were compacted and held only the versions in `newest`, with the leases that they need.
     #[doc(hidden)]
     pub fn encode_with(&self, mut newest: Vec<Version>) -> Vec<u8> {
         newest.sort_by_key(Version::revision);

@@ -1,4 +1,4 @@
-//! The conditions of which a goal consists. Those that the console has, too, mean the same as there.
+//! The conditions of which a goal consists. A condition that the console also has means the same in both places.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ pub(super) enum Condition {
     /// The leader with the highest term is this node, or any node.
     Leader(Option<NodeId>),
     Role(NodeId, Role),
-    /// So many nodes have a role.
+    /// The number of nodes in a role satisfies the comparison.
     Count(Role, Comparison),
     Number(Field, Comparison, Place),
     /// A node has entries of exactly these terms.
@@ -26,11 +26,11 @@ pub(super) enum Condition {
     /// The entry was in a log, and is in none now.
     Lost(Entry),
     CommittedIsLost,
-    /// This property is violated, or any.
+    /// This property is violated; `None` stands for any property.
     Violated(Option<Promise>),
 }
 
-/// A number, and how another one may compare with it.
+/// A comparison with a number: the orderings that satisfy it, and the number.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Comparison(pub(super) &'static [Ordering], pub(super) u64);
 
@@ -94,7 +94,7 @@ impl Field {
     }
 }
 
-/// The highest term and the highest index among pairs of them.
+/// The highest term and the highest index among `(term, index)` pairs.
 pub(super) fn highest(pairs: impl Iterator<Item = (u64, u64)>) -> (u64, u64) {
     pairs.fold((0, 0), |most, (term, index)| {
         (most.0.max(term), most.1.max(index))

@@ -171,7 +171,7 @@ fn condition(words: &[&str]) -> Option<Condition> {
     })
 }
 
-/// `n1 n2`, or `n1 n2 + n2 n3` with the old members first. An address has `to` for the plus.
+/// Parses a configuration: `n1 n2`, or `n1 n2 + n2 n3` with the old members first. A URL has `to` in place of the plus.
 fn members(words: &[&str]) -> Option<Configuration> {
     let mut configuration = Configuration::default();
     for part in words.splitn(2, |word| ["+", "to"].contains(word)) {

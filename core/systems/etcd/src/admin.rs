@@ -36,8 +36,7 @@ pub(super) fn check_transfer_leader(
     let member = world.active_member(node)?;
     let is_leader = member.role().is_some_and(|(role, _)| role == Role::Leader);
     ensure(is_leader, ActionError::NotLeader(node))?;
-    // etcd refuses others as a "bad leader transferee" (`etcdserver/server.go`,
-    // `MoveLeader`).
+    // etcd refuses a target that is not a voter as a "bad leader transferee" (`etcdserver/server.go`, `MoveLeader`).
     let configuration = member.configuration();
     let is_voter = configuration.is_some_and(|known| known.voters.contains(&to));
     ensure(is_voter, ActionError::NotVoter(to))
@@ -175,8 +174,8 @@ fn start_joining_node(world: &mut World<Etcd>, node: NodeId, contact: NodeId) {
     world.update_cluster_id(node);
 }
 
-/// From now on, messages may arrive that were meant for a removed member: the sender may not know that another one
-/// has replaced it.
+/// Records that messages meant for a removed member may arrive from now on, because their sender may not know that another member has
+/// replaced it.
 fn expect_mistaken_messages(world: &mut World<Etcd>) {
     let behaviour = world.environment.behaviour;
     world.environment.has_replaced_nodes = behaviour.has(Change::MessagesForMembers);
@@ -242,7 +241,7 @@ pub(super) fn check_new_cluster(
     )
 }
 
-/// Restores a snapshot, unless there is an `order`.
+/// Makes a node a member of a new cluster, which is forced or empty as `order` says, or else restored from the snapshot in `config`.
 pub(super) fn found_cluster(
     world: &mut World<Etcd>,
     node: NodeId,

@@ -7,8 +7,8 @@ use glassraft_world::notes_of_outgoing;
 
 use super::Host;
 
-/// Sends a message of the raft crate. Its content is moved out. No node is at the address of a member with a
-/// higher number, so nothing is sent there.
+/// Sends a message of the raft crate, and moves its content out. A message for a member whose number exceeds `MAX_NODES` is dropped,
+/// because no node is at its address.
 pub(super) fn send_message(host: &mut Host<'_>, message: &mut Message) {
     make_vote_plain(host, message);
     let to = NodeId::from_raft(message.to).filter(|to| to.number() <= MAX_NODES);

@@ -46,7 +46,7 @@ pub(crate) enum Answer {
     NotLeader(Option<NodeId>),
 }
 
-/// The time for a client to go on, unless it has set a newer timer since.
+/// A timer that wakes a client. It is obsolete if the client has set a newer one since.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Timer {
     program: RequestId,
@@ -73,7 +73,7 @@ struct Call {
     /// The node that was asked last, or that is to be asked when the timer expires.
     server: NodeId,
     is_sent: bool,
-    /// Whether the last node was only a hint of the one before.
+    /// Whether `server` comes from another node's hint.
     is_redirected: bool,
     /// The nodes to which hints have led.
     hinted: Vec<NodeId>,

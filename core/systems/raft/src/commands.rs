@@ -77,7 +77,7 @@ pub fn command_in(words: &[String]) -> Option<(String, Option<String>)> {
     })
 }
 
-/// The node to which a client says that it has been sent on.
+/// The node to which a client was redirected, if `text` is the client's remark about that.
 #[must_use]
 pub fn redirection_in(text: &str) -> Option<NodeId> {
     NodeId::parse(text.trim_end().strip_prefix(REDIRECTED)?)

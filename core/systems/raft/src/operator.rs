@@ -51,7 +51,7 @@ fn check_leader(world: &World<PaperRaft>, node: NodeId) -> Checked {
     ensure(leads, ActionError::NotLeader(node))
 }
 
-/// A leader has no election timer, and neither has a node outside the cluster.
+/// Checks that a node can start an election. A leader has no election timer, and neither has a node outside the cluster.
 pub(crate) fn check_candidate(world: &World<PaperRaft>, node: NodeId) -> Checked {
     let leads = active(world, node)?.is_leader();
     let allowed = "a follower or a candidate";
@@ -263,7 +263,7 @@ fn check_configurations(world: &World<PaperRaft>, row: &LoadedNode) -> Checked {
     Ok(())
 }
 
-/// Checks that the terms of entries never fall, and lie between two others.
+/// Checks that the terms of entries never decrease, and lie from `least` to `most`.
 fn check_terms(least: u64, terms: &[u64], most: u64) -> Checked {
     let is_rising = terms.is_sorted() && terms.iter().all(|term| *term >= least);
     let allowed = "at least 1, and at least that of the entry before it";

@@ -26,12 +26,12 @@ const CHANGES: [RuleChange; 3] = [
 ];
 
 impl Server {
-    /// The first safeguard: a new leader knows which entries are committed only once it has committed one itself.
+    /// Whether the first safeguard allows a read: a new leader knows which entries are committed only once it has committed one itself.
     fn knows_commit_index(&self) -> bool {
         self.raft.has_committed_in_term() || self.breaks(ReadBeforeOwnCommit)
     }
 
-    /// The second safeguard: if a majority still followed the leader after the query had arrived, no later leader can
+    /// Whether the second safeguard allows a read: if a majority still followed the leader after the query had arrived, no later leader can
     /// have committed anything before that.
     fn is_confirmed(&self, query: &PendingQuery) -> bool {
         self.breaks(ReadWithoutConfirmation)
@@ -40,7 +40,7 @@ impl Server {
             })
     }
 
-    /// Returns whether a request asks for the node's own copy, which it then gets without any safeguard.
+    /// Answers a local read from the node's own copy, without any safeguard. Returns whether the request was such a read.
     pub(crate) fn serve_locally(&self, request: &ClientRequest, host: &mut Host<'_>) -> bool {
         let proposal = &request.proposal;
         if request.is_local

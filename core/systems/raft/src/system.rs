@@ -103,6 +103,6 @@ impl System for PaperRaft {
         client::on_timer(world, timer);
     }
 
-    /// A client learns of a crash only by the missing response.
+    /// Does nothing, because a client learns of a crash only by the missing response.
     fn disconnect_clients(_: &mut World<Self>, _: NodeId) {}
 }

@@ -19,7 +19,7 @@ const MAX_CONNECT_PAUSE_US: Micros = 120_000_000;
 /// The pause before a request is repeated (`client/v3/options.go`, `defaultBackoffWaitBetween`).
 const RETRY_PAUSE_US: Micros = 25_000;
 
-/// How often a request is sent (`client/v3/options.go`, `defaultUnaryMaxRetries`).
+/// The maximum number of attempts to send a request (`client/v3/options.go`, `defaultUnaryMaxRetries`).
 const MAX_ATTEMPTS: u32 = 100;
 
 /// The pause between attempts to connect that follows one of `pause_us`.

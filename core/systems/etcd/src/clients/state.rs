@@ -8,7 +8,6 @@ use glassraft_base::etcd_api::{Request, StreamRequest};
 use super::pending_requests::{Caller, ClientRequests};
 use super::streams::ClientStreams;
 
-/// The clients of an etcd cluster.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Clients {
     pub(crate) requests: ClientRequests,

@@ -152,7 +152,7 @@ impl Database {
     }
 }
 
-/// Whether the disk has a batch, and the log has its last entry. A disk that lies can have lost that.
+/// Whether a batch is on the disk, and its last entry is durable in the log. A disk that lies can have lost that entry.
 fn is_durable((batch, durable_at): &(Batch, Micros), now: Micros, log: &Log) -> bool {
     *durable_at <= now && log.has_durable(batch.index, batch.term)
 }

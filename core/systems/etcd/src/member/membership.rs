@@ -19,7 +19,6 @@ const MAX_LEARNERS: usize = 1;
 /// The raft crate's identifier of the first member that runs on no node of the simulation. It never starts.
 const FIRST_ELSEWHERE: u64 = MAX_NODES as u64 + 1;
 
-/// The kinds of membership changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, prost::Enumeration)]
 #[repr(i32)]
 pub(crate) enum MemberChangeKind {
@@ -210,6 +209,8 @@ impl Membership {
         Ok(node)
     }
 
+    /// Checks that a member's peer addresses are free.
+    ///
     /// # Errors
     /// Another member has one of these addresses.
     fn validate_urls(&self, member: &MemberInfo) -> Result<(), Error> {

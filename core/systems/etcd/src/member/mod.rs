@@ -17,7 +17,7 @@
 //! # Modules
 //! - `snapshot`: the state of a member after an entry;
 //! - `database`: what a member has applied, on its disk;
-//! - `founding`: a stopped member begins a new cluster;
+//! - `new_cluster`: a stopped member begins a new cluster;
 //! - `membership`: the cluster's members as replicated state;
 //! - `server`: a running node, etcd's `EtcdServer`.
 //!
@@ -188,7 +188,7 @@ impl Member {
         }
     }
 
-    /// The identifier of the member on a node that is down, if this one has seen it run.
+    /// The identifier of the member on `node`, which is down, if `self` has seen that member run.
     #[must_use]
     pub(crate) fn bootstrapped_member(&self, node: NodeId, other: &Self) -> Option<u64> {
         let member = self.server()?.known_member(node)?;

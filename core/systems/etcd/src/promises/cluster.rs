@@ -525,7 +525,7 @@ impl ClusterChecker {
         self.check_leaders_of(self, report);
     }
 
-    /// Leader Completeness for the leaders of this or another cluster.
+    /// Checks Leader Completeness for the leaders in `other`, which may be this cluster, against this cluster's committed entries.
     fn check_leaders_of(&self, other: &Self, report: &mut Reporter<'_>) {
         for (id, node) in other.nodes() {
             if node.is_leader {

@@ -35,9 +35,9 @@ pub(super) struct LeaseLeader<'a> {
 struct ObservedLease {
     /// The lease's time to live; 0 until its client knows the lease.
     ttl_us: Micros,
-    /// The last renewal was not before this time.
+    /// The earliest possible time of the last renewal.
     renewed_after: Micros,
-    /// The last renewal was not after this time.
+    /// The latest possible time of the last renewal.
     renewed_before: Micros,
     /// When the client sent the oldest request to renew the lease that has no response.
     asked_at: Option<Micros>,
@@ -74,7 +74,7 @@ pub(super) struct LeaseChecker {
 }
 
 impl LeaseChecker {
-    /// A client sent a request.
+    /// Records a client's request to renew or revoke a lease.
     pub(super) fn request(&mut self, request: &Request, now: Micros) {
         match request {
             Request::LeaseKeepAlive(renewal) => self.ask(renewal.id, now),
@@ -87,8 +87,7 @@ impl LeaseChecker {
         }
     }
 
-    /// A client, which sent its request at the time `sent`, got a response. `led_since` is the time from
-    /// which one node alone has led.
+    /// Records the response to a request that a client sent at the time `sent`. `led_since` is the time from which one node alone has led.
     pub(super) fn respond(
         &mut self,
         response: &Response,
@@ -156,8 +155,8 @@ impl LeaseChecker {
         }
     }
 
-    /// A leader appended an entry of its term. `leader` is `None` if it is not to be judged: it is not the
-    /// newest one, has not applied an entry of its term yet, or has another clock.
+    /// Checks an entry that a leader has appended in its term. `leader` is `None` if that leader is not to be judged: it is not the newest
+    /// one, has not applied an entry of its term yet, or has a changed clock.
     pub(super) fn append(
         &mut self,
         leader: Option<LeaseLeader<'_>>,

@@ -276,8 +276,8 @@ impl EtcdChecker {
         self.clusters.remove(index)
     }
 
-    /// A message was delivered. If it came from another cluster, the two are one from now on. But
-    /// a node with an empty log has no part in its cluster's past, and only moves to the other.
+    /// Merges the clusters of two nodes if a message has been delivered from one cluster to the other. However, a node with an empty log
+    /// has no part in its cluster's past, so it only moves to the other cluster.
     fn connect(&mut self, from: NodeId, to: NodeId, report: &mut Reporter<'_>) {
         let [sender, receiver] = [from, to].map(|node| self.cluster_of[node.index()]);
         if sender == receiver {

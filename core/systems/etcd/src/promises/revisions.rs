@@ -93,7 +93,7 @@ impl RevisionLog {
         })
     }
 
-    /// A node applied an entry with these changes.
+    /// Records and checks the changes of an entry that a node has applied.
     pub(super) fn apply(&mut self, node: NodeId, changes: &Changes, report: &mut Reporter<'_>) {
         let Some(revision) = changes.last().map(|change| change.kv.mod_revision) else {
             return;
@@ -160,7 +160,7 @@ impl RevisionLog {
         self.newest_told
     }
 
-    /// A node responded to a client.
+    /// Records and checks a node's response to a client.
     pub(super) fn respond(
         &mut self,
         node: NodeId,

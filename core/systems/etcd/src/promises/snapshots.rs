@@ -20,7 +20,7 @@ pub(super) struct SnapshotChecker {
 }
 
 impl SnapshotChecker {
-    /// State Machine Safety for a node whose state machine has reached an entry in either way.
+    /// Checks State Machine Safety for a node that has reached an entry, by applying it or by restoring a snapshot.
     pub(super) fn reach(
         &mut self,
         index: u64,
@@ -36,7 +36,7 @@ impl SnapshotChecker {
         ))
     }
 
-    /// A node has restored a snapshot, so it takes those entries for committed.
+    /// Records and checks a snapshot that a node has restored, and whose entries it therefore considers committed.
     pub(super) fn restore(&mut self, index: u64, term: u64, commit: Commit) -> Option<String> {
         if self.longest.is_none_or(|(longest, ..)| index > longest) {
             self.longest = Some((index, term, commit));

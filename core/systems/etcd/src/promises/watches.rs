@@ -23,7 +23,7 @@ use super::revisions::RevisionLog;
 #[derive(Clone, Debug)]
 struct Watcher {
     create: WatchCreateRequest,
-    /// The next revision.
+    /// The next revision that the watcher should receive.
     next: i64,
     /// The number of changes of this revision that have arrived in fragments.
     received: usize,
@@ -179,7 +179,8 @@ impl Stream {
 }
 
 impl Watcher {
-    /// A notification of progress: the watcher has got all changes up to this revision.
+    /// Checks a progress notification, which claims that the watcher has all changes up to `revision`. Returns the revision of the first
+    /// change that is missing.
     fn receive_progress(&mut self, revision: i64, revisions: &RevisionLog) -> Option<i64> {
         let first = self.next;
         self.next = first.max(revision + 1);

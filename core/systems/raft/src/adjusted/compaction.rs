@@ -17,7 +17,9 @@ impl Adjusted {
             .is_some_and(|progress| progress.next_index() < self.log().first())
     }
 
-    /// 15\. The crate takes the request for a heartbeat, and so decides only about the term, the role and the leader.
+    /// Handles InstallSnapshot.
+    ///
+    /// 15\. The crate gets the request as a heartbeat, and so decides only about the term, the role and the leader.
     pub(super) fn on_install_snapshot(
         &mut self,
         request: Message,

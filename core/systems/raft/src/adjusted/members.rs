@@ -57,7 +57,7 @@ impl Adjusted {
             .extend(later.filter_map(indexed_configuration));
     }
 
-    /// Returns whether the majorities have changed.
+    /// Makes the crate count by the configuration that is now in effect. Returns whether the majorities have changed.
     pub(crate) fn use_latest_configuration(&mut self) -> bool {
         let latest = self.deciding_members();
         let is_new = latest != self.counted;

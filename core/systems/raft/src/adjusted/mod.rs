@@ -418,8 +418,8 @@ impl Adjusted {
         self.pending_writes > self.pending_snapshots
     }
 
-    /// The oldest `writes` are durable, or the disk says so. Returns the index up to which the log is. A leader counts
-    /// its own entries from now on.
+    /// Handles a sync: the oldest `writes` are durable, unless the disk lies. Returns the index up to which the log is synced. A leader
+    /// counts its own copy of these entries from now on.
     pub(crate) fn on_synced(&mut self, writes: usize, is_lie: bool) -> u64 {
         self.raft.mut_store().sync(writes, is_lie);
         self.pending_writes = self.pending_writes.saturating_sub(writes);

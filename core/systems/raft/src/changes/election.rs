@@ -48,7 +48,7 @@ pub(crate) fn changes_timer(before: Settings, after: Settings) -> bool {
         .any(differs)
 }
 
-/// The ticks that a node waits, if it has drawn a timeout of so many.
+/// The election timeout in ticks under the changed rules, for a node that has drawn `drawn` ticks.
 pub(crate) fn election_timeout(drawn: u32, machine: &Machine) -> u32 {
     let is_fixed = machine.settings.breaks(FixedTimeout);
     let ticks = if is_fixed {

@@ -117,7 +117,8 @@ pub(super) fn on_append_entries(
     Some(decision)
 }
 
-/// The node has accepted the entries after `previous` and up to `end`, but has not written them yet.
+/// Records the changed rules that apply when a node has accepted the entries after `previous` and up to `end`, but has not written them
+/// yet.
 fn reach_acceptance(raft: &mut Adjusted, previous: u64, end: u64) {
     raft.reach(&[TruncateAlways]);
     if previous < end {

@@ -79,7 +79,7 @@ pub(super) fn would_send_beyond_log(raft: &Adjusted, machine: &Machine) -> bool 
 }
 
 impl Adjusted {
-    /// A leader has appended an entry, so it decides when to send it and when to respond.
+    /// Records the changed rules that apply after a leader has appended an entry: those about when to send it and when to respond.
     pub(crate) fn after_proposal(&mut self) {
         self.reach(&[SendWithHeartbeats, AnswerEarly, AnswerByIndex]);
     }
@@ -196,7 +196,7 @@ fn match_index(raft: &Adjusted, node: NodeId) -> u64 {
         .map_or(0, |progress| progress.match_index())
 }
 
-/// A leader counts the replicas of its entries.
+/// Records the changed rules that apply when a leader counts the replicas of its entries.
 fn reach_counting(raft: &mut Adjusted, machine: &Machine) {
     raft.reach(&[
         CommitWithFewerReplicas,
@@ -210,7 +210,7 @@ fn reach_counting(raft: &mut Adjusted, machine: &Machine) {
     }
 }
 
-/// A node is about to report that its commitIndex is no longer what it was `before`.
+/// Records the changed rules that apply when a node is about to report that its commitIndex has moved from `before`.
 pub(crate) fn on_commit(raft: &mut Adjusted, machine: &Machine, before: u64) {
     raft.reach_committed_configuration(before);
     if raft.role() == Role::Leader {

@@ -34,21 +34,21 @@ impl Adjusted {
         }
     }
 
-    /// The node asks whether it has a majority.
+    /// Records the changed rules that apply when the node checks for a majority.
     pub(crate) fn reach_majorities(&mut self) {
         if is_joint(self.configuration()) {
             self.reach(&[CountOldMembersOnly, CountNewMembersOnly]);
         }
     }
 
-    /// The node's commitIndex has moved from what it was `before`, perhaps past a configuration.
+    /// Records the changed rule that applies if the node's commitIndex has moved from `before` past a configuration.
     pub(super) fn reach_committed_configuration(&mut self, before: u64) {
         if self.configuration_at(before) != self.configuration_at(self.commit_index()) {
             self.reach(&[UseCommittedConfiguration]);
         }
     }
 
-    /// The entries from an index on are about to be overwritten.
+    /// Lets the changed rules act just before the entries from `first` on are overwritten.
     pub(crate) fn before_overwriting(&mut self, first: u64, written: &[LogEntry]) {
         if self.broken.contains(UseCommittedConfiguration)
             && written
@@ -66,7 +66,7 @@ impl Adjusted {
         }
     }
 
-    /// The node has read the configurations on its disk.
+    /// Lets the changed rules act after a starting node has read the configurations on its disk.
     pub(crate) fn after_start(&mut self, initial: &Rc<Configuration>) {
         self.reach(&[UseCommittedConfiguration]);
         if self.reaches(ForgetConfiguration) {

@@ -10,7 +10,7 @@ use crate::adjusted::Adjusted;
 use crate::server::{Host, Server};
 
 impl Adjusted {
-    /// The node has come to the rule that this change alters. Returns whether the change is in force.
+    /// Records that the node has reached the rule that this change alters, if the change is in force. Returns whether it is.
     pub(crate) fn reaches(&mut self, change: RuleChange) -> bool {
         let is_broken = self.broken.contains(change);
         if is_broken {
@@ -19,7 +19,7 @@ impl Adjusted {
         is_broken
     }
 
-    /// The node has come to the rules that these changes alter.
+    /// Records that the node has reached the rules that these changes alter, for each change that is in force.
     pub(crate) fn reach(&mut self, changes: &[RuleChange]) {
         for change in changes {
             self.reaches(*change);

@@ -22,14 +22,14 @@ impl Adjusted {
         self.broken.contains(ForgetLastIncludedTerm) && self.log().entries().is_empty()
     }
 
-    /// The node looks up its last term for an election.
+    /// Records the changed rule that applies when the node looks up its last term for an election.
     pub(super) fn reach_last_term(&mut self) {
         if self.has_lost_last_term() && self.log().snapshot_index() > 0 {
             self.reach(&[ForgetLastIncludedTerm]);
         }
     }
 
-    /// The node takes a snapshot of its own.
+    /// Records the changed rules that apply when the node takes a snapshot of its own.
     pub(crate) fn reach_own_snapshot(&mut self) {
         self.reach(&[
             SnapshotWithoutSessions,
@@ -164,7 +164,8 @@ impl Server {
 }
 
 impl Memory {
-    /// A rollback describes only a log that has moved forwards, so any other is reported anew after a crash.
+    /// Reports the whole log anew after a crash if a snapshot has taken it backwards, because an ordinary rollback describes only a log
+    /// that has moved forwards.
     pub(crate) fn whole_rollback(&self, log: &Log, host: &mut Host<'_>) -> Option<CrashRollback> {
         self.has_rewound.then(|| {
             let from = log.first();

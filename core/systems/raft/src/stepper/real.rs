@@ -67,7 +67,7 @@ impl Stepper {
         Clock::new(self.world.setup.options.tick_us, 0, 0)
     }
 
-    /// Whether a candidate is in the election in which the table has it.
+    /// Whether the node is a candidate in the starting table, and is still in the term of that election.
     pub(super) fn stands_at_start(&self, state: &NodeState) -> bool {
         let row = &self.rows[state.node.index()];
         row.votes.is_some() && row.term == state.term

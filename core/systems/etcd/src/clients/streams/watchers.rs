@@ -112,7 +112,7 @@ impl ClientWatchers {
             watcher.watch_id = watch_id;
             watcher.create.watch_id = response.watch_id;
             if *next_revision == 0 {
-                // etcd's client omits the 1, and may receive a change from before the watch.
+                // etcd's client does not add 1 here, so it may receive a change from before the watch.
                 *next_revision = revision + 1;
             }
             return;

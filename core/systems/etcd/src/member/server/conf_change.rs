@@ -91,8 +91,8 @@ impl Server {
         Ok(())
     }
 
-    /// `mayAddMember`, `IsReadyToAddVotingMember` and `isConnectedToQuorumAfterAddingNewMemberSince`. The new member
-    /// counts as one that has not started.
+    /// Checks whether a member may be added (etcd's `mayAddMember`, `IsReadyToAddVotingMember` and
+    /// `isConnectedToQuorumAfterAddingNewMemberSince`). The new member counts as one that has not started.
     fn check_add(&self, member: &MemberInfo, host: &Host<'_>) -> Result<(), Error> {
         if !self.identity.options.strict_reconfig_check {
             return Ok(());
@@ -136,7 +136,7 @@ impl Server {
         }
         let is_up = |peer| peer == self.identity.node || host.connected_since(peer).is_some();
         if !node.and_then(NodeId::from_raft).is_some_and(is_up) {
-            // The quorum of healthy members does not include it.
+            // The member is unreachable, so removing it does not shrink the quorum of healthy members.
             return Ok(());
         }
         let voters = membership.voters().count();
@@ -146,8 +146,8 @@ impl Server {
         Ok(())
     }
 
-    /// `mayPromoteMember`, at the leader: the learner has nine tenths of the leader's log, and with
-    /// it a majority of the voters has started.
+    /// Checks at the leader whether a learner may be promoted (etcd's `mayPromoteMember`). The learner needs nine tenths of the leader's
+    /// log, and a majority of the voters, counting the learner, must have started.
     fn check_promote(&self, id: u64) -> Result<(), Error> {
         let membership = self.cluster.membership();
         let matched = |node| self.raft.match_index(node);

@@ -86,7 +86,6 @@ impl Server {
         self.watches.schedule_sync(now, self.clock.tick_at(0));
     }
 
-    /// Closes a client's stream.
     pub(crate) fn close_stream(&mut self, stream: RequestId) {
         if !self.watches.close(stream) {
             self.requests.cancel(stream);

@@ -38,8 +38,8 @@ pub(crate) struct Cluster {
     member_id: u64,
     /// Whether a member runs on the node's number.
     is_member: bool,
-    /// Whether that member is this node, and not the removed machine that it replaces. Before, the
-    /// node starts no election.
+    /// Whether the member on the node's number is this node, and not the removed machine that it replaces. Until then, the node starts no
+    /// election.
     is_admitted: bool,
     /// When to publish the node's name and client addresses; `None` once the other members know
     /// them.
@@ -129,14 +129,14 @@ impl Cluster {
         }
     }
 
-    /// The node has asked the leader for a read index, with this context.
+    /// Records that the node has asked the leader for a read index, with this context.
     pub(crate) fn await_read_index(&mut self, context: u64) {
         self.service = Service::Closed {
             read_index: Some(context),
         };
     }
 
-    /// The leader has answered with a read index.
+    /// Handles the leader's read index: if the node has been waiting for it, it serves clients once that entry is applied.
     pub(crate) fn on_read_index(&mut self, context: u64, index: u64) {
         let expected = Service::Closed {
             read_index: Some(context),

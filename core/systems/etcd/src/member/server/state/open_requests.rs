@@ -131,6 +131,8 @@ impl OpenRequests {
         id
     }
 
+    /// Checks that there is room for another request.
+    ///
     /// # Errors
     /// Too many requests wait already.
     pub(crate) fn check_limit(&self) -> Result<(), Error> {

@@ -55,7 +55,7 @@ pub(crate) fn index_of(token: &str) -> Option<u64> {
 }
 
 impl Tokens {
-    /// No tokens, at the start of a node whose log ends at `last_index`.
+    /// Creates an empty set of tokens for a node that starts with a log ending at `last_index`.
     pub(crate) fn new(last_index: u64) -> Self {
         Self {
             tokens: VecDeque::new(),

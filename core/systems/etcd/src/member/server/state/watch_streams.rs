@@ -42,7 +42,6 @@ impl ClientWatchStream {
     }
 }
 
-/// The watch streams of a node.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct WatchStreams {
     by_id: BTreeMap<RequestId, ClientWatchStream>,

@@ -26,7 +26,7 @@ pub trait NodeContents: Any + fmt::Debug {
     /// Whether two nodes' contents are of the same type and equal.
     fn equals(&self, other: &dyn NodeContents) -> bool;
 
-    /// The contents that these stand for, if they are only built on demand.
+    /// The complete contents, if this value is only a placeholder that builds them on demand.
     #[doc(hidden)]
     fn in_full(&self) -> Option<&dyn NodeContents> {
         None
@@ -115,7 +115,7 @@ impl Contents {
         self.0.key_store()
     }
 
-    /// The keys among these facts. The others describe the server and its clients.
+    /// The names of the facts that are keys. The other facts describe the server and its clients.
     #[must_use]
     pub fn keys(&self, max: usize) -> Vec<String> {
         let names = self.facts(max).into_iter().map(|it| it.name.to_string());

@@ -155,7 +155,7 @@ pub mod only_field {
     }
 }
 
-/// Writes a variant without fields as `{}`, like the others.
+/// Writes a variant without fields as `{}`, so that it has the same form as the variants with fields.
 pub mod no_fields {
     use serde::{Deserialize, Deserializer, Serialize, Serializer};
 

@@ -49,7 +49,7 @@ impl BrokenRule {
         Self::ForgetLeases,
     ];
 
-    /// The name in the console, in scenes and on the command line.
+    /// The rule's name in the console, in lessons and on the command line.
     #[must_use]
     pub fn name(self) -> &'static str {
         match self {
@@ -73,7 +73,7 @@ impl BrokenRule {
     }
 }
 
-/// The bit that says whose rules these are. It is no rule, and is neither saved nor shown.
+/// The bit that marks a set as belonging to the paper's Raft. It stands for no rule, and is neither saved nor shown.
 const OF_PAPER: u16 = 1 << 15;
 
 /// A set of broken rules.

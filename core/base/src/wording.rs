@@ -1,4 +1,4 @@
-//! A few English words that the command line prints as they are, and that the page can translate.
+//! A few English words that the command line prints as they are, and that the app can translate.
 //!
 //! As with gettext, the English template is the key of its translations: `web/texts/de/core.po`. A test finds each
 //! `wording!` in the sources, so its template must be a literal.

@@ -1,7 +1,7 @@
 //! Following a run that happens elsewhere.
 //!
-//! `glassraft live` runs a cluster for clients outside of the simulation. It sends every action to its
-//! pages. A page repeats the run from them, so it has all events, frames and checks.
+//! `glassraft live` runs a cluster for clients outside of the simulation. It sends every action to the
+//! connected apps. Each app repeats the run from these actions, so it has all events, frames and checks.
 
 use std::collections::VecDeque;
 use std::fmt;

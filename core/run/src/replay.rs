@@ -271,7 +271,7 @@ impl Replay {
             return Err(unreachable);
         }
         if self.is_older {
-            // What happens at the time of the action comes after it, unless the action came later then.
+            // Steps that are due at the action's time come after it, unless the run has taken fewer steps than the recorded one had.
             let until = if self.run.steps() < step {
                 Some(at)
             } else {

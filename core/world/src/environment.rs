@@ -192,8 +192,8 @@ impl<S: Parts> Environment<S> {
         id
     }
 
-    /// Makes the events since the last Raft step, as far as they belong to this group, a step of a node. Most ticks of
-    /// a clock have none.
+    /// Marks the events since the last Raft step as one Raft step of a node, as far as they belong to the current group of events. Most
+    /// ticks of a clock emit no event, and so make no step.
     #[inline]
     pub(crate) fn end_raft_step(&mut self, node: NodeId) {
         let next = self.next_event.0;

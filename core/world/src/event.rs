@@ -89,7 +89,7 @@ pub enum EventKind {
         /// The number of the workload client ([`super::Workload`]), from 1; `None` for a request
         /// of the user.
         client: Option<u32>,
-        /// Whether a program outside of the simulation sends it ([`Action::External`]).
+        /// Whether a program outside of the simulation sends the request ([`Action::External`]).
         is_external: bool,
     },
     /// A request ended.
@@ -108,7 +108,7 @@ pub enum EventKind {
         id: RequestId,
         node: NodeId,
         event: StreamEvent,
-        /// Whether a program outside of the simulation has opened it ([`Action::External`]).
+        /// Whether a program outside of the simulation has opened the stream ([`Action::External`]).
         is_external: bool,
     },
     /// An event of a client program.

@@ -8,7 +8,8 @@ use crate::action::{Action, ORDER_PROGRAM};
 const FORCED: &str = "force-new-cluster";
 const EMPTY: &str = "new-cluster";
 
-/// The order replaces the disk of its node. It is recorded as the words of an [order](Action::is_order), which never change.
+/// An order that replaces a node's disk, so that the node founds a new cluster. It is recorded as the words of an
+/// [order](Action::is_order), which never change.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum NewCluster {
     /// etcd's `--force-new-cluster`: the node becomes the only member, and keeps its data and its identifiers.

@@ -150,7 +150,7 @@ pub enum NodeEvent {
     Heard(Rc<str>),
     /// A program outside of the simulation sent a request to a service, or the service sent the reply.
     Service(Rc<ServiceMessage>),
-    /// What the program holds has changed. The other events tell this of etcd's members.
+    /// What the program holds has changed. The members of etcd report such changes through the other events instead.
     Updated(Contents),
     /// The node stopped by itself.
     Halted { reason: HaltReason },

@@ -37,7 +37,8 @@ pub enum Note {
     Reached(usize),
     /// A node of Redis, ZooKeeper or Consul has come to a point that its story tells.
     Milestone(NodeId, Milestone),
-    /// From when until when such a node waits before it tries to replace its leader. `None` if it does not wait, or cannot know.
+    /// When a node of Redis, ZooKeeper or Consul begins and ends its wait before it tries to replace its leader. `None` if it does not
+    /// wait, or cannot know.
     Deadline(NodeId, Option<(Micros, Micros)>),
     /// The index of the last entry that a message of Redis or ZooKeeper is about. Its packet has an offset or a zxid instead.
     AboutEntry(Packet, u64),
@@ -112,7 +113,7 @@ impl ProgressState {
 pub struct PeerProgress {
     peer: NodeId,
     state: ProgressState,
-    /// The indexes are as narrow as those of a packet, because a trace holds many of them.
+    /// The member's nextIndex. Like matchIndex and the indexes in a packet, it has only 32 bits, because a trace holds many of them.
     next_index: u32,
     match_index: u32,
 }

@@ -209,7 +209,7 @@ impl<T: Copy> EventQueue<T> {
         }
     }
 
-    /// Finds and removes the next item where it may be in the heap. Returns its slot.
+    /// Removes the next item if it is due by `until`, and returns its slot. This slower path also considers the heap.
     #[cold]
     fn pop_from_heap(&mut self, until: Micros) -> Option<u32> {
         let key = self.heap.peek().map(|Reverse(key)| *key);

@@ -50,7 +50,8 @@ impl super::Message for Message {
         })
     }
 
-    /// A forwarded request would take effect twice. Raft's own messages may be repeated, so a class can watch it cope.
+    /// Forwarded requests are delivered only once, because a duplicate would take effect twice. Raft's own messages may be duplicated,
+    /// so that a class can watch Raft cope with that.
     fn is_delivered_once(&self) -> bool {
         matches!(self.get_msg_type(), MessageType::MsgPropose | LEASE_REQUEST)
     }

@@ -56,7 +56,7 @@ pub trait System: Parts<Node: Node<Self>, Program: ProgramHandler<Self>> {
         None
     }
 
-    /// Executes another of the system's own actions. It is recorded already.
+    /// Executes one of the system's own actions that does not come from a client. The action's event has already been emitted.
     fn execute(_: &mut World<Self>, _: &Action) {}
 
     /// Checks whether the program on a stopped node can start again.

@@ -68,7 +68,7 @@ impl SystemKind {
         }
     }
 
-    /// How a released type with a field for each of the two names this system.
+    /// Encodes this system as a `SystemId` and a set of rules, for the released types that have only these two fields to name it.
     #[doc(hidden)]
     #[must_use]
     pub fn id_with(self, rules: BrokenRules) -> (SystemId, BrokenRules) {

@@ -249,7 +249,7 @@ impl Error {
         )
     }
 
-    /// Whether a write may have been applied although etcd refuses it: it does so with the one that exceeds the quota.
+    /// Whether a write may have been applied despite this error, as happens in etcd to the write that exceeds the quota.
     #[must_use]
     pub fn may_follow_write(&self) -> bool {
         *self == Self::NoSpace

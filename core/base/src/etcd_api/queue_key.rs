@@ -14,7 +14,7 @@ use super::{
     prefix_range_end,
 };
 
-/// The key of one client. It makes requests, and does not send them.
+/// One client's key in the queue for a lock or an election. Its methods build requests, but do not send them.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct QueueKey {
     prefix: Bytes,

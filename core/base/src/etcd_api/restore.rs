@@ -6,8 +6,8 @@ use crate::NodeId;
 
 use super::member_id_with_token;
 
-/// The maximum size of a snapshot to restore, in bytes. The recording of a run contains it once for each
-/// node, and with three it has to fit a file.
+/// The maximum size of a snapshot to restore, in bytes. The recording of a run contains the snapshot once for each node, and a
+/// recording with three copies has to fit in a file.
 pub const MAX_SNAPSHOT_BYTES: usize = 1_792 * 1024;
 
 /// The maximum length of a cluster's token, in bytes.

@@ -6,7 +6,6 @@
 #[derive(Debug)]
 pub struct MessageSchema(pub(super) &'static [FieldSchema]);
 
-/// A field of a message.
 #[derive(Debug)]
 pub(super) struct FieldSchema {
     pub(super) number: u16,
@@ -17,7 +16,6 @@ pub(super) struct FieldSchema {
     pub(super) is_list: bool,
 }
 
-/// The type of a field.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FieldType {
     Bool,

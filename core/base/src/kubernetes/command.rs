@@ -70,7 +70,8 @@ const CREATED: [&str; 9] = [
     "rolebinding",
 ];
 
-/// An object says who has managed its fields: the command of kubectl, or the part of the object that was written.
+/// The verb of the kubectl command that last wrote an object. It comes from `managedFields`, which names either the command or the
+/// subresource that was written.
 fn verb<'a>(object: &'a Value, previous: Option<&Value>) -> Option<&'a str> {
     let last = last_manager(object, previous)?;
     let command = last["manager"]

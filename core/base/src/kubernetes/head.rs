@@ -69,8 +69,9 @@ impl Head {
     }
 }
 
-/// Controllers write for an object that a user has written: pods for a deployment. Events tell of such objects, and
-/// would bury them.
+/// Decides for whom an object was written. Outside the `kube-` namespaces, an owned object counts as a user's, because controllers
+/// write it on a user's behalf, like the pods of a deployment. Kubernetes' events about such objects do not count, because they would
+/// drown out the objects themselves.
 fn writer<'a>(namespace: &str, is_owned: bool, managers: impl Iterator<Item = &'a str>) -> Writer {
     let mut managers = managers.filter(|manager| !is_component(manager));
     if !namespace.starts_with("kube-") && (is_owned || managers.next().is_some()) {

@@ -6,8 +6,8 @@ use base64::Engine as _;
 use base64::prelude::BASE64_STANDARD;
 use serde_json::Value;
 
-/// The lines. `managedFields` is left out, as `kubectl` does. A secret has only the sizes of its values, as `kubectl
-/// describe` prints them: a class can read a projector.
+/// Formats an object with one field on each line, and omits `managedFields`, as `kubectl` does. Like `kubectl describe`, it shows only
+/// the sizes of a secret's values, because the screen may be projected in front of a class.
 #[must_use]
 pub fn outline(object: &Value) -> String {
     let mut text = String::new();

@@ -3,7 +3,8 @@
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
 
-/// `apps/v1 Deployment = apps/v1.Deployment`, and then `apps/v1.Deployment: 1 metadata meta/v1.ObjectMeta …`.
+/// The table of types. It first maps kinds to types (`apps/v1 Deployment = apps/v1.Deployment`), and then lists the fields of each type
+/// (`apps/v1.Deployment: 1 metadata meta/v1.ObjectMeta …`).
 const TABLE: &str = include_str!("fields.txt");
 
 /// A field of a type.

@@ -2,7 +2,6 @@
 
 use prost::encoding::{WireType, decode_key, decode_varint};
 
-/// The value of a field.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Raw<'a> {
     /// A number or a truth value.
@@ -24,8 +23,8 @@ impl<'a> Raw<'a> {
     }
 }
 
-/// The fields of a message in their order, with their numbers. It ends where the bytes are no message. A long value can
-/// be cut: then its last field is shorter.
+/// The fields of a message in their order, with their numbers. The iterator ends at the first bytes that cannot be parsed. If a long
+/// value has been truncated, its last field is returned as far as it goes.
 pub(super) fn fields(mut message: &[u8]) -> impl Iterator<Item = (u32, Raw<'_>)> {
     std::iter::from_fn(move || {
         let (number, wire_type) = decode_key(&mut message).ok()?;

@@ -1,6 +1,6 @@
 //! The files of a console. They are kept in memory.
 //!
-//! `etcdctl snapshot save` writes them, `restore` reads them. The page offers them as downloads
+//! `etcdctl snapshot save` writes them, `restore` reads them. The app offers them as downloads
 //! and adds the files that the user brings.
 
 use std::collections::BTreeMap;

@@ -15,8 +15,8 @@ pub fn classify(system: SystemKind, action: &Action) -> ActionClass {
     Order::of(action).map_or_else(|| ActionClass::of(system, action), |order| order.class())
 }
 
-/// A lying disk counts only once its node has crashed, and a wiped one once its node has restarted, because until then
-/// they can do no harm.
+/// Tracks the faults outside the system's model that have taken effect. A lying disk counts only once its node has crashed, and a wiped
+/// one once its node has restarted, because until then they can do no harm.
 #[derive(Clone, Debug, Default)]
 pub struct OutsideFaults {
     lying: BTreeSet<NodeId>,

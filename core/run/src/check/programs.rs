@@ -43,7 +43,7 @@ pub(super) struct ProgramOperations {
 }
 
 impl ProgramOperations {
-    /// The entries of a table, and others that the user makes, write keys although no client has asked for it.
+    /// Stops judging the keys of a table once the user loads or makes entries, because those write keys without a client's request.
     pub(super) fn observe_action(&mut self, action: &Action) {
         let makes_entries = match Order::of(action) {
             Some(Order::Load(rows)) => rows.iter().any(|row| !row.log.is_empty()),

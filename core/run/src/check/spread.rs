@@ -120,7 +120,7 @@ impl Spread {
         self.tellings.iter().filter(|one| one.told == told).count()
     }
 
-    /// The nodes that have heard of it, each below the one that told it first, and then the services that were asked.
+    /// The nodes that have heard of the request, each below the one that told it first, and then the services that were asked.
     #[must_use]
     pub fn parties(&self) -> Vec<Party> {
         let (mut order, mut stack) = (Vec::new(), vec![Party::Node(self.node)]);
@@ -264,7 +264,7 @@ impl<'a> Search<'a> {
         }
     }
 
-    /// `None` if a message does not belong to the request, and else whether it is a reply. `to` is `None` for a service.
+    /// Whether a message of the request is a reply; `None` if the message does not belong to the request. `to` is `None` for a service.
     fn belongs(&mut self, from: NodeId, to: Option<NodeId>, line: &str) -> Option<bool> {
         if let Some(number) = self.number {
             return numbers_in(line)

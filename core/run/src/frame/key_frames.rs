@@ -11,7 +11,6 @@ use super::{Frame, InFlightMessage, InFlightMessages, LostMessage, NodeFrame, Op
 /// The maximum number of key frames older than the oldest event in the trace.
 const MAX_OLD_FRAMES: usize = 32;
 
-/// The maximum number of key frames.
 const MAX_FRAMES: usize = 160;
 
 /// The maximum estimated size of all key frames.

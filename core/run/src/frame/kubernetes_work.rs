@@ -7,8 +7,8 @@ use glassraft_world::raft_log::Subject;
 use super::Frame;
 
 impl Frame {
-    /// Whether Kubernetes does this for itself, as it does all the time. Without Kubernetes, keys like its own belong to a
-    /// user, as in the scene about it.
+    /// Whether a subject is part of the work that Kubernetes constantly does for itself. In a cluster without Kubernetes, keys that
+    /// look like its own belong to a user, as in the lesson about Kubernetes.
     #[must_use]
     pub fn is_background(&self, subject: &Subject) -> bool {
         self.has_kubernetes()
@@ -20,14 +20,14 @@ impl Frame {
             }
     }
 
-    /// Whether Kubernetes sends a request for itself. What a user types in the page is not external, and always news.
+    /// Whether Kubernetes sends a request for itself. A request that a user types in the app is not external, so it never counts.
     #[doc(hidden)]
     pub fn is_background_request(&self, request: &Request, is_external: bool) -> bool {
         is_external && self.has_kubernetes() && self.is_background(&Subject::of_request(request))
     }
 
-    /// Whether this writes or deletes an object that belongs to another one. Controllers do that for what a user has
-    /// written: pods for a deployment.
+    /// Whether a subject writes or deletes an object that another object owns. Controllers do that on a user's behalf, for example with
+    /// the pods of a deployment.
     #[must_use]
     pub fn is_about_owned_object(&self, subject: &Subject) -> bool {
         match subject {
@@ -37,7 +37,7 @@ impl Frame {
         }
     }
 
-    /// The last object of a key. All catalogs may have deleted it.
+    /// The head of the object that a key holds. If all catalogs have deleted the key, the object is looked up in the logs.
     fn object(&self, key: &[u8]) -> Option<Head> {
         if !kubernetes::is_own_key(key) {
             return None;

@@ -126,7 +126,7 @@ impl Frame {
         }
     }
 
-    /// Takes from a new candidate what it lacks because of a changed rule. No event reports that.
+    /// Removes a new candidate's own vote or its election timer if a changed rule says so, because no event reports that.
     #[cold]
     pub(super) fn apply_changed_rules(&mut self, node: NodeId) {
         let settings = self.raft_settings;

@@ -46,7 +46,8 @@ pub struct MemberReport {
     pub metrics: Option<MemberMetrics>,
 }
 
-/// What `/metrics` says. A time is one that 99 % have kept in the last minute; `u64::MAX` is above all that etcd counts.
+/// What a member reports at `/metrics`. Each duration is the 99th percentile of the last minute, and `u64::MAX` means that it exceeds
+/// the largest bucket of etcd's histogram.
 #[derive(Clone, Copy, PartialEq, Eq, Message)]
 pub struct MemberMetrics {
     /// The duration of a sync of the member's log.
@@ -72,7 +73,7 @@ pub struct ClusterReport {
     /// The time since a member has first named the leader in its term.
     #[prost(uint64, tag = "2")]
     pub leader_s: u64,
-    /// Whether another leader or term was named before. If not, it may have led for much longer.
+    /// Whether another leader or term was named before. If not, the current leader may have led for much longer.
     #[prost(bool, tag = "3")]
     pub saw_election: bool,
     /// Whether the members are asked for keys without values.
@@ -275,7 +276,7 @@ impl MemberReport {
         }
     }
 
-    /// Assigns it to one of several clusters, even if it is silent. The number replaces etcd's identifier, which
+    /// Assigns the member to one of several clusters, even if it is silent. The number replaces etcd's identifier, which
     /// different clusters can share.
     pub fn set_cluster(&mut self, number: u64) {
         match &mut self.status {

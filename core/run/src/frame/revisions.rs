@@ -10,7 +10,7 @@ use glassraft_world::EntryIndexes;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Origins {
     pub(super) indexes: EntryIndexes,
-    /// The latest changes that neither the catalog nor an entry need name, the newest first: deletions, and the changes of
-    /// an entry that has several.
+    /// The latest changes whose keys may appear neither in the catalog nor in their entry, newest first. These are deletions, and the
+    /// changes of an entry that makes several.
     pub(super) unnamed: VecDeque<Arc<Version>>,
 }

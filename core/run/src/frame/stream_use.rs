@@ -7,7 +7,7 @@ use glassraft_base::etcd_api::{KeyValue, lock_name};
 
 use super::{Frame, NodeFrame, StreamFrame};
 
-/// How many keys are searched for that of a lease.
+/// The maximum number of keys that are searched for the lock key of a lease.
 const MAX_SEARCHED_KEYS: usize = 1_000;
 
 /// What a client does with an open stream.

@@ -42,7 +42,7 @@ pub(super) struct Inbox {
 }
 
 impl Inbox {
-    /// Starts to store what the request, stream or program receives that an action has started.
+    /// Starts to store the results for the request, stream or program that an action has started.
     pub(super) fn open(&mut self, id: RequestId, action: &Action) {
         match action {
             Action::Request { .. } => {

@@ -248,7 +248,7 @@ impl OpenStep {
     fn waiting(&self) -> Vec<RaftMessage> {
         let messages = self.events.iter().flat_map(Event::waiting_messages);
         let mut waiting: Vec<RaftMessage> = messages.collect();
-        // The raft crate produces them in hash order.
+        // The raft crate produces the messages in hash order.
         waiting.sort_by_key(|message| message.packet.to);
         waiting
     }

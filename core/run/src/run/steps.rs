@@ -112,8 +112,8 @@ impl StepMatcher {
         }
     }
 
-    /// Whether the step ends that began with the last change: the next event happens later, or is
-    /// another change.
+    /// Whether this event ends the step that began with the last change. It does unless the next event has the same trigger and is not
+    /// a change itself.
     fn ends_change(&mut self, trace: &Trace, id: EventId, event: &Event) -> bool {
         self.has_changed |= self.observe(trace, event);
         if !self.has_changed {

@@ -54,8 +54,8 @@ pub(super) fn has_electable_node(run: &Run, connected: &[NodeId]) -> bool {
     nodes().filter(leads).all(is_unopposed) && nodes().filter(knows_vote).any(is_unopposed)
 }
 
-/// Whether these are first members that agree on a configuration, and a majority of its voters. Nothing excuses them,
-/// whatever their terms, logs and timers are.
+/// Whether the running nodes are all initial members, agree on a configuration, and form a majority of its voters. Such nodes must make
+/// progress, whatever their terms, logs and timers are.
 fn is_settled_majority(run: &Run, running: &[&NodeFrame]) -> bool {
     let runs = |node| running.iter().any(|other| other.node == node);
     let mut actions = run.recording().actions.iter();

@@ -1,4 +1,4 @@
-//! Random faults for a program of a student, as a scene: so anybody can read, change and repeat them.
+//! Random faults for a student's program, written as a lesson so that anybody can read, change and repeat them.
 //!
 //! Some faults are random. Others are planned: they lead to the moments at which typical mistakes in an implementation
 //! of Raft show, such as two candidates at once, or a late message.
@@ -13,10 +13,10 @@ use rand_pcg::Pcg32;
 use glassraft_base::{Micros, NodeId};
 use glassraft_world::Exercise;
 
-/// The steps of a random plan. With the elections between them, they take about a minute.
+/// The number of steps in a random plan. With the elections between them, they take about a minute.
 const STEPS: usize = 6;
 
-/// The most faults in a plan of a given length, because a scene has at most 40 steps.
+/// The maximum number of faults in a plan of a given length, because a lesson has at most 40 steps.
 const MAX_STEPS: usize = 36;
 
 const NO_FAULT: &str = "No fault";
@@ -24,7 +24,7 @@ const NO_FAULT: &str = "No fault";
 /// The console line that begins the end of a test.
 pub const FINISH: &str = "clients finish";
 
-/// The console line that waits for that end: for the programs to recover, for the final reads, and for a timeout.
+/// The console line that waits for the end of a test: for the programs to recover, for the final reads, and for a timeout.
 pub const AWAIT_END: &str = "until finished within 1m";
 
 /// The faults that a user can choose.
@@ -172,7 +172,7 @@ pub struct FaultPlan {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlannedFault {
     pub name: &'static str,
-    /// Console lines of a scene.
+    /// The fault's console lines, as a lesson contains them.
     pub lines: Vec<String>,
 }
 
@@ -367,7 +367,7 @@ fn names_of(line: &str) -> Option<impl Iterator<Item = &str>> {
     Some(names.split_whitespace())
 }
 
-/// The plan as the Markdown file of a scene.
+/// The plan as the Markdown file of a lesson.
 impl fmt::Display for FaultPlan {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self {

@@ -35,7 +35,7 @@ pub(super) fn random_membership(random: &mut Pcg32, run: &Run, node: NodeId) -> 
     changes.collect()
 }
 
-/// A change in the paper's Raft: of any number of nodes by joint consensus, or of this one alone.
+/// A random membership change in the paper's Raft: either of any number of nodes by joint consensus, or of `node` alone.
 fn random_order(random: &mut Pcg32, run: &Run, leader: &NodeFrame, node: NodeId) -> Order {
     if random.gen_ratio(1, 2) {
         let all = NodeId::first(run.setup().nodes);

@@ -66,7 +66,7 @@ const MAX_PAUSE_US: Micros = 500_000;
 /// How often a soak looks for nodes whose role, vote or configuration has changed.
 const STEP_US: Micros = 5_000;
 
-/// On average, one in this many of these changes is followed by a strike.
+/// On average, one in this many changes of a node's role, vote or configuration is followed by a strike.
 const CHANGES_PER_STRIKE: u32 = 20;
 
 /// On average, one in this many disturbances is an [`Absence`].

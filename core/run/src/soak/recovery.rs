@@ -198,7 +198,7 @@ fn bare_majority(run: &Run, needed: Option<NodeId>, random: &mut Pcg32) -> Vec<N
     kept
 }
 
-/// The actions that stop the workload, and end all faults except crashes. Those about removed nodes are refused.
+/// The actions that stop the workload, and end all faults except crashes. Actions on removed nodes are refused.
 fn repairs(run: &Run) -> Vec<Action> {
     let frame = run.frame();
     let workload = Workload::default();

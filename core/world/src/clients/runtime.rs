@@ -19,8 +19,8 @@ use super::{Outcome, Output, ProgramAction, ProgramEvent, Workload};
 /// The maximum number of programs that run at once.
 const MAX_PROGRAMS: usize = 1_000;
 
-/// The maximum number of its server's messages that wait for a paused program, and of lines. The next message ends the
-/// connection, and the next line is lost.
+/// The maximum number of messages from its server, and of typed lines, that wait for a paused program. A further message closes the
+/// connection, and a further line is lost.
 const MAX_HELD: usize = 1_000;
 
 /// The exit status of a process that was killed: 128 and the number of the signal.

@@ -28,8 +28,8 @@ const MIN_DURATION_US: Micros = 1_000;
 /// tells them from keys.
 const FIRST_NUMBER: u64 = 100;
 
-/// How many requests the clients of a broadcast send. Each read returns all numbers, so the run
-/// would grow with their square.
+/// The maximum number of requests that the clients of a broadcast send. Each read returns all numbers, so the size of a run grows
+/// quadratically with the requests.
 const MAX_BROADCAST_REQUESTS: u32 = 2_000;
 
 /// A workload of simulated clients. Each sends a request, waits for its end, thinks, and sends

@@ -100,7 +100,7 @@ impl<S: System> World<S> {
         environment.network.recycle(message);
     }
 
-    /// Whether the sender takes the receiver for a removed node that it replaces.
+    /// Whether the sender mistakes the receiver for a removed node that the receiver has replaced.
     #[cold]
     fn is_mistaken(&self, slot: Slot) -> bool {
         let member = |node: NodeId| self.members.get(node.index());

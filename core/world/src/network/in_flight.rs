@@ -112,7 +112,7 @@ impl<M> MessageSlot<M> {
     }
 }
 
-/// The messages of one direction of a connection that were lost on the way, or came before such a message.
+/// The messages in one direction of a connection that were lost on the way, or that have to wait behind a lost message.
 #[derive(Clone, Debug)]
 pub(crate) struct Stalled {
     /// The slots of the stalled messages, by the event that sent each. A message stays here until it has arrived.

@@ -139,7 +139,6 @@ pub(crate) enum TransmissionOutcome {
 pub struct Links {
     /// The links, by sender and then by receiver.
     links: Vec<Link>,
-    /// The random streams of each sender.
     randomness: Vec<SenderRandomness>,
     /// By sender: the set of receivers to which the link is cut, one bit for each. Every
     /// arrival looks here, and the whole array fits two cache lines.

@@ -31,7 +31,7 @@ pub trait Node<S: Parts> {
         0
     }
 
-    /// Whether a message is meant for a removed node that this one replaces. It then refuses the message.
+    /// Whether a message is meant for a removed node that this node has replaced. If so, this node refuses the message.
     fn is_mistaken_by(&self, _sender: &Self, _message: &S::Message) -> bool {
         false
     }

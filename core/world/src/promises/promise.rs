@@ -107,8 +107,8 @@ impl Promise {
         }
     }
 
-    /// Whether a system makes this promise. The others are checked to show what it does not promise.
-    /// ZooKeeper promises that writes are linearizable, but its servers read their own copies.
+    /// Whether a system makes this promise. A promise that it does not make may still be checked, to show what can go wrong. ZooKeeper,
+    /// for example, promises that writes are linearizable, but its servers read their own copies.
     #[must_use]
     pub fn is_promised_by(self, system: SystemKind) -> bool {
         let is_linearizable = matches!(

@@ -189,8 +189,8 @@ impl<S: LogSnapshot> LogStorage<S> {
         self.hard_state = hard_state;
     }
 
-    /// Prepares the start of a node that has applied the entries up to `index`. So they are committed, also if the hard
-    /// state was written before that.
+    /// Prepares the start of a node that has applied the entries up to `index`. These entries count as committed, even if the hard
+    /// state on the disk has an older commit index.
     pub fn continue_after(&mut self, index: u64, conf_state: ConfState) {
         self.hard_state.commit = self.hard_state.commit.max(index);
         self.applied_conf_state = Some(conf_state);

@@ -6,7 +6,7 @@ use glassraft_base::{Configuration, NodeId};
 
 /// A snapshot, as far as a log knows it. Each system has a type of its own.
 pub trait LogSnapshot: Clone {
-    /// Whether the raft crate decides when to send it. Otherwise the crate never gets to see it.
+    /// Whether the raft crate decides when to send a snapshot. If not, the storage never offers the snapshot to the crate.
     const IS_SENT_BY_CRATE: bool = true;
 
     /// The last index that the snapshot includes.

@@ -203,13 +203,13 @@ impl Subject {
                 && (self.written_key(), self.value()) == (other.written_key(), other.value())
     }
 
-    /// Whether this is what kube-apiserver does all the time for itself. Only the catalog tells for whom it deletes an
-    /// object.
+    /// Whether the subject is part of kube-apiserver's routine work. Deletions do not count here, because only the catalog tells for
+    /// whom an object is deleted.
     #[must_use]
     pub fn is_routine_of_kubernetes(&self) -> bool {
         match self {
-            // Events and the addresses of servers live for a while. It removes old revisions every five minutes, and asks
-            // each member how it is.
+            // Leases limit the lifetime of events and of the servers' addresses. kube-apiserver also compacts old revisions every five
+            // minutes, and asks each member for its status.
             Self::Grant(_) | Self::Revoke(_) | Self::Compaction(_) | Self::Other("status") => true,
             Self::Object(object) => object.head.writer == Writer::Kubernetes,
             Self::Range(key) | Self::Txn(key) => kubernetes::is_own_key(key),

@@ -44,7 +44,7 @@ pub struct Access {
     pub end: Option<(EventId, Outcome)>,
     /// When the request ended.
     pub ended_at: Option<Micros>,
-    /// Whether a read has returned what a write had replaced that was confirmed before the read began.
+    /// Whether a read is stale: a write that was confirmed before the read began had already replaced what the read returned.
     pub is_old: bool,
 }
 

@@ -23,7 +23,6 @@ use super::history::{ClientHistory, ClientOperation, EventTime, OperationOutcome
 use super::observer::RunObserver;
 use entry_reports::{Candidate, Reported};
 
-/// The maximum number of moments in an explanation.
 const MAX_MOMENTS: usize = 12;
 
 /// Why a promise was broken.

@@ -336,7 +336,7 @@ fn holds_for_pair(compare: &Compare, pair: &Pair) -> Option<bool> {
         CompareTarget::Mod if pair.mod_revision.is_some() => {
             pair.mod_revision?.cmp(&operand(compare))
         }
-        // Clients do not know these numbers, but that they are positive.
+        // Clients know only that these numbers are positive.
         CompareTarget::Version | CompareTarget::Create | CompareTarget::Mod
             if operand(compare) < 1 =>
         {

@@ -96,7 +96,7 @@ impl Pair {
             .is_none_or(|revision| revision > self.after_revision)
     }
 
-    /// Both sources combined; `None` if they contradict each other.
+    /// Combines two observations of the same pair; `None` if they contradict each other.
     fn combine(&self, other: &Self) -> Option<Self> {
         fn agree<T: Clone + PartialEq>(one: &Option<T>, other: &Option<T>) -> Option<Option<T>> {
             match (one, other) {
@@ -168,7 +168,7 @@ impl Contents {
         self.keys.get(key).unwrap_or(&self.others)
     }
 
-    /// Sets the content of a key, if it is another.
+    /// Sets the content of a key, unless the key already has that content.
     pub(super) fn set(&mut self, key: &Bytes, content: Content) {
         if self.keys.get(key) != Some(&content) {
             self.keys.insert(key.clone(), content);

@@ -73,7 +73,7 @@ impl Order {
     }
 }
 
-/// Orders without those that use more uncertain operations than another, for the same result.
+/// A set of orders that rejects a new one if another reaches the same result with a subset of its uncertain operations.
 #[derive(Debug, Default)]
 struct BestOrders(BTreeMap<(Vec<u64>, Contents), Vec<Vec<u64>>>);
 

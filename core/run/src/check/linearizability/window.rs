@@ -20,7 +20,7 @@ pub struct Operation {
 }
 
 impl Operation {
-    /// The operation, if it is left open whether it took effect. `None` for a read.
+    /// A copy of the operation with its outcome set to unknown; `None` for a read.
     fn relaxed(&self) -> Option<Self> {
         let effects = match &self.outcome {
             Outcome::Ok(effect) => vec![effect.clone()],

@@ -266,7 +266,8 @@ fn split(run: &Run, line: &str) -> Result<Vec<String>, String> {
     split.map_or_else(|| Ok(vec![line.to_owned()]), |split| split(line))
 }
 
-/// A program in the world has only one stream, but a pipe must not swallow an error about what the simulation lacks.
+/// Splits a program's output into lines. A simulated program has only one stream, but errors about what the simulation lacks go to standard
+/// error, so that no pipe swallows them.
 fn printed_lines(output: &Output, exit: Option<i32>) -> impl Iterator<Item = OutputLine> {
     let has_failed = exit.is_some_and(|status| status != 0);
     let is_error = output.outcome.map_or(has_failed, Outcome::is_failure);

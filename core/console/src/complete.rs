@@ -29,7 +29,7 @@ pub fn complete(frame: &Frame, line: &str) -> Vec<String> {
         typed.drain(..2);
     }
     let nodes = || frame.nodes.iter().map(|node| node.node.to_string());
-    // A frame does not name its system, and only these two differ in what is worth offering.
+    // A frame does not name its system, and only etcd and the paper's Raft differ in what is worth offering.
     let system = if frame.nodes.iter().any(|node| node.has_paper_raft()) {
         SystemKind::Raft
     } else {

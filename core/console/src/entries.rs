@@ -205,7 +205,7 @@ impl Entries {
         }
     }
 
-    /// Notes that a command of an entry has failed, and forgets this of the entries that are gone.
+    /// Notes that a command of an entry has failed, and forgets the failures of entries that have been dropped.
     pub(crate) fn note_failure(&mut self, id: EntryId) {
         let is_kept = |failed: &EntryId| {
             self.entries

@@ -2,9 +2,9 @@
 //!
 //! A [`BlockingConsole`] owns a run, and returns when a line has ended. Programs and scripts use it.
 //!
-//! The page has a [`Console`], which never blocks, and keeps the run itself. [`Console::submit`]
+//! The app has a [`Console`], which never blocks, and keeps the run itself. [`Console::submit`]
 //! starts the command of a line, and [`Console::poll`] continues all running commands after the
-//! page has let virtual time pass.
+//! app has let virtual time pass.
 //!
 //! # The way of a line
 //! `terminal.rs` keeps the lines, their output and the running commands. `shell/` splits a line, and

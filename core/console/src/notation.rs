@@ -1,6 +1,6 @@
 //! How values are typed: `40ms`, `5%`, `10kB`.
 //!
-//! The page's forms show values in this notation and pass the user's input to the console, so
+//! The app's forms show values in this notation and pass the user's input to the console, so
 //! both accept the same. Everything is an integer; no floating-point number is involved.
 
 use glassraft_base::text::{decimal_seconds, parse_decimal};

@@ -40,7 +40,6 @@ const _: () = assert!(
 /// How many commands a line may run without any time passing. With `sh -c`, a short line can run very many.
 const MAX_COMMANDS_PER_INSTANT: usize = 10_000;
 
-/// The maximum number of lines in the history.
 const MAX_HISTORY: usize = 200;
 
 /// The maximum number of pasted lines that wait for earlier lines to end.

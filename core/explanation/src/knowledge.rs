@@ -51,7 +51,7 @@ pub struct Observation {
     pub source: Source,
 }
 
-/// What tells an observation.
+/// The step or event that an observation describes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Source {
     /// The step of Raft that ends after this many events.
@@ -107,7 +107,7 @@ pub struct NodeObserver {
     contacts: BTreeMap<NodeId, VecDeque<(u64, Option<Contact>)>>,
     observations: VecDeque<Observation>,
     beliefs: VecDeque<Belief>,
-    /// What could tell the present step of the world, and whether the node notices that step.
+    /// The source of the observation for the present step of the world, should the node notice that step.
     source: Option<Source>,
     notices: bool,
 }

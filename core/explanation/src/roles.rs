@@ -19,7 +19,7 @@ pub enum DiagramRole {
     Down,
     /// A follower without a vote.
     Learner,
-    /// A follower with a vote. A paused node keeps its role, whether this or another.
+    /// A follower with a vote. Pausing a node does not change its role.
     Follower,
     /// The node asks for pre-votes.
     PreCandidate,
@@ -95,14 +95,14 @@ pub struct Transition {
 #[derive(Debug, Default)]
 pub struct Transitions {
     all: VecDeque<Transition>,
-    /// What the present input would be the reason for.
+    /// The reason to record if the present input changes the node's role.
     input: Option<Reason>,
-    /// The station and the term of the next event's node before it.
+    /// The role and the term that the next event's node has before that event.
     was: Option<(DiagramRole, u64)>,
 }
 
 impl Transitions {
-    /// The transition by which each node has reached its station in a frame, the latest first. A table of logs needs none.
+    /// The transition by which each node has reached its role in a frame, the latest first. A table of logs needs none.
     #[must_use]
     pub fn latest(&self, frame: &Frame) -> Vec<Transition> {
         let end = self.all.partition_point(|it| it.event.0 < frame.events);

@@ -63,7 +63,7 @@ pub const MAX_MESSAGE_DEPTH: u32 = 65;
 /// How large a recording may be.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Size {
-    /// The size of a link, or of a file that a page reads. The user may not know who has made it.
+    /// The size of a link, or of a file that the app reads. The user may not know who has made it.
     Shared,
     /// The size of a run of `glassraft live`. The user names its file on the command line.
     Live,
@@ -127,7 +127,7 @@ pub fn check(recording: &Recording) -> Result<(), LimitError> {
 pub(super) fn check_size(recording: &Recording, size: Size) -> Result<(), LimitError> {
     recording.setup.validate().map_err(LimitError::Setup)?;
     let found = recording.actions.len();
-    // The reader of a larger one has counted its actions.
+    // The actions of a live run have already been counted by its reader.
     if size == Size::Shared && found > MAX_ACTIONS {
         return Err(LimitError::Actions {
             found: found as u64,

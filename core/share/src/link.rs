@@ -56,10 +56,10 @@ const NAME: &str = "run";
 /// The name for a run whose nodes break rules, so that a link to it says so.
 const MODIFIED_NAME: &str = "modified-raft";
 
-/// The name of the shown moment, which follows it: the number of its events, a dot, and its time in µs.
+/// The beginning of the parameter for the shown moment, whose value is the number of events, a dot, and the time in µs.
 const MOMENT: &str = "&at=";
 
-/// The beginning of the parameter for the language in which the page opens.
+/// The beginning of the parameter for the language in which the app opens.
 const LANGUAGE: &str = "lang=";
 
 /// The beginning of the parameter for the view in which the run is drawn.
@@ -160,8 +160,8 @@ pub fn encode(recording: &Recording) -> Result<String, LinkError> {
     Ok(format!("{name}={packed}"))
 }
 
-/// The fragment of an address as it comes out of a chat or a wiki: with `&amp;`, or with the end of a sentence. Its
-/// language and its picture are left out, because they change nothing of what the address opens.
+/// The fragment of an address as it comes out of a chat or a wiki: with `&amp;`, or with the end of a sentence. The parameters `lang`,
+/// `picture`, `seen-by` and `catalog=all` are left out, because they do not change what the address opens.
 #[must_use]
 pub fn fragment_of(address: &str) -> String {
     let mut kept = parameters(address);
@@ -184,7 +184,7 @@ pub fn with_language_of(fragment: &str, address: &str) -> String {
     }
 }
 
-/// The name of the picture that an address asks for: `logs` in `seed=7&picture=logs`.
+/// The name of the view that an address asks for: `logs` in `seed=7&picture=logs`.
 #[must_use]
 pub fn picture_of(address: &str) -> Option<String> {
     let all = parameters(address);
@@ -193,7 +193,7 @@ pub fn picture_of(address: &str) -> Option<String> {
         .map(str::to_owned)
 }
 
-/// Adds the name of a picture to a fragment without one.
+/// Adds the name of a view, as `picture=`, to a fragment without one.
 #[must_use]
 pub fn with_picture(fragment: &str, name: &str) -> String {
     format!("{fragment}&{PICTURE}{name}")
@@ -232,7 +232,7 @@ pub fn with_whole_catalog(fragment: &str) -> String {
     format!("{fragment}&{WHOLE_CATALOG}")
 }
 
-/// A fragment without the view of the page at its end: `&view=present`.
+/// A fragment without the app's `view` parameter at its end, such as `&view=present`.
 #[must_use]
 pub fn without_view(fragment: &str) -> &str {
     fragment

@@ -35,8 +35,7 @@ pub struct PackedLog {
     newest: String,
 }
 
-/// Some lines of a [`PackedLog`], which [`Self::text`] unpacks. So a lock on the log need not be held
-/// for that long.
+/// Some lines of a [`PackedLog`]. [`Self::text`] unpacks them later, so that a lock on the log need not be held meanwhile.
 #[derive(Clone, Debug)]
 pub enum Piece {
     /// A part of the newest lines.
@@ -156,7 +155,7 @@ impl PackedLog {
 mod tests {
     use super::{BLOCK_BYTES, PackedLog};
 
-    /// A page reads the log while it grows, and gets each line once.
+    /// The app reads the log while it grows, and gets each line once.
     #[test]
     fn a_reader_gets_every_line_once() {
         let (mut log, mut all, mut read) = (PackedLog::default(), String::new(), String::new());

@@ -1,6 +1,6 @@
 //! Saved sessions: all branches of a run, with notes and the console's history.
 //!
-//! The page saves them in the browser and as JSON files. `branches` has the number, name, parent and
+//! The app saves them in the browser and as JSON files. `branches` has the number, name, parent and
 //! positions of each branch, `active` the number of the branch that was shown, `shown` the position
 //! in it (events and µs), and `typed` the lines typed at the console. `scenario` is a
 //! [`super::scenario`] with the actions of the active branch. Each other branch has a scenario of its

@@ -122,7 +122,7 @@ impl TableStart {
         Ok(self.run()?.recording().clone())
     }
 
-    /// The fragment of a URL. It holds the settings too, but the timers and the sending only if both are off.
+    /// The fragment of a URL, with the settings. Manual mode is included only if both the timers and the sending are off.
     #[must_use]
     pub fn to_fragment(&self) -> String {
         let text = self.table.to_string().replace(' ', "+");

@@ -101,7 +101,7 @@ pub(super) fn run(
     Ok(output)
 }
 
-/// Refuses the patterns that would name other paths here than on a guide's machine.
+/// Refuses the path patterns that a real shell would expand differently: lists in braces, and a bare `*` except for `ls`.
 fn check_patterns(name: &str, typed: &[&str]) -> Result<(), String> {
     if typed
         .iter()
@@ -115,7 +115,8 @@ fn check_patterns(name: &str, typed: &[&str]) -> Result<(), String> {
     Ok(())
 }
 
-/// Removes `HOST:` from the paths of `scp` and `docker cp`. It matters only for data, as all machines share the files.
+/// Removes `HOST:` from the paths of `scp` and `docker cp`. The host matters only for data directories, because all machines share the
+/// other files.
 fn strip_hosts(machines: &mut Machines<'_>, typed: &mut [&str]) -> Result<(), String> {
     let sources = typed.len().saturating_sub(1);
     for (index, word) in typed.iter_mut().enumerate() {
@@ -135,7 +136,7 @@ fn strip_hosts(machines: &mut Machines<'_>, typed: &mut [&str]) -> Result<(), St
     Ok(())
 }
 
-/// The short forms of the options.
+/// The options as one string of their short letters. Fails for an option that is not simulated.
 fn letters(name: &str, options: &[&str]) -> Result<String, String> {
     let known = match name {
         "ls" => "1aAdhlrt",

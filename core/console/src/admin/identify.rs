@@ -99,7 +99,7 @@ pub(super) fn node(machines: &mut Machines<'_>, flags: &Flags) -> Result<NodeId,
     Ok(best.unwrap_or(owner))
 }
 
-/// Without `--data-dir`, a member that is known keeps its directory, as if its service had the flag.
+/// The data directory from which a node starts. Without `--data-dir`, a known member keeps its directory, as if its service had the flag.
 pub(super) fn data_dir(machines: &Machines<'_>, node: NodeId, flags: &Flags) -> String {
     let typed = typed_data_dir(flags);
     let is_renamed = flags

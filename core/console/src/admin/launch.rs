@@ -27,7 +27,7 @@ pub(super) struct Launch<'a, 'b> {
 }
 
 impl Launch<'_, '_> {
-    /// Leaves a running node alone if its disk stays the same.
+    /// Prepares the node's disk for its start. A running node is left alone if its disk stays the same.
     pub(super) fn prepare(mut self) -> Result<Next, String> {
         let (node, member) = (self.node, path::member(self.data_dir));
         let may_join =
@@ -148,8 +148,8 @@ impl Launch<'_, '_> {
         )
     }
 
-    /// The cluster of a run is there before any line has started it, so the first line that fits one of its members only
-    /// tells where that member's data is.
+    /// Whether the flags describe a member that already exists. A run's cluster exists before any line has started it, so the first line
+    /// that fits one of its members only tells where that member's data is.
     fn describes_present_member(&mut self) -> Result<bool, String> {
         let (machines, node, flags) = (&mut *self.machines, self.node, self.flags);
         let is_untouched = machines.has_disk(node)

@@ -1,6 +1,6 @@
 //! The command `etcd`: starts a member, and says whether it comes to serve clients.
 //!
-//! The real one never returns. This one does unless it is a job, because a guide continues in another terminal.
+//! The real `etcd` never returns. The simulated command does, unless it is a job, because a guide continues in another terminal.
 
 use glassraft_base::etcd_api::VERSION;
 use glassraft_base::stdio::{CommandOutput, OutputLine};

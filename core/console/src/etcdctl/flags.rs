@@ -18,7 +18,7 @@ pub(crate) enum Kind {
     Uint,
     Text,
     Duration,
-    /// Texts separated by commas. Those of a repeated flag add up.
+    /// A list of texts separated by commas. If the flag is repeated, its lists are joined.
     List,
 }
 

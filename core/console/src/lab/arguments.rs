@@ -8,7 +8,6 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::DurationRange;
 
-/// Why a command of the lab failed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct LabError {
     pub(crate) message: String,

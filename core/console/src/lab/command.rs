@@ -8,7 +8,6 @@ use glassraft_world::Action;
 use super::arguments::LabError;
 use super::condition::{Condition, Objective};
 
-/// A parsed command, or the error in its arguments.
 pub(crate) type LabResult = Result<LabCommand, LabError>;
 
 /// A parsed command of the lab.

@@ -226,7 +226,7 @@ fn configurations(frame: &Frame) -> String {
     text
 }
 
-/// The broken promises, in one line.
+/// The violated properties, in one line.
 fn promises(run: &Run, observer: &RunObserver) -> String {
     let observer = observer.concluded();
     let events = run.trace().len();

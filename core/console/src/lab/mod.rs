@@ -1,6 +1,6 @@
 //! The commands of the lab itself: `kill`, `partition`, `until`, `show` and others.
 //!
-//! A command is parsed into a [`LabCommand`], which is plain data, and then executed. The page
+//! A command is parsed into a [`LabCommand`], which is plain data, and then executed. The app
 //! parses without executing, to turn its forms into actions ([`parse_actions`]).
 //!
 //! A new command begins as a row of the table in `help.rs`. It defines the [`CommandName`], which
@@ -92,7 +92,7 @@ pub(crate) fn start(
     })
 }
 
-/// The actions of a line that was typed in a form of the page. They are not applied yet, and may
+/// The actions of a line that was typed in a form of the app. They are not applied yet, and may
 /// be impossible ([`Run::check`]). Returns `None` if the line is invalid or has no actions.
 #[must_use]
 pub fn parse_actions(run: &Run, line: &str) -> Option<Vec<Action>> {

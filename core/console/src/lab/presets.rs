@@ -1,4 +1,4 @@
-//! Named faults. The page's menus and the console's commands share them.
+//! Named faults. The app's menus and the console's commands share them.
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_run::{Frame, NodeState};
@@ -26,7 +26,7 @@ pub const FAST_PPM: i32 = 1_000_000;
 /// The drift of `clock NODES slow`, in parts per million.
 pub const SLOW_PPM: i32 = -500_000;
 
-/// The default delay of a message in the page's forms, in µs.
+/// The default delay of a message in the app's forms, in µs.
 pub const DELAY_US: Micros = 1_000_000;
 
 /// A partition with a name.

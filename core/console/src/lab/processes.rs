@@ -98,8 +98,7 @@ impl StepProcess {
 }
 
 impl Process for StepProcess {
-    /// The world cannot stop between two events of the same instant, so more steps than `count`
-    /// can be counted.
+    /// Counts the new steps. The count can exceed `count`, because the world cannot stop between two events of the same instant.
     fn poll(
         &mut self,
         context: &mut CommandContext<'_>,

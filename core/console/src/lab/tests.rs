@@ -52,7 +52,7 @@ fn every_example_of_the_help_is_understood() {
         for example in topic.examples {
             assert!(example.starts_with(topic.name), "{example}");
             let refused = line(&run, example).err();
-            // These need nodes that are down, and a key.
+            // The first of these examples needs nodes that are down, and the second needs a key.
             let is_possible = !["restore backup.db", "show /shelf/4"].contains(example);
             assert_eq!(refused.is_none(), is_possible, "{example}: {refused:?}");
         }

@@ -1,4 +1,4 @@
-//! Waiting for a condition. The console, the playback of recordings and the page share it.
+//! Waiting for a condition. The console, the playback of recordings and the app share it.
 
 use std::fmt;
 

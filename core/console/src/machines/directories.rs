@@ -243,7 +243,7 @@ impl Machines<'_> {
         self.make_room(node, &members, &token)?;
         self.set_memo(&Key::Directory(node, member), None);
         self.choose_data_dir(node, path::split(member).0);
-        // A member publishes the `--name` of its service. The name in a restore only tells us that one if we lack it.
+        // A member publishes the `--name` of its service. The name in a restore stands in for it only if it is not known.
         if self.has(Change::OwnMachine)
             && (directory.name == "default" || self.fact(node, Fact::Name).is_some())
         {

@@ -14,7 +14,8 @@ use crate::context::CommandContext;
 /// The maximum size of a memo with its key, in bytes. It has to fit a link.
 const MAX_MEMO_BYTES: usize = 128 * 1024;
 
-/// Changes take effect with the next action or at [`Self::finish`], so a command that is refused leaves nothing behind.
+/// One command's view of the machines. Its changes take effect with the next action or at [`Self::finish`], so a command that is refused
+/// leaves nothing behind.
 pub(crate) struct Machines<'a> {
     pub(crate) run: &'a mut Run,
     pub(crate) files: &'a mut Files,

@@ -40,7 +40,7 @@ pub(crate) enum ShellError {
     NotSimulated(String, &'static str),
 }
 
-/// In the words of a shell, where it has this error.
+/// Prints the error in the words of a real shell, if that has the same error.
 impl fmt::Display for ShellError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

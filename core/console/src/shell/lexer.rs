@@ -545,7 +545,7 @@ impl<'a> Lexer<'a> {
         Ok(Source::Arithmetic(expression))
     }
 
-    /// Inside double quotes, a backslash escapes only the characters that are special there.
+    /// Reads the rest of a text in double quotes, where a backslash escapes only the characters that are special there.
     fn read_double_quoted(&mut self, word: &mut Lexeme) -> Result<(), ShellError> {
         const UNCLOSED: ShellError = ShellError::UnclosedQuote('"');
         loop {

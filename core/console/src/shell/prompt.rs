@@ -277,7 +277,7 @@ fn port_of(prompt: &str) -> Option<u16> {
     port[..end.unwrap_or(port.len())].parse().ok()
 }
 
-/// The node whose server has a port. Most examples have the first one, which stands for any server.
+/// The node whose server listens on a port. The `first` port gives `None`, because most examples use it for any server.
 fn node_at(port: Option<u16>, first: u16) -> Option<String> {
     let place = port?.checked_sub(first)?;
     (1..u16::from(MAX_NODES))

@@ -74,7 +74,8 @@ fn may_be_code(line: &str) -> bool {
     !ends_word && !text.starts_with(['|', '<'])
 }
 
-/// ZooKeeper's list of commands has a tab before each, and so does not count. `JSON.SET`, of a Redis module, does.
+/// Whether a line begins with the name of a request, including one of a Redis module such as `JSON.SET`. A line of ZooKeeper's list of
+/// commands, which begins with a tab, does not count.
 fn begins_with_request(system: SystemKind, line: &str) -> bool {
     let name = line.split_whitespace().next().unwrap_or_default();
     let is_of_module = name.trim_matches('.').contains('.')

@@ -1,6 +1,6 @@
 //! Splits a text into commands, line by line.
 //!
-//! The page's console, `glassraft exec`, `POST /lab` and scenes all read a text in this way. A command ends with its
+//! The app's console, `glassraft exec`, `POST /lab` and lessons all read a text in this way. A command ends with its
 //! line, unless it leaves something open or has a here-document. A line for the session of a client
 //! program, such as `redis-cli`, is always complete, because that program has quotes of its own.
 //!
@@ -27,7 +27,7 @@ const MAX_MISTAKES: usize = 8;
 pub struct TextCommand {
     /// The number of lines before the command.
     pub offset: usize,
-    /// The node whose prompt stood before the command, as in `n2$ etcdctl get /k`. A scene can have a name in braces.
+    /// The node whose prompt stood before the command, as in `n2$ etcdctl get /k`. A lesson can have a name in braces.
     pub prompt: Option<String>,
     /// The command, followed by the lines of its here-document.
     pub text: String,

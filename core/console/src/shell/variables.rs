@@ -8,7 +8,6 @@ use std::rc::Rc;
 
 use glassraft_base::stdio::CommandOutput;
 
-/// The maximum number of variables of a shell.
 const MAX_VARIABLES: usize = 1_000;
 
 /// The longest value, in bytes.

@@ -9,7 +9,7 @@ use super::{Sentence, Subject, Tally};
 /// How many entries are searched for one that a sentence can name.
 const MAX_NAMED_ENTRIES: u64 = 64;
 
-/// How many entries of a log are missing after a crash, or are older ones again.
+/// How many entries a crash has removed from a log, or has reverted to the older entries that they had overwritten.
 pub(super) fn lost_entries(was: &NodeFrame, is: &NodeFrame) -> u64 {
     let first = was.synced.min(is.last_index()) + 1;
     let is_lost = |index: &u64| was.entry(*index) != is.entry(*index);
@@ -54,7 +54,8 @@ pub(super) fn narrate_append(
     }
 }
 
-/// The leader itself proposes to revoke an expired lease.
+/// The sentence for an entry that a leader appends; `None` for a placeholder. Revoking an expired lease has a sentence of its own, because
+/// the leader itself proposes that.
 fn narrate_proposal(entry: &LogEntry, leader: &NodeFrame, now: Micros) -> Option<Sentence> {
     let node = leader.node;
     if is_placeholder(entry, leader) {
@@ -93,7 +94,7 @@ pub(super) fn narrate_sync(node: &NodeFrame, index: u64, after: &Frame) -> Optio
     } = &*node.configuration;
     let copies = Tally::of(voters, has_copy);
     let is_counted = outgoing.is_empty() && voters.contains(&node.node);
-    // Copies commit no entry of an older term.
+    // A leader never commits an entry from an earlier term by counting replicas.
     let unaware = after.leader().filter(|leader| {
         is_counted
             && copies.count >= copies.majority()

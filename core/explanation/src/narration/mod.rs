@@ -1,7 +1,7 @@
 //! Which events are worth a sentence.
 //!
 //! A [`Narrator`] follows a run and picks the events that a user should notice. A [`Sentence`]
-//! is data: the page puts it into words. [`describe()`] has a sentence for every event, for the
+//! is data: the app puts it into words. [`describe()`] has a sentence for every event, for the
 //! event list. A [`Situation`] is the state of the cluster in a few words.
 
 mod background;

@@ -20,8 +20,8 @@ use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
 use super::{Refusal, Sentence, Subject};
 use crate::fact::Fact;
 
-/// A node that lacks more than this many entries has restarted, or was cut off. Others lack the last ones
-/// until they hear that these are committed.
+/// A node that lacks more than this many entries has restarted, or was cut off. Any other node lacks only the last few, until it hears that
+/// they are committed.
 const FAR_BEHIND: u64 = 3;
 
 /// Narrates the events of one run in their order.

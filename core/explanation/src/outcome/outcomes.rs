@@ -61,7 +61,8 @@ pub struct Outcomes {
     repair: Repair,
 }
 
-/// After a partition has healed, dozens of stops can lie before the one that matters, at which a lost write is deleted.
+/// Tracks the steps that can be skipped after a partition has healed. Dozens of stops can lie before the one that matters, at which a lost
+/// write is deleted.
 #[derive(Debug, Default)]
 struct Repair {
     is_under_way: bool,
@@ -148,7 +149,8 @@ impl Outcomes {
             .any(|events| events.contains(&id.0))
     }
 
-    /// A cluster in manual mode is always at rest. With changed rules, no reason holds.
+    /// Whether the run has outcomes in this frame. It has none with Kubernetes, in manual mode, where a cluster is always at rest, or with
+    /// changed rules, where the usual reasons do not hold.
     fn can_tell(&self, frame: &Frame) -> bool {
         let settings = frame.raft_settings();
         settings.timers()

@@ -19,7 +19,8 @@ use crate::stop::{ReadResult, RefusedWrite};
 /// How many writes are followed at once. The oldest is dropped, preferably among those that are committed.
 const MAX_WRITES: usize = 64;
 
-/// Requests with the same content count as one until it is committed, because their entries cannot be told apart.
+/// A write whose fate is followed. Requests with the same content count as one write until it is committed, because their entries cannot be
+/// told apart.
 #[derive(Debug)]
 struct Write {
     subject: Subject,
@@ -183,7 +184,7 @@ impl Write {
                     .any(|node| matches!(node.state, NodeState::Paused(_)) && may_accept(node)))
     }
 
-    /// Whether a message may have an entry that no log has, or a disk on which its deletion has not been synced.
+    /// Whether an entry that no log has may survive in a message, or on a disk that has not synced its deletion.
     fn is_hidden(&self, frame: &Frame) -> bool {
         self.open.iter().any(|entry| {
             frame

@@ -16,14 +16,14 @@ pub const WAIT_EM: f64 = 4.2;
 /// The width of an arrow that takes no time, such as a client's request.
 pub const SLANT_EM: f64 = 1.5;
 
-/// The distance between two points that are one average message apart, and the limits for any two.
+/// The distance between two points that are one average message delay apart, in em.
 const FLIGHT_EM: f64 = 3.4;
 const GAPS_EM: Range<f64> = 0.8..8.0;
 
-/// Nothing shorter than this is a wait, however fast the network is.
+/// The least idle time that is drawn as a wait, however fast the network is.
 const SHORTEST_WAIT_US: Micros = 50_000;
 
-/// After this many times the shortest wait, it is a wait even if a slow message is under way.
+/// A gap of more than this many times the shortest wait is drawn as a wait, even if a slow message is under way.
 const CERTAIN_WAIT: u64 = 8;
 
 /// A distance in em. The room for letters and signs is fixed, and shrinks only if the rest has shrunk all it can.

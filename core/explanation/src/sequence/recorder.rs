@@ -22,7 +22,7 @@ use super::items::{Arrow, Content, Fault, Note, Party, Remark, Span};
 use super::payload::Payload;
 use super::routine::{Routine, confirms_query};
 
-/// After each this many events, the chart notes which messages are under way.
+/// The number of events between two of the chart's records of which messages are under way.
 const UNDER_WAY_EVERY: u64 = 512;
 
 /// The distance that two chips or bars on the same lane need, in em.

@@ -106,7 +106,8 @@ impl Change<'_> {
         }
     }
 
-    /// A client of Consul prints its result in a step of its own, so only the time tells that no other node was asked.
+    /// Finds a read that a server of Consul has answered by itself. The client prints its result in a step of its own, so only the time
+    /// tells that no other node was asked.
     pub(super) fn immediate_read_in_consul(&self) -> Option<Highlight> {
         let (_, event) = self.events[0];
         let EventKind::Program {

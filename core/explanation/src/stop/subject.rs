@@ -28,7 +28,7 @@ pub struct Stop {
     pub is: Rc<NodeFrame>,
     /// The sentences of the caption; never empty.
     pub highlights: Vec<Highlight>,
-    /// The step of Raft that explains it. If a disk write decides nothing, that is the earlier step which has waited for it.
+    /// The step of Raft that explains the stop. If a disk write decides nothing, that is the earlier step which has waited for it.
     pub step: Option<Rc<RaftStep>>,
     /// The message that has set off the stop or is lost in it, with the event of its arrival or loss.
     pub message: Option<(RaftMessage, EventId)>,

@@ -95,7 +95,7 @@ impl Recovery {
         }
     }
 
-    /// In Redis and ZooKeeper, milestones tell the way, so only its beginning and its end are left.
+    /// Records the beginning and the end of a recovery in Redis or ZooKeeper, whose milestones tell the steps in between.
     fn observe_without_raft(&mut self, is: &NodeFrame, frame: &Frame) {
         let is_ready = is.contents.as_ref().is_some_and(Contents::is_ready);
         let newest = frame.leader().filter(|leader| {

@@ -1,6 +1,6 @@
 //! Whether an entry can still be lost.
 //!
-//! It collects the logs that each node can come to have: through a crash, from a message in flight, and from any present
+//! This module collects the logs that each node can come to have: through a crash, from a message in flight, and from any present
 //! or future leader. Even a leader that has the entry matters, because it can replace a voter's last entries with older
 //! ones, after which that voter accepts a candidate whom it would have refused.
 
@@ -89,7 +89,8 @@ impl Risk<'_> {
         })
     }
 
-    /// A candidate keeps the votes that were granted before the voters' logs grew.
+    /// Whether a node leads its current term, or can still win it. A candidate keeps the votes that were granted before the voters' logs
+    /// grew.
     fn can_lead_its_term(&self, node: &NodeFrame, log: Tip, messages: &[Packet]) -> bool {
         let is_under_way = |from| {
             messages.iter().any(|sent| {
@@ -110,8 +111,9 @@ impl Risk<'_> {
         }
     }
 
-    /// Once it has committed an entry of its term, even a stale leader can append a configuration in which it needs fewer
-    /// votes: the new half of a joint one, or one in which a single server breaks a tie.
+    /// Whether a leader that lacks the entry can win again by changing the configuration. Once it has committed an entry of its term, even
+    /// a stale leader can append a configuration in which it needs fewer votes: the new half of a joint one, or one in which a single
+    /// server breaks a tie.
     fn can_win_by_reconfiguring(&self, leader: &NodeFrame, log: Tip) -> bool {
         let (longest, members) = (log.led_in(leader.term), &leader.configuration);
         let lead = || {
@@ -149,8 +151,9 @@ impl Risk<'_> {
         }
     }
 
-    /// A leader can stop after any entry. The first that conflicts makes the most lenient voter, whereas the best candidates
-    /// end just before the watched entry, just before a configuration, or with the leader's log.
+    /// Adds the states that the leader of `term` can bring about by replicating `log`. It can stop after any entry, but few places matter:
+    /// the first conflicting entry makes the most lenient voter, whereas the best candidates end just before the watched entry, just before
+    /// a configuration, or with the leader's log.
     fn replicate(&mut self, log: Tip, term: u64) {
         let lineage = self.lineage;
         for at in 0..self.states.len() {

@@ -97,7 +97,7 @@ impl Disk {
             .map_or(self.durable, |(state, _)| *state)
     }
 
-    /// A sync covers the writes that were waiting when it began, or else the one that caused it.
+    /// Makes the writes of a finished sync durable: those that were waiting when it began, or else the one that caused it.
     fn sync(&mut self, cause: Option<EventId>) {
         let is_first = self.pending.first().is_some_and(|(_, of)| *of <= cause);
         if let Some((state, _)) = self

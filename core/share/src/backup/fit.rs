@@ -17,7 +17,7 @@ const LEASE_BYTES: usize = 24;
 /// How the cluster differs from the backup.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Fit {
-    /// Whether authentication was on, and is off.
+    /// Whether authentication was enabled in the backup, and is disabled in the cluster.
     pub lost_passwords: bool,
     /// Whether the cluster has only the newest version of each key, although the backup has more.
     pub lost_history: bool,

@@ -25,7 +25,7 @@ pub use storage::Storage;
 /// The size of the cluster. The run records the snapshot once for each node.
 const NODES: u8 = 3;
 
-/// What is kept of a backup. `glassraft open` sends it to the page as JSON, which is no format for saving.
+/// What is kept of a backup. `glassraft open` sends it to the app as JSON, which is no format for saving.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Backup {
     /// The name of the backup's file.
@@ -65,7 +65,7 @@ impl Backup {
         self.storage
     }
 
-    /// The text for the page.
+    /// The backup as JSON, for the app.
     #[must_use]
     pub fn to_json(&self) -> String {
         serde_json::to_string(self).unwrap_or_default()

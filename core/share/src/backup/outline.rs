@@ -66,7 +66,7 @@ impl KeyRow {
     }
 }
 
-/// The numbers of a backup. Lists begin with the largest.
+/// The statistics of a backup. Its lists begin with the largest item.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Outline {
     pub file_bytes: u64,

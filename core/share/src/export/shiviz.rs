@@ -17,7 +17,7 @@ pub const SHIVIZ_PARSER: &str = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})";
 /// The maximum number of hosts.
 const HOSTS: usize = MAX_PROGRAM_NODES as usize + 3;
 
-/// The hosts that are not nodes.
+/// The index of the first host that is not a node. The clients and the network follow it.
 const USER: usize = MAX_PROGRAM_NODES as usize;
 const CLIENTS: usize = USER + 1;
 const NETWORK: usize = CLIENTS + 1;
@@ -27,7 +27,7 @@ type Clock = [u32; HOSTS];
 
 /// Writes a log for ShiViz.
 ///
-/// It keeps the clocks of all events in memory, 72 bytes each.
+/// It keeps the clocks of all events in memory, 112 bytes each.
 ///
 /// # Errors
 /// Writing to `out` fails.

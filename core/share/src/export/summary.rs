@@ -173,7 +173,7 @@ impl fmt::Display for Summary {
 }
 
 impl Summary {
-    /// Writes the summary, in which the promises with these names are undecided unless they are broken.
+    /// Writes the summary, in which the properties with these names are undecided unless they are violated.
     ///
     /// # Errors
     /// The output has failed.

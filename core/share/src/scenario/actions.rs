@@ -45,7 +45,7 @@ impl TryFrom<ActionLine> for RecordedAction {
     }
 }
 
-/// Derived code would buffer a flattened field, and its errors would have no line.
+/// This is implemented by hand, because derived code would buffer a flattened field, and its errors would have no line number.
 impl<'de> Deserialize<'de> for ActionLine {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(ActionLineVisitor)

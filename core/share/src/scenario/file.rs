@@ -16,7 +16,7 @@ use glassraft_world::{Setup, SystemKind};
 
 use super::actions::{ActionLine, read_actions};
 
-/// The maximum size of a file that a page reads: 8 MiB.
+/// The maximum size of a file that the app reads: 8 MiB.
 pub const MAX_FILE_BYTES: usize = 8 * 1024 * 1024;
 
 /// The version of the format.

@@ -53,28 +53,28 @@ pub(super) enum WireAction {
     /// The settings that differ from the frozen defaults.
     Options(NodeId, Vec<Setting>),
     Join(NodeId),
-    /// Voters, learners.
+    /// A new configuration: voters, learners.
     Reconfigure(NodeId, Vec<NodeId>, Vec<NodeId>),
     Workload(#[serde(with = "WireWorkload")] Workload),
     Members(NodeId, Micros, MembersRequest),
     /// Any other request: timeout, number of the call, message in protobuf.
     Call(NodeId, Micros, u32, TextRef),
-    /// Number of the stream's kind, message in protobuf.
+    /// Opens a stream: number of the stream's kind, message in protobuf.
     OpenStream(NodeId, u8, TextRef),
-    /// Number of the stream, number of its kind, message in protobuf.
+    /// Sends on a stream: number of the stream, number of its kind, message in protobuf.
     SendOnStream(u64, u8, TextRef),
     CloseStream(u64),
     /// The action that uses the token follows as the next one, so a link cannot nest actions.
     WithToken(TextRef),
-    /// Members, token, snapshot.
+    /// A restore from a snapshot: members, token, snapshot.
     Restore(NodeId, Vec<NodeId>, TextRef, TextRef),
     /// Whether the client requires a leader. The client's action follows as the next one, or
     /// `WithToken` before it.
     External(bool),
-    /// Number of the request.
+    /// Cancels the request with this number.
     CancelRequest(u64),
     StartProgram(NodeId, Vec<TextRef>),
-    /// Number of the program.
+    /// Input for the program with this number.
     Program(u64, WireInput),
     /// What the program on a node has printed, and whether to standard error.
     Output(NodeId, TextRef, bool),
@@ -217,12 +217,12 @@ pub(super) type RequestOption = (u8, i64);
 /// A request about members.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum MembersRequest {
-    /// Peer addresses, and whether it is a learner.
+    /// Adds a member: its peer addresses, and whether it is a learner.
     Add(Vec<TextRef>, bool),
     Remove(u64),
     Update(u64, Vec<TextRef>),
     Promote(u64),
     List,
-    /// A list that has to be the newest.
+    /// A linearizable request for the member list.
     ListNewest,
 }

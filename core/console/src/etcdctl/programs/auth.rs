@@ -312,7 +312,7 @@ struct NewPassword {
     /// The first password that was typed.
     first: Option<String>,
     text: String,
-    /// Makes the request of the user and the password.
+    /// Builds the request from the user's name and the password.
     request: fn(String, String) -> Request,
     /// The login and the request, once the password is read.
     sender: Option<Box<dyn Program>>,

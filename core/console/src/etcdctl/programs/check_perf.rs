@@ -97,7 +97,6 @@ struct CheckPerf {
     started_at: Micros,
     /// The end of the last write.
     ended_at: Micros,
-    /// How many writes were sent.
     sent: u64,
     /// How many lines of the progress bar were printed.
     progress_lines: u64,

@@ -224,8 +224,8 @@ impl Program for EachEndpoint {
 #[derive(Debug)]
 struct HealthCheck {
     source: EndpointSource,
-    /// The endpoints that have not responded, by the number of the request. Those whose read has succeeded are
-    /// asked for the alarms, and have its latency.
+    /// The endpoints that have not responded, by the number of the request. An endpoint whose read has succeeded is asked for its alarms
+    /// next, and is stored with the latency of that read.
     checked: BTreeMap<usize, (Endpoint, Option<String>)>,
     results: Vec<EndpointHealth>,
     /// Set if the login failed. Then no endpoint is healthy.

@@ -21,7 +21,7 @@ pub(crate) fn list(command: &ParsedCommand<'_>) -> ProgramResult {
     let linearizable = match command.flags.get("consistency").unwrap_or("l") {
         "l" => true,
         "s" => false,
-        // etcdctl names the value of another flag.
+        // Like the real etcdctl, the message quotes the value of another flag instead of the invalid one.
         _ => {
             let message = "Error: unknown consistency flag \"l\"";
             return Err(CommandOutput::failure(message, BAD_FEATURE));

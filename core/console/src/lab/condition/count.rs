@@ -49,7 +49,7 @@ pub(crate) enum Counted {
     Nodes(Group),
     /// The crashes of one node, or of all.
     Crashes(Option<NodeId>),
-    /// The elections that a node has won.
+    /// The elections that any node has won.
     Elections,
     /// The appends that one node, or any, has rejected because its log did not match.
     Rejections(Option<NodeId>),

@@ -8,7 +8,7 @@ use glassraft_run::check::RunObserver;
 
 use super::{Condition, ConditionContext, Objective};
 
-/// The figures that a line limits. Its limits and nodes may still be `{names}` of a scene.
+/// The figures that a line limits. Its limits and nodes may still be `{names}` of a lesson.
 pub fn limited_figures(line: &str) -> Vec<Figure> {
     let words = condition_words(line).unwrap_or_default();
     let compared = words.windows(2).filter(|pair| pair[1] == "<");

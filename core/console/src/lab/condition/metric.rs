@@ -59,7 +59,6 @@ impl NodeMetric {
     }
 }
 
-/// A comparison of two numbers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Comparison {
     Equal,

@@ -145,7 +145,7 @@ pub(crate) enum Condition {
     RequestEnded(RequestId),
     /// No request is open, and all running nodes have applied the same log.
     Quiet,
-    /// A promise is or was broken.
+    /// A property is or was violated.
     PropertyViolated,
     /// The last request of a test of programs has ended.
     Finished,

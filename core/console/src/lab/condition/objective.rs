@@ -136,7 +136,7 @@ impl Objective {
         self.stages().any(Stage::is_prohibition)
     }
 
-    /// Whether the objective asks if promises are kept.
+    /// Whether the objective asks if a property is violated.
     pub fn is_about_promises(&self) -> bool {
         let mut conditions = self.stages().flat_map(Stage::conditions);
         conditions.any(Condition::is_about_promises)

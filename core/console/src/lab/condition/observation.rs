@@ -139,7 +139,7 @@ fn numbers(frame: &Frame, metric: NodeMetric, on: Option<NodeSelector>) -> Wordi
     };
     let meant = frame.nodes.iter().filter(|node| is_meant(node));
     let values = meant.filter_map(|node| metric.of(node));
-    // The others have the names by which a condition asks for them.
+    // The other metrics keep the names that they have in conditions.
     let name = match metric {
         NodeMetric::Term => wording!("term"),
         _ => metric.name().into(),
@@ -242,7 +242,7 @@ fn holders(context: ConditionContext<'_>, key: &str, value: Option<&str>) -> Wor
     }
 }
 
-/// Whom a node reaches; without one, the node that reaches most.
+/// Describes which voters the `wanted` node reaches. With `None`, it describes the best-connected node.
 fn majority(frame: &Frame, wanted: Option<NodeId>) -> Wording {
     let nodes = frame.nodes.iter().rev();
     let meant = nodes.filter(|node| wanted.is_none_or(|id| id == node.node));

@@ -76,7 +76,7 @@ impl Condition {
         match word {
             "finished" => Ok(Self::Finished),
             "not" => {
-                // A line can contain many of them: a loop cannot overflow the stack.
+                // A line can repeat `not` many times, and a loop, unlike recursion, cannot overflow the stack.
                 let mut is_negated = true;
                 while args.take("not") {
                     is_negated = !is_negated;

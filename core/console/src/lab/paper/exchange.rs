@@ -79,7 +79,7 @@ impl Peer {
     }
 }
 
-/// The term in which a node stands if it is told to time out until this one.
+/// The term in which a node stands if it is told to time out until it reaches `term`.
 fn term_of_election(frame: &Frame, node: NodeId, term: u64) -> u64 {
     let stays = frame.raft_settings().breaks(RuleChange::StandInSameTerm) && frame.nodes.len() > 1;
     let own = frame.node(node).filter(|_| stays);
@@ -96,7 +96,7 @@ impl Exchange {
         let (mut goal, mut peers) = (Goal::Disk, Vec::new());
         for order in orders {
             match *order {
-                // The requests to those that are not asked are lost, which takes a write, too.
+                // The requests to the nodes that are not asked are lost, which takes a write, too.
                 Order::Stand { term, .. } => {
                     goal = Goal::Votes {
                         term: term_of_election(frame, node, term),

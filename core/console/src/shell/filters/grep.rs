@@ -23,7 +23,7 @@ struct Grep {
     pattern: Pattern,
     arguments: Arguments,
     max_count: usize,
-    /// How many lines to print around a selected one.
+    /// How many lines to print before a selected one.
     before: Option<usize>,
     after: Option<usize>,
     progress: Progress,

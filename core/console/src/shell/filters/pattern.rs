@@ -23,12 +23,13 @@ pub(super) enum Dialect {
 #[derive(Debug)]
 pub(super) struct Pattern {
     regex: Regex,
-    /// Matches only whole texts. POSIX chooses the longest alternative, whereas `regex` stops at the first.
+    /// The same pattern, matching only whole texts. It is needed because POSIX chooses the longest alternative, whereas `regex` stops at
+    /// the first.
     whole: Option<Regex>,
 }
 
 impl Pattern {
-    /// Matches any of the patterns, between two assertions.
+    /// Compiles a pattern that matches any of `patterns` between the assertions `before` and `after`.
     pub(super) fn new(
         patterns: &[&str],
         dialect: Dialect,

@@ -36,20 +36,20 @@ pub struct Answers {
 }
 
 impl Answers {
-    /// Answers quickly enough for each keystroke.
+    /// Answers the questions about a table, quickly enough to run at each keystroke.
     #[must_use]
     pub fn of(table: &Table) -> Self {
         Self::with_effort(table, Effort::Quick)
     }
 
-    /// Answers with a chosen limit on the search for a history. The other answers need no search.
+    /// Answers the questions about a table, with a chosen limit on the search for a history. Only reachability needs a search.
     #[must_use]
     pub fn with_effort(table: &Table, effort: Effort) -> Self {
         Self::decide(table, effort, &|_, _| true)
     }
 
-    /// Answers, and says yes only if `replay` confirms it. That function plays steps on new nodes, and returns what they
-    /// then hold.
+    /// Answers the questions about a table, and says that Raft can reach it only if `replay` confirms the history. That
+    /// callback plays steps on new nodes, and returns what they then hold.
     #[doc(hidden)]
     #[must_use]
     pub fn replayed(
@@ -64,7 +64,7 @@ impl Answers {
 
     fn refuted(table: &Table, violation: Violation) -> Self {
         let resolved = consistency::resolve(table).ok();
-        // Who can win after a careless change of the members is what shows its danger.
+        // Showing who can win after an unsafe membership change explains why it is dangerous.
         let careless = resolved
             .as_ref()
             .filter(|_| violation.property() == Property::Membership);
@@ -269,7 +269,7 @@ fn checked(table: &Table) -> Result<State<'_>, Violation> {
     Ok(state)
 }
 
-/// The terms of some of the leaders.
+/// A sentence for each leader that `is_told` selects, which names the term in which it was elected.
 fn elections(state: &State<'_>, is_told: fn(&Row) -> bool) -> Vec<Wording> {
     let leaders = state.rows().filter(|(_, row)| row.leads && is_told(row));
     leaders

@@ -17,7 +17,7 @@ pub struct Example {
 }
 
 impl Example {
-    /// Unless the story has been narrated step by step, the rounds supply its passages.
+    /// Creates an example. If `passages` is empty, because the story was not narrated step by step, the rounds supply them.
     pub(crate) fn new(start: Table, rounds: Vec<Round>, mut passages: Vec<Passage>) -> Self {
         let is_told_by_rounds = passages.is_empty();
         if is_told_by_rounds {

@@ -80,8 +80,8 @@ impl Electorate {
             .collect()
     }
 
-    /// The nodes that can become leader while they have their current logs. Those who can win at once come first.
-    /// With configurations, only these are listed.
+    /// The nodes that can become leader while they have their current logs, beginning with those that can win at once. If
+    /// the table has configurations, only the nodes that can win at once are listed.
     pub(crate) fn possible_leaders(&self, logs: &[Vec<u64>]) -> Vec<usize> {
         let mut leaders = self.winners(logs);
         while let Some(lowest) = floor(logs, &leaders).filter(|_| !self.has_membership) {

@@ -8,7 +8,7 @@ use crate::rank::shared;
 use crate::row::Row;
 use crate::table::{MAX_ENTRIES, MAX_ROWS, Table};
 
-/// Generated tables have one digit for each entry.
+/// The highest term in a generated table, so that each entry takes one digit.
 const TERMS: u64 = 9;
 
 /// From how many histories the most interesting one is chosen.

@@ -48,7 +48,8 @@ impl Membership {
         [&self.first].into_iter().chain(self.changes.values())
     }
 
-    /// A node that is being removed stands until it knows that its removal is committed (dissertation §4.2.2).
+    /// Whether a node may stand for election. A node that is being removed may do so until it knows that its removal is
+    /// committed (dissertation §4.2.2).
     pub(crate) fn may_stand(&self, row: usize, log: &[u64], commit: usize) -> bool {
         let (index, latest) = self.latest(log);
         is_member(latest, row) || commit < index && is_member(self.of(&log[..index - 1]), row)

@@ -25,7 +25,7 @@ pub(crate) fn common<'a>(logs: impl Iterator<Item = &'a [u64]>) -> &'a [u64] {
         .unwrap_or_default()
 }
 
-/// Logs among which is that of every future leader, without its entries of future terms.
+/// A set of logs that includes the log of every future leader, without its entries from future terms.
 pub(crate) fn conceivable(electorate: &Electorate, logs: &[Vec<u64>]) -> Vec<Vec<u64>> {
     let mut winning: BTreeSet<&[u64]> = BTreeSet::new();
     loop {
@@ -62,7 +62,8 @@ pub(crate) fn is_news(winners: &[Winner], log: &[u64]) -> bool {
         || !winners.iter().any(|winner| winner.log.starts_with(log))
 }
 
-/// Adds to those who can win now. The futures are random, but the same for each run.
+/// Plays futures, and adds the leaders that they reveal to `winners`, which begins with the nodes that can win now. The
+/// futures are random, but the same on every call.
 pub(crate) fn witnesses(
     electorate: &Electorate,
     logs: &[Vec<u64>],

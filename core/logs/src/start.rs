@@ -120,8 +120,8 @@ impl NodeStart {
 impl Table {
     /// The state of each node, with unknown logs and everything that the table leaves open filled in.
     ///
-    /// The raft crate checks almost nothing of what it is given, so a table that contradicts itself is refused here.
-    /// One may start if no history is found for it, or if only the origin of a vote or a commit index is impossible.
+    /// The raft crate checks almost nothing of what it is given, so a table that contradicts itself is refused here. A table
+    /// is still accepted if no history is found for it, or if only the origin of a vote or a commit index is impossible.
     pub fn to_start(&self) -> Result<Vec<NodeStart>, TableError> {
         let state = consistency::resolve(self)?;
         // Without settings or unknown logs, a history would not fill in anything.

@@ -44,7 +44,7 @@ pub(crate) struct State<'a> {
 }
 
 impl<'a> State<'a> {
-    /// A leader whose term is not named leads `open_term`, or else the term of its last entry.
+    /// Resolves the defaults of a table. A leader whose term is not named leads `open_term`, or else the term of its last entry.
     pub(crate) fn new(table: &'a Table, open_term: Option<u64>) -> Self {
         let logs = table.whole_logs();
         let own = |(row, log): (&Row, &Option<Vec<u64>>)| {

@@ -399,7 +399,8 @@ impl Table {
         table.checked()
     }
 
-    /// An entry that only repeats the members in force changes no majority, so it counts as an ordinary one.
+    /// The configurations of the table. An entry that only repeats the members in force changes no majority, so it counts as
+    /// an ordinary entry.
     pub(crate) fn membership(&self) -> Membership {
         let mut membership = Membership {
             first: plain(

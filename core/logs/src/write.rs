@@ -7,7 +7,7 @@ use crate::rank::length;
 use crate::row::{Row, commit_everywhere};
 use crate::table::Table;
 
-/// `124 12 12 1 13; n1 leads term 4; n5 is down`.
+/// Writes the table on one line, such as `124 12 12 1 13; n1 leads term 4; n5 is down`.
 impl fmt::Display for Table {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let mut terms = self.rows.iter().filter_map(Row::log).flatten();

@@ -40,7 +40,7 @@ use crate::violation::Violation;
 /// The most terms that are tried between two that the table shows, and after the highest.
 const MAX_GAP: usize = 4;
 
-/// How many leaders a history may have in such terms. Fewer are tried first, so that the story is short.
+/// How many leaders a history may have in terms that the table does not show. Fewer are tried first, so that the story is short.
 const SPARE_LEADERS: [usize; 4] = [1, 2, 4, 8];
 
 /// How many steps of the planner count as one of the search for logs, which decides a whole term in a step.
@@ -177,8 +177,8 @@ pub(crate) fn find(state: &State<'_>, effort: Effort) -> Possibility {
     })
 }
 
-/// Searches rounds that lead to the logs, and heeds the settings only roughly. They fill in what a table leaves open for
-/// a run, so an address keeps its run only as long as they stay the same.
+/// Searches for rounds that lead to the logs, and heeds the settings only roughly. These rounds fill in what a table leaves
+/// open when a run starts from it, so an address opens the same run only as long as they stay the same.
 pub(crate) fn outline(state: &State<'_>, effort: Effort) -> Possibility {
     if state.table.is_detailed() {
         return find(state, effort);

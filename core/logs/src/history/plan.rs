@@ -19,7 +19,7 @@ enum Choice {
     Leader,
     Commit,
     Learning(usize),
-    /// The acknowledgements for the milestone that is so many before the last.
+    /// The acknowledgements for a milestone, which is counted backwards from the last one.
     Acknowledgements(usize),
     Election,
     Vote(usize),

@@ -16,7 +16,8 @@ struct Sequel {
     history_steps: Vec<HistoryStep>,
 }
 
-/// If the last leader appends an entry, it goes on until its whole log is committed and its configuration is not joint.
+/// The example in which these rounds follow a table. When they are told step by step, a last leader that appends an entry
+/// goes on until its whole log is committed and its configuration is not joint.
 pub(crate) fn sequel(start: Table, rounds: Vec<Round>) -> Option<Example> {
     let mut passages = Vec::new();
     if start.has_membership() || start.has_snapshots() {
@@ -66,7 +67,7 @@ impl Sequel {
             .try_for_each(|&(to, last)| self.send(leader.index(), to.index(), length(last), false))
     }
 
-    /// Unless the leader `may_resign`, an acknowledgement that would commit its removal is lost.
+    /// Replicates entries to a follower. Unless the leader `may_resign`, an acknowledgement that would commit its removal is lost.
     fn send(&mut self, leader: usize, row: usize, through: usize, may_resign: bool) -> Option<()> {
         let answered = HistoryStep::Replicate {
             leader: node(leader),

@@ -32,7 +32,7 @@ impl Performance<'_> {
         self.cluster.nodes[row].commit
     }
 
-    /// Takes some steps, unless their result is unfit. Returns whether it has.
+    /// Takes some steps, and rolls them back if they fail or `fits` rejects the result. Returns whether they were kept.
     pub(super) fn tries(
         &mut self,
         steps: impl FnOnce(&mut Self) -> Option<()>,

@@ -38,7 +38,7 @@ pub(super) enum Learning {
     Nothing,
     /// The follower must not hear from the leader, whose commit index is too high.
     Unreached,
-    /// The follower hears from the leader when that has the demanded commit index.
+    /// The follower hears from the leader while the leader has the demanded commit index.
     Whole,
     /// The follower gets a request that ends at the demanded index, which is below the leader's.
     Part,

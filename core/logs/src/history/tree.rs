@@ -14,7 +14,7 @@ pub(super) fn members(mut set: Set) -> impl Iterator<Item = usize> {
     })
 }
 
-/// The logs that are at most as up-to-date as one.
+/// The logs that are at most as up-to-date as the log with this number.
 pub(super) fn up_to(log: usize) -> Set {
     Set::MAX >> (Set::BITS as usize - 1 - log)
 }

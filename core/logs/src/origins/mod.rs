@@ -1,6 +1,6 @@
 //! Checks that the votes, configurations and commit indexes of a table can have come about. Each violation found here is certain.
 //!
-//! Unlike those that [`consistency`](crate::consistency) finds, it does no harm to nodes that start from the table.
+//! Unlike the violations that [`consistency`](crate::consistency) finds, these do no harm to nodes that start from the table.
 
 mod changes;
 mod commits;

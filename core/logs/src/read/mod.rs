@@ -193,7 +193,7 @@ impl<'a> Attempt<'a> {
 
     fn read_leniently(mut self) -> Result<Reading, TableError> {
         self.read().or_else(|error| {
-            // What looks like a margin there is a cell.
+            // In a table with columns of state, what looks like a margin is a cell.
             if self.lines.iter().any(|line| Columns::of(line).is_some()) {
                 return Err(error);
             }

@@ -170,7 +170,7 @@ impl<'a> Cursor<'a> {
         let (change, is_called) = self.change()?;
         self.one("", ")]")?;
         match &change {
-            // After a space, it says which configuration the node uses.
+            // After a space, the brackets say which configuration the node uses.
             Change::Old(_) if all[0].is_apart => return None,
             Change::Plain(Some(names)) if all[0].is_brace() && !all[0].is_apart => {
                 let is_new = |at: usize| names[..at].iter().all(|name| name.text != names[at].text);

@@ -115,7 +115,7 @@ impl Draft<'_> {
         }
     }
 
-    /// The rows that a setting without names means. It is for all nodes if there are none.
+    /// The rows that a setting without names refers to. If the list is empty, the setting is for all nodes.
     fn meant_by_role(&self, clause: &Clause, fact: &Fact) -> Result<Vec<usize>, TableError> {
         let with = |test: fn(&Row) -> bool| {
             Vec::from_iter((0..self.rows.len()).filter(|&row| test(&self.rows[row])))

@@ -19,7 +19,7 @@ use crate::work::Work;
 /// The most characters that a cell of Excel holds. A longer link is left out of the table.
 const MAX_CELL_CHARS: usize = 32_000;
 
-/// The table of students by parts. It is filled in slices, so that a page stays responsive.
+/// The table of students by parts. It is filled in slices, so that the app stays responsive.
 pub struct Gradebook {
     assignment: Assignment,
     roster: Roster,
@@ -51,7 +51,7 @@ impl Current {
     }
 }
 
-/// A replay is too long to print.
+/// Prints only the rows, because a replay is too long to print.
 impl fmt::Debug for Gradebook {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Gradebook")

@@ -1,6 +1,6 @@
 //! The loop that marks a class, whether it was set a single task or an assignment.
 //!
-//! Replaying the students' runs takes long, so the loop works in slices, between which a page can respond.
+//! Replaying the students' runs takes long, so the loop works in slices, between which the app can respond.
 
 use crate::review::Review;
 

@@ -20,7 +20,7 @@ pub(crate) fn sections(text: &str) -> Vec<Vec<Line<'_>>> {
     all
 }
 
-/// A heading of the first level always begins a part, so that a misspelt one is reported.
+/// Whether a line is the heading of a part. A first-level heading always counts, so that a misspelt one is reported.
 fn is_heading(line: &str) -> bool {
     line.trim_start().strip_prefix('#').is_some_and(|rest| {
         rest.starts_with(char::is_whitespace)

@@ -87,8 +87,8 @@ impl Knob {
         }
     }
 
-    /// The values that it offers, in ascending order. The present one takes the place of the nearest, so that the slider
-    /// keeps its length while it is dragged.
+    /// The values that the slider offers, in ascending order. The current value replaces the nearest stop, so that the
+    /// slider keeps its length while it is dragged.
     #[must_use]
     pub fn stops(self, settings: &Settings) -> Vec<u64> {
         let (least, most) = self.bounds(settings);

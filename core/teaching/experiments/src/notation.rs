@@ -121,7 +121,7 @@ impl Experiment {
     /// Reads the decoded fragment of an address; `None` if it names no experiment.
     ///
     /// # Errors
-    /// Those of [`Self::read`].
+    /// Fails in the same cases as [`Self::read`].
     pub fn from_fragment(fragment: &str) -> Option<Result<Self, Wording>> {
         let words = fragment.trim_start_matches('#').split('&');
         let mut given: Vec<_> = words

@@ -73,7 +73,8 @@ pub fn first_shelf(run: &Run) -> String {
     free_shelves(run).next().unwrap_or_default().0
 }
 
-/// An empty shelf until three are filled, and from then on the one whose book is oldest. It is none for which `is_typed` holds.
+/// The key for the next automatic write: an empty shelf until three are filled, and from then on the shelf whose book is
+/// oldest. Keys for which `is_typed` holds are skipped.
 #[must_use]
 pub fn next_shelf(run: &Run, is_typed: impl Fn(&str) -> bool) -> String {
     let shelves = free_shelves(run)

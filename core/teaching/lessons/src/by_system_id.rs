@@ -6,10 +6,10 @@ use crate::scene::{Scene, SceneError};
 use crate::task::Task;
 
 impl Scene {
-    /// Reads a scene like [`Self::parse_on`], but takes the system as a [`SystemId`].
+    /// Reads a lesson like [`Self::parse_on`], but takes the system as a [`SystemId`].
     ///
     /// # Errors
-    /// The first line that a scene cannot have, or what is missing.
+    /// The first line that a lesson cannot have, or what is missing.
     pub fn parse_for(source: &str, system: Option<SystemId>) -> Result<Self, SceneError> {
         Self::parse_on(source, system.map(Into::into))
     }

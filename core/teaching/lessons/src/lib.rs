@@ -1,4 +1,4 @@
-//! What teaches with a run: scenes, tasks and lectures.
+//! What teaches with a run: lessons, tasks and lectures.
 //!
 //! - [`advance`] brings a run to the app's next stop, or to the first stop of a write;
 //! - [`fresh_values`] chooses values that a run has not written yet, and [`automatic_writes`] the keys for them;

@@ -4,7 +4,7 @@ use super::series::Series;
 use super::syntax::{Entry, Shape, number};
 use crate::read::tokens::counts_up;
 
-/// From here on, a number beside a smaller one is more likely a command than a term or a first index.
+/// A number of at least this size beside a smaller one is more likely a command than a term or a first index.
 const LARGE: u64 = 100;
 
 /// Few logs begin with a term as late as this.

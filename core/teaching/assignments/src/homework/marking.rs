@@ -16,7 +16,7 @@ use super::{Earned, Results, Roster, Student};
 /// The longest list of deeds in a note.
 const MAX_DEEDS_CHARS: usize = 70;
 
-/// The check of a class's links to a single task. It works in slices, so that a page stays responsive.
+/// The check of a class's links to a single task. It works in slices, so that the app stays responsive.
 pub struct Marking {
     task: Task,
     origin: String,
@@ -54,7 +54,7 @@ impl Finding {
     }
 }
 
-/// A replay is too long to print.
+/// Prints only the rows and their total number, because a replay is too long to print.
 impl fmt::Debug for Marking {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.debug_struct("Marking")
@@ -228,7 +228,7 @@ impl Marking {
             link: link.to_owned(),
             verdict: found.verdict,
             actions: found.actions,
-            // Parts of it come from the link, and a terminal prints it.
+            // Parts of the note come from the link, and a terminal prints it.
             note: found.note.replace(char::is_control, " "),
         });
         self.credits.push(found.credit);

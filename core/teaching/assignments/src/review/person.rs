@@ -9,7 +9,7 @@ pub const MAX_STUDENT_CHARS: usize = 200;
 /// A word of this length may have a typing error and still be recognised.
 const LONG_WORD_CHARS: usize = 5;
 
-/// A smaller number by itself may only count the responses to a form.
+/// The lowest number that counts as a student number by itself. A smaller one may only count the responses to a form.
 const LEAST_STUDENT_NUMBER: u64 = 1_000;
 
 /// A name, number or address, without its case and punctuation.
@@ -199,7 +199,7 @@ impl Person {
         self.line
     }
 
-    /// The whole name, the address and the numbers. A first name or a section would fit others too.
+    /// The student's whole name, address and numbers. A first name or a section is left out, because it would fit others too.
     pub fn names(&self) -> impl Iterator<Item = &Name> {
         let all = [&self.name]
             .into_iter()

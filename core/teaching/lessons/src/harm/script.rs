@@ -47,7 +47,7 @@ impl Script {
     /// The last step of a script about progress or time: the nodes run by themselves, and a client tries to write.
     pub const WRITE: &'static str = "set manual off; retry 20 kv put shelf dune";
 
-    /// A step is one or more console lines, separated by `; `.
+    /// Creates a script. Each step is one or more console lines, separated by `; `.
     #[must_use]
     pub fn new(start: Table, steps: Vec<String>) -> Self {
         Self { start, steps }

@@ -45,8 +45,8 @@ impl<'a> Heading<'a> {
         }
     }
 
-    /// Whether a code block below it names an experiment. Without one it is a slide, because lectures may have slides
-    /// with any such title.
+    /// Whether a code block below this heading names an experiment. Without such a block, the part is a slide, because
+    /// lectures may have slides with any such title.
     pub(super) fn takes_experiment(&self) -> bool {
         let word = self.subject.trim_end_matches([':', '：', ' ']);
         self.kind == Kind::Slide && word.eq_ignore_ascii_case("experiment")

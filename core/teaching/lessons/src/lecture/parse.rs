@@ -68,7 +68,7 @@ fn blocks_of(source: &str) -> Result<Vec<(usize, Block)>, SceneError> {
     blocks(&with_plain_blanks(&clean_text(source)))
 }
 
-/// Begins the title slide. Returns the length of the lecture in seconds after its line, if the settings state it.
+/// Begins the title slide. If the settings state the length of the lecture, returns the line of that setting and the length in seconds.
 fn read_settings(
     first: usize,
     settings: &str,

@@ -31,7 +31,7 @@ fn own_script(question: WhatIf, connected: &ConnectedVoters<'_>) -> Option<&'sta
         .filter(|_| connected.has(Need::HealthyAlternative))
 }
 
-/// What takes one click, but several actions with waits between them.
+/// Something that takes the user one click, but consists of several actions with waits between them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Arrangement {
     /// A question of the class.
@@ -44,7 +44,7 @@ impl Arrangement {
     /// Takes all the actions, and lets time pass between them.
     ///
     /// # Errors
-    /// It does not work in this run, which keeps what has happened until that turned out.
+    /// The arrangement does not work in this run. The run keeps whatever happened before that became clear.
     pub fn play(self, run: &mut Run) -> Result<Arranged, Obstacle> {
         let mut stage = Stage::new(run);
         match self {
@@ -67,7 +67,7 @@ impl Arrangement {
     /// The arrangement as lines for the console of a live cluster, with the node to type them at. They do not start a new member.
     ///
     /// # Errors
-    /// It does not work now, or needs more than lines.
+    /// The arrangement does not work now, or needs more than console lines.
     pub fn lines(self, run: &Run) -> Result<(NodeId, String), Obstacle> {
         let (connected, mut cast) = (ConnectedVoters::of(run.frame(), run.setup()), Cast::of(run));
         let lines = match self {

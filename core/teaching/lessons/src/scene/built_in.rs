@@ -1,16 +1,16 @@
-//! The scenes that come with the program: the files of `docs/scenes/`.
+//! The lessons that come with the program: the files of `docs/scenes/`.
 
 use std::ops::RangeInclusive;
 
-/// The seeds with which each built-in scene is known to hold, besides its own.
+/// The seeds with which each built-in lesson is known to hold, besides its own.
 pub const CHECKED_SEEDS: RangeInclusive<u64> = 1..=20;
 
-/// A scene that comes with the program.
+/// A lesson that comes with the program.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct BuiltInScene {
-    /// The name of the scene's file without `.md`, for links and the command line.
+    /// The name of the lesson's file without `.md`, for links and the command line.
     pub name: &'static str,
-    /// The text of the scene's file.
+    /// The text of the lesson's file.
     pub source: &'static str,
 }
 
@@ -134,7 +134,7 @@ pub fn exercises() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
     EXERCISES.iter()
 }
 
-/// The built-in scenes, in the order in which a course would show them.
+/// The built-in lessons, in the order in which a course would show them.
 pub fn built_in_scenes() -> impl Iterator<Item = &'static BuiltInScene> + Clone {
     LESSONS.iter()
 }

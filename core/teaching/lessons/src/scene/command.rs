@@ -1,4 +1,4 @@
-//! The console lines of a scene.
+//! The console lines of a lesson.
 
 use glassraft_world::SystemKind;
 

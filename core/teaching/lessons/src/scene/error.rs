@@ -1,8 +1,8 @@
-//! Errors in scenes.
+//! Errors in lessons.
 
 use std::fmt;
 
-/// Why a scene cannot be read or played.
+/// Why a lesson cannot be read or played.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SceneError {
     /// The line of the file, from 1.

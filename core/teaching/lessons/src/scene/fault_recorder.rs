@@ -1,7 +1,7 @@
-//! The faults of a run as a scene, to repeat them on a student's program that has changed.
+//! The faults of a run as a lesson, to repeat them on a student's program that has changed.
 //!
-//! Such a program never does the same twice. So the scene names nodes by their part: the one that crashed as the leader is
-//! the leader again. And it waits for an election where the run had one.
+//! Such a program never behaves the same way twice, so the lesson names nodes by their roles: where the leader crashed,
+//! whichever node leads then crashes again. The lesson also waits for an election wherever the run had one.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -20,7 +20,7 @@ use super::parse::MAX_STEPS;
 /// Pauses between two lines are left out if they are shorter than this.
 const MIN_PAUSE_US: Micros = 20_000;
 
-/// Longer pauses without a fault are shortened to this, because a scene has a limited time.
+/// Longer pauses without a fault are shortened to this, because a lesson has a limited time.
 const MAX_CALM_US: Micros = 5_000_000;
 
 /// The longest fault-free pause before a read of what other nodes were told. Such a read may be stale for ten seconds.
@@ -40,7 +40,7 @@ pub fn recorded_faults(run: &Run, title: String, end: Micros) -> FaultPlan {
     recorder.plan(title, end)
 }
 
-/// Records the faults of a run event by event, and writes them as a scene.
+/// Records the faults of a run event by event, and writes them as a lesson.
 #[derive(Clone, Debug, Default)]
 pub struct FaultRecorder {
     steps: Vec<PlannedFault>,
@@ -91,16 +91,16 @@ impl FaultRecorder {
         }
     }
 
-    /// The faults so far as a scene that ends at this time.
+    /// The faults so far as a lesson that ends at this time.
     #[must_use]
     pub fn plan(mut self, title: String, end: Micros) -> FaultPlan {
         self.write_links();
         self.pause(end, self.open.is_empty());
-        // What broke a promise may take longer the next time.
+        // What violated a property may take longer the next time.
         self.write("sleep 2".to_owned());
         let mut steps = self.steps;
         let preparation = match &mut steps[..] {
-            // A scene needs a step.
+            // A lesson needs a step.
             [only] if only.name.is_empty() => {
                 only.name = "No fault";
                 Vec::new()
@@ -108,7 +108,7 @@ impl FaultRecorder {
             [first, ..] if first.name.is_empty() => steps.remove(0).lines,
             _ => Vec::new(),
         };
-        // A scene has a limited number of steps, so the earliest steps are merged.
+        // A lesson has a limited number of steps, so the earliest steps are merged.
         let surplus = steps.len().saturating_sub(MAX_STEPS);
         let joined: Vec<String> = steps
             .drain(1..=surplus)
@@ -248,7 +248,8 @@ impl FaultRecorder {
         }
     }
 
-    /// The largest group is the rest: its nodes have other names when another node leads.
+    /// The console line for a partition. If the groups cover all nodes, the largest is written as `rest`, because its nodes
+    /// have other names when another node leads.
     fn partition(&mut self, groups: &[Vec<NodeId>]) -> String {
         let named: BTreeSet<&NodeId> = groups.iter().flatten().collect();
         let largest = (0..groups.len()).max_by_key(|place| groups[*place].len());
@@ -272,7 +273,7 @@ impl FaultRecorder {
         self.open.insert(fault);
     }
 
-    /// The name of a node by its part. Without a known leader, it is its own.
+    /// What the lesson calls a node: a name for its role or, without a known leader, the node's own name.
     fn name(&mut self, node: NodeId) -> String {
         if self.leader == Some(node) && !std::mem::replace(&mut self.is_named, true) {
             self.named += 1;
@@ -308,7 +309,7 @@ impl FaultRecorder {
         self.names.extend(followers.into_iter().zip(names));
     }
 
-    /// Lets the time up to the next line pass. `is_calm`: there was no fault meanwhile.
+    /// Lets the time up to the next line pass. `is_calm` says that there was no fault meanwhile.
     fn pause(&mut self, at: Micros, is_calm: bool) {
         if let Some(elected_at) = self.elected_at.take() {
             // The election may be over when the line begins, so it does not wait for a change.
@@ -413,7 +414,7 @@ impl FaultRecorder {
         }
     }
 
-    /// Lets a client ask again when it is refused: in this run, it was not. A leader may need more time.
+    /// Makes the last request retry if it is refused. It was answered in this run, but a leader may need more time in the next.
     fn repeat_last_request(&mut self, words: &[String]) {
         if let Some(line) = self.last_line()
             && let Some((prompt, _)) = line.split_once("$ ")

@@ -1,11 +1,11 @@
-//! The figures of a test of programs that a scene limits.
+//! The figures of a test of programs that a lesson limits.
 
 use glassraft_maelstrom::figures::Figure;
 
 use super::parse::Scene;
 
 impl Scene {
-    /// Whether a condition in the console lines of the scene limits this figure, as `expect max-latency < 600ms` does.
+    /// Whether a condition in the console lines of the lesson limits this figure, as `expect max-latency < 600ms` does.
     #[must_use]
     pub fn limits(&self, figure: Figure) -> bool {
         let played = self.steps.iter().flat_map(|step| {

@@ -1,4 +1,4 @@
-//! Links to scenes: `scene=NAME&pause=3` for a built-in one, and with the whole text in place of
+//! Links to lessons: `scene=NAME&pause=3` for a built-in one, and with the whole text in place of
 //! the name for any other.
 
 use glassraft_share::link;
@@ -11,24 +11,24 @@ const SCENE: &str = "scene=";
 const LESSON: &str = "lesson=";
 const PAUSE: &str = "&pause=";
 
-/// The text of a scene, and where it comes from.
+/// The text of a lesson, and where it comes from.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum SceneSource {
-    /// A scene that comes with the program.
+    /// A lesson that comes with the program.
     BuiltIn(&'static BuiltInScene),
-    /// The text of any other scene. It is untrusted.
+    /// The text of any other lesson. It is untrusted.
     Text(String),
 }
 
 impl SceneSource {
-    /// The built-in scene of this name.
+    /// The built-in lesson of this name.
     #[must_use]
     pub fn built_in(name: &str) -> Option<Self> {
         let mut scenes = built_in_scenes();
         scenes.find(|scene| scene.name == name).map(Self::BuiltIn)
     }
 
-    /// Whether the scene plays on several systems.
+    /// Whether the lesson plays on several systems.
     #[must_use]
     pub fn is_for_several(&self) -> bool {
         Scene::parse(self.text()).is_ok_and(|scene| scene.system_kinds().len() > 1)
@@ -43,7 +43,7 @@ impl SceneSource {
         }
     }
 
-    /// The fragment of a URL that opens the scene. `None` if the text is too long for a link.
+    /// The fragment of a URL that opens the lesson. `None` if the text is too long for a link.
     #[must_use]
     pub fn to_fragment(&self) -> Option<String> {
         let scene = match self {
@@ -59,11 +59,11 @@ impl SceneSource {
         format!("{fragment}{PAUSE}{}", pause + 1)
     }
 
-    /// Reads a fragment: the scene, and the pause at which it opens, if one is named. `None` if
-    /// the fragment is no link to a scene.
+    /// Reads a fragment: the lesson, and the pause at which it opens, if one is named. `None` if
+    /// the fragment is no link to a lesson.
     ///
     /// # Errors
-    /// There is no such scene, or the link is damaged.
+    /// There is no such lesson, or the link is damaged.
     pub fn from_fragment(fragment: &str) -> Option<Result<(Self, Option<usize>), String>> {
         let rest = [SCENE, LESSON]
             .iter()

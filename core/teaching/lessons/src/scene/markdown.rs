@@ -1,4 +1,4 @@
-//! The blocks of a Markdown file, as far as scenes use them.
+//! The blocks of a Markdown file, as far as lessons use them.
 //!
 //! Text can come from a link or a file of an unknown author. So HTML and images are errors,
 //! and of a link only the text remains.
@@ -20,7 +20,7 @@ pub(crate) struct LocatedText {
     pub(crate) text: Text,
 }
 
-/// A block of a scene, with its first line.
+/// A block of a lesson, with its first line.
 #[derive(Debug)]
 pub(crate) struct Block {
     pub(crate) line: usize,

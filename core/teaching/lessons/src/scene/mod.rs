@@ -1,12 +1,12 @@
-//! Scenes: lessons that play on a real run, pause and ask questions.
+//! Lessons, which play on a real run, pause and ask questions. The API calls a lesson a *scene*.
 //!
-//! A scene is a Markdown file (`docs/scenes/README.md` describes the format). [`Scene::parse`]
+//! A lesson is a Markdown file (`docs/scenes/README.md` describes the format). [`Scene::parse`]
 //! reads it. A [`ScenePlayer`] runs its console lines on a cluster, checks every `expect` line,
 //! and returns a [`PlayedScene`]: the run, and for each step its text and the moment at which it
 //! pauses.
 //!
-//! A scene is played as a whole before it is shown. Virtual time makes that fast, and then the
-//! page only moves along a recorded run: forwards, back, or away from it on a branch.
+//! A lesson is played as a whole before it is shown. Virtual time makes that fast, and then the
+//! app only moves along a recorded run: forwards, back, or away from it on a branch.
 //!
 //! Texts and console lines take facts from the run, such as `{leader}`, so they hold for every
 //! seed (`names.rs`).
@@ -53,7 +53,7 @@ pub use story::{Beat, BeatKind, Story};
 pub use text::{Span, SpanStyle, Text};
 pub use translation::Translation;
 
-// Tasks and lectures are read and prepared as scenes are.
+// Tasks and lectures are read and prepared as lessons are.
 pub(crate) use chart::{mentions_experiment, read_experiment};
 pub(crate) use command::{Command, commands};
 pub(crate) use markdown::{Answer, Block, BlockKind, LocatedText, Reader, blocks, line_of_text};

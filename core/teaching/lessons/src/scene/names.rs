@@ -1,4 +1,4 @@
-//! Facts that the texts and console lines of a scene take from the run: `{leader}`, `{term}`.
+//! Facts that the texts and console lines of a lesson take from the run: `{leader}`, `{term}`.
 //!
 //! `let NAME… = WORDS` gives names to words, so that a later step can speak of a node that was
 //! the leader before: `let old = {leader}`. Each name takes one word, and the last one the rest:
@@ -19,7 +19,7 @@ use super::markdown::LocatedText;
 use super::renaming::Renaming;
 use super::text::{Origin, Span, Text};
 
-/// The maximum number of names that a scene can define.
+/// The maximum number of names that a lesson can define.
 const MAX_NAMES: usize = 64;
 
 /// The longest definition, after the names in it were replaced.
@@ -28,7 +28,7 @@ const MAX_DEFINITION_BYTES: usize = 1_024;
 /// A fact of a run; `None` if there is none now.
 type Fact = fn(&Frame) -> Option<String>;
 
-/// The names that every scene has.
+/// The names that every lesson has.
 const FACTS: [(&str, Fact); 7] = [
     ("leader", |frame| Some(frame.leader()?.node.to_string())),
     ("term", |frame| Some(frame.leader()?.term.to_string())),
@@ -53,7 +53,7 @@ fn nodes(frame: &Frame, is_wanted: impl Fn(&NodeFrame) -> bool) -> Option<String
     (!names.is_empty()).then(|| notation::nodes(&names))
 }
 
-/// The names that a scene has defined so far.
+/// The names that a lesson has defined so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Names {
     defined: BTreeMap<String, String>,
@@ -61,7 +61,7 @@ pub(crate) struct Names {
 }
 
 impl Names {
-    /// No names yet, in a variant of a task.
+    /// An empty set of names for a variant of a task.
     pub(crate) fn with(renaming: Rc<Renaming>) -> Self {
         Self {
             defined: BTreeMap::new(),
@@ -92,12 +92,12 @@ impl Names {
         glassraft_console::prompt_node(&by_role)
     }
 
-    /// The words of a name that the scene has defined.
+    /// The words of a name that the lesson has defined.
     pub(super) fn get(&self, name: &str) -> Option<&str> {
         self.defined.get(name).map(String::as_str)
     }
 
-    /// Replaces every `{random}` of the line with this number by six digits, unless the scene has defined that name.
+    /// Replaces every `{random}` of the line with this number by six digits, unless the lesson has defined that name.
     pub(crate) fn draw(&self, text: &str, (seed, line): (u64, usize)) -> String {
         let mut random = Pcg32::new(seed, line as u64);
         let mut drawn = text.to_owned();

@@ -1,4 +1,4 @@
-//! Reads a scene from its Markdown file.
+//! Reads a lesson from its Markdown file.
 
 use std::borrow::Cow;
 
@@ -15,10 +15,10 @@ use super::opening::Opening;
 use super::settings::{Header, change_start, read_systems};
 use super::{Picture, SceneError};
 
-/// The longest scene, in bytes.
+/// The longest lesson, in bytes.
 pub const MAX_SCENE_BYTES: usize = 64 * 1024;
 
-/// The maximum number of steps in a scene.
+/// The maximum number of steps in a lesson.
 pub(super) const MAX_STEPS: usize = 40;
 
 /// The maximum number of answers to a question: A to H.
@@ -29,9 +29,9 @@ const MAX_ANSWERS: usize = 8;
 pub struct Scene {
     pub(super) title: String,
     pub(super) minutes: u32,
-    /// The sections of the Raft paper that the scene covers.
+    /// The sections of the Raft paper that the lesson covers.
     paper: Vec<String>,
-    /// The systems that the scene can play on.
+    /// The systems that the lesson can play on.
     systems: Vec<SystemKind>,
     /// The `systems` in the form that [`Self::systems`] returns.
     system_ids: Vec<SystemId>,
@@ -50,7 +50,7 @@ pub struct Scene {
     pub(super) has_focus: bool,
     /// The text before the first step.
     pub(super) intro: Vec<LocatedText>,
-    /// What is played before the scene begins.
+    /// What is played before the lesson begins.
     pub(super) preparation: Vec<Command>,
     pub(super) steps: Vec<Step>,
     /// The sentence to remember.
@@ -85,7 +85,7 @@ pub(super) struct Part {
 pub(super) struct ParsedQuestion {
     pub(super) text: LocatedText,
     pub(super) answers: Vec<LocatedText>,
-    /// Why each answer is wrong, if the scene says so.
+    /// Why each answer is wrong, if the lesson says so.
     pub(super) reasons: Vec<Option<LocatedText>>,
     /// The index of the right answer.
     pub(super) right: usize,
@@ -94,18 +94,18 @@ pub(super) struct ParsedQuestion {
 }
 
 impl Scene {
-    /// Reads a scene, to play it on its first system.
+    /// Reads a lesson, to play it on its first system.
     ///
     /// # Errors
-    /// The first line that a scene cannot have, or what is missing.
+    /// The first line that a lesson cannot have, or what is missing.
     pub fn parse(source: &str) -> Result<Self, SceneError> {
         Self::parse_on(source, None)
     }
 
-    /// Reads a scene, to play it on one of its systems.
+    /// Reads a lesson, to play it on one of its systems.
     ///
     /// # Errors
-    /// The first line that a scene cannot have, or what is missing.
+    /// The first line that a lesson cannot have, or what is missing.
     pub fn parse_on(source: &str, system: Option<SystemKind>) -> Result<Self, SceneError> {
         if source.len() > MAX_SCENE_BYTES {
             let reason = format!("a lesson can be at most {MAX_SCENE_BYTES} bytes long");
@@ -152,7 +152,7 @@ impl Scene {
         }
     }
 
-    /// A scene that has nothing but a preparation.
+    /// A lesson that has nothing but a preparation.
     pub(super) fn of_lines(preparation: Vec<Command>) -> Self {
         Self {
             title: String::new(),
@@ -181,31 +181,31 @@ impl Scene {
         &self.title
     }
 
-    /// The systems that the scene can play on.
+    /// The systems that the lesson can play on.
     #[must_use]
     pub fn system_kinds(&self) -> &[SystemKind] {
         &self.systems
     }
 
-    /// The systems that the scene can play on. Unlike in [`Self::system_kinds`], the paper's Raft counts as etcd.
+    /// The systems that the lesson can play on. Unlike in [`Self::system_kinds`], the paper's Raft counts as etcd.
     #[must_use]
     pub fn systems(&self) -> &[SystemId] {
         &self.system_ids
     }
 
-    /// How long a class needs for the scene, in minutes.
+    /// How long a class needs for the lesson, in minutes.
     #[must_use]
     pub fn minutes(&self) -> u32 {
         self.minutes
     }
 
-    /// The sections of the Raft paper that the scene covers, such as `5.4.2`.
+    /// The sections of the Raft paper that the lesson covers, such as `5.4.2`.
     #[must_use]
     pub fn paper_sections(&self) -> &[String] {
         &self.paper
     }
 
-    /// The number of steps in the scene.
+    /// The number of steps in the lesson.
     #[must_use]
     pub fn step_count(&self) -> usize {
         self.steps.len()
@@ -217,20 +217,20 @@ impl Scene {
         steps.filter_map(|(index, step)| step.question.is_some().then_some(index))
     }
 
-    /// The seed of the scene's random numbers.
+    /// The seed of the lesson's random numbers.
     #[must_use]
     pub fn seed(&self) -> u64 {
         self.seed
     }
 
-    /// The scene with other random numbers.
+    /// The lesson with other random numbers.
     #[must_use]
     pub fn with_seed(self, seed: u64) -> Self {
         Self { seed, ..self }
     }
 
-    /// The setup on one of the systems. Beside each other, all have the same network and disks:
-    /// else a difference could come from these.
+    /// The setup on one of the systems. If the lesson has several, they all get the same network and disks, so that these
+    /// cannot cause a difference between them.
     fn setup_of(&self, system: SystemKind) -> Setup {
         let mut setup = Setup {
             nodes: self.setup.nodes,

@@ -1,4 +1,4 @@
-//! A scene after it was played: its texts with their facts, and the moments of its pauses.
+//! A lesson after it was played: its texts with their facts, and the moments of its pauses.
 
 use std::rc::Rc;
 
@@ -7,7 +7,7 @@ use glassraft_run::RunPosition;
 
 use super::text::Text;
 
-/// A moment at which a scene waits for the class.
+/// A moment at which a lesson waits for the class.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Pause {
     /// The index of the step.
@@ -20,13 +20,13 @@ pub struct Pause {
     pub position: RunPosition,
 }
 
-/// A scene whose texts have the facts of its run.
+/// A lesson whose texts have the facts of its run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PlayedScene {
     pub title: Text,
     /// The text before the first step.
     pub intro: Vec<Text>,
-    /// The moment at which the scene begins: after its preparation, if it has one.
+    /// The moment at which the lesson begins: after its preparation, if it has one.
     pub start: RunPosition,
     /// The steps, in their order.
     pub steps: Vec<PlayedStep>,
@@ -56,7 +56,7 @@ impl PlayedScene {
         pauses
     }
 
-    /// The moment at which a run of the scene begins, after its preparation.
+    /// The moment at which a run of the lesson begins, after its preparation.
     #[must_use]
     pub fn start_of(&self, run: usize) -> RunPosition {
         let again = self.steps.iter().filter_map(|step| step.again);
@@ -97,7 +97,7 @@ pub struct PlayedPart {
     pub end: RunPosition,
     /// The number of actions so far. A copy of the run with only these does not show what comes next.
     pub actions: usize,
-    /// The key that the scene calls `{key}`. Beside other systems, the page shows its values.
+    /// The key that the lesson calls `{key}`. When systems are compared, the app shows its values.
     pub key: Option<String>,
 }
 
@@ -108,7 +108,7 @@ pub struct PlayedQuestion {
     pub text: Text,
     /// The possible answers.
     pub answers: Vec<Text>,
-    /// For each answer, why it is wrong; `None` if the scene gives no reason.
+    /// For each answer, why it is wrong; `None` if the lesson gives no reason.
     pub reasons: Vec<Option<Text>>,
     /// The index of the right answer.
     pub right: usize,

@@ -1,4 +1,4 @@
-//! Plays a scene on a cluster of its own.
+//! Plays a lesson on a cluster of its own.
 
 use std::rc::Rc;
 
@@ -18,7 +18,7 @@ use super::played_scene::{PlayedPart, PlayedQuestion, PlayedScene, PlayedStep};
 use super::text::Text;
 use super::{Names, SceneError};
 
-/// The maximum virtual time that a scene can take, in µs.
+/// The maximum virtual time that a lesson can take, in µs.
 const MAX_TIME_US: Micros = 600_000_000;
 
 /// The status of an unknown command, as in a shell.
@@ -27,10 +27,10 @@ const NOT_FOUND: i32 = 127;
 /// The status of a command that was used in a wrong way.
 const FAILED: i32 = 1;
 
-/// Commands that only let time pass or check something. The page does not show them.
+/// Commands that only let time pass or check something. The app does not show them.
 const UNSHOWN: [&str; 7] = ["until", "expect", "run", "step", "sleep", "wait", "fg"];
 
-/// Plays a scene step by step.
+/// Plays a lesson step by step.
 #[derive(Debug)]
 pub struct ScenePlayer {
     scene: Rc<Scene>,
@@ -49,7 +49,6 @@ pub struct ScenePlayer {
     /// What each pause so far declares.
     focus: Vec<Named>,
     remember: Option<Text>,
-    /// What is being played.
     stage: Stage,
     /// How many commands of the present part were started.
     started: usize,
@@ -63,7 +62,7 @@ pub struct ScenePlayer {
     rating: Option<Rating>,
 }
 
-/// A part of a scene that is played without a pause.
+/// A part of a lesson that is played without a pause.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
     Preparation,
@@ -74,7 +73,7 @@ enum Stage {
 }
 
 impl ScenePlayer {
-    /// Starts the scene's cluster.
+    /// Starts the lesson's cluster.
     ///
     /// # Errors
     /// The settings are impossible.
@@ -166,14 +165,14 @@ impl ScenePlayer {
         self.stage == Stage::Reveal
     }
 
-    /// The first run, and the scene as far as it was played.
+    /// The first run, and the lesson as far as it was played.
     #[must_use]
     pub fn into_played(self) -> (Run, PlayedScene) {
         let (mut runs, scene) = self.into_runs();
         (runs.swap_remove(0), scene)
     }
 
-    /// All runs, and the scene as far as it was played. There is more than one if a step began the run anew.
+    /// All runs, and the lesson as far as it was played. There is more than one if a step began the run anew.
     #[must_use]
     pub fn into_runs(mut self) -> (Vec<Run>, PlayedScene) {
         let scene = PlayedScene {
@@ -187,7 +186,7 @@ impl ScenePlayer {
         (self.earlier, scene)
     }
 
-    /// Plays on until `over_budget` returns true. Returns whether the scene has ended.
+    /// Plays on until `over_budget` returns true. Returns whether the lesson has ended.
     ///
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
@@ -195,7 +194,7 @@ impl ScenePlayer {
         self.advance_to(MAX_TIME_US, over_budget)
     }
 
-    /// Plays on up to a time of the run, or until `over_budget` returns true. Returns whether the scene has ended.
+    /// Plays on up to a time of the run, or until `over_budget` returns true. Returns whether the lesson has ended.
     ///
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
@@ -225,7 +224,7 @@ impl ScenePlayer {
         self.run.act(action).map(drop)
     }
 
-    /// Lets time pass before the scene begins.
+    /// Lets time pass before the lesson begins.
     pub fn wait(&mut self, at: Micros) {
         self.console.advance_to(&mut self.run, at, || false);
     }
@@ -352,7 +351,7 @@ impl ScenePlayer {
         let Some(entry) = self.console.entry(id) else {
             return Ok(());
         };
-        // A client may fail: its status is part of what the scene shows. All other commands have to succeed.
+        // A client may fail: its status is part of what the lesson shows. All other commands have to succeed.
         let name = entry.line.split_whitespace().next().unwrap_or_default();
         let system = self.run.setup().system_kind();
         let is_client = glassraft_console::ends_with_client(system, &entry.line)

@@ -62,7 +62,8 @@ impl Renaming {
         })
     }
 
-    /// The identifier of an etcd lease, such as `0100000000000002`, begins with the number of the node that granted it.
+    /// Renames the identifier of an etcd lease at the start of a text, such as `0100000000000002`, which begins with the
+    /// number of the node that granted it.
     fn lease(&self, text: &str) -> Option<(usize, String)> {
         let word = text.split(|sign| !continues_word(sign)).next()?;
         let id = u64::from_str_radix(word, 16)

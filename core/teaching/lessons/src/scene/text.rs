@@ -1,4 +1,4 @@
-//! A text of a scene or task, with its styles.
+//! A text of a lesson or task, with its styles.
 
 use std::collections::BTreeMap;
 use std::fmt;

@@ -1,4 +1,4 @@
-//! The texts of a scene or task in another language.
+//! The texts of a lesson or task in another language.
 //!
 //! A translation has only texts, and is applied to what has been played. So a run is the same in every language, and
 //! the language can change at any pause.
@@ -21,8 +21,8 @@ pub struct Translation {
 }
 
 impl Translation {
-    /// `texts` are those of the file with their translations, in Markdown. `list` writes a fact of several words:
-    /// “n1, n2 und n3”.
+    /// Creates a translation. `texts` pairs each text of the file with its translation, both in Markdown. `list` writes a
+    /// fact of several words, as in “n1, n2 und n3”.
     pub fn new<'a>(
         texts: impl IntoIterator<Item = (&'a str, &'a str)>,
         list: fn(&[&str]) -> String,
@@ -64,7 +64,7 @@ impl Translation {
 }
 
 impl Scene {
-    /// All texts of the scene that a translation can replace.
+    /// All texts of the lesson that a translation can replace.
     #[must_use]
     pub fn texts(&self) -> Vec<Text> {
         let mut all = Vec::from_iter(&self.intro);
@@ -88,7 +88,7 @@ impl Scene {
 }
 
 impl PlayedScene {
-    /// Translates all texts of the scene.
+    /// Translates all texts of the lesson.
     pub fn translate(&mut self, translation: &Translation) {
         let mut all = vec![&mut self.title];
         all.extend(&mut self.intro);

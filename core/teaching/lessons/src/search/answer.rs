@@ -165,7 +165,7 @@ fn about_absence(question: &SearchProblem, outcome: &Outcome, spelling: Spelling
     caveats
 }
 
-/// Nodes can start from some tables that no history leads to.
+/// Why correct Raft cannot reach a table, if it cannot. Nodes can start from some tables that no history leads to.
 fn impossibility(table: &Table) -> Option<Wording> {
     match Answers::of(table).possible() {
         Possibility::No(violation) => Some(wording!(

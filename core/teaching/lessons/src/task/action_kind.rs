@@ -186,7 +186,7 @@ fn means_of_request(request: &Request) -> Option<ActionKind> {
     }
 }
 
-/// Clients of Redis can stop a server, and change its role and its settings.
+/// The kind of action that a client's command amounts to. Clients of Redis can stop a server, and change its role and its settings.
 fn means_of_command(words: &[String]) -> Option<ActionKind> {
     // What follows a read or a write is data, as in `SET config failover`. After a flag, a word may be its value.
     let is_access = |index: &usize| {

@@ -45,7 +45,7 @@ impl Task {
     /// Checks that doing nothing does not solve the task, and that its solution does. Returns the run of the solution.
     ///
     /// # Errors
-    /// One of the two is not so, or the task cannot be played.
+    /// Doing nothing solves the task, the solution is missing or does not solve it, or the task cannot be played.
     pub fn check(&self) -> Result<Attempt, SceneError> {
         if self.play(Vec::new())?.judge.solved().is_some() {
             let line = self.goals.first().map_or(1, |goal| goal.label.line);

@@ -97,7 +97,7 @@ enum Section {
     VariantSolution,
 }
 
-/// Whether a text is meant as a task and not as a scene. It can have errors.
+/// Whether a text is meant as a task and not as a lesson. It can have errors.
 #[must_use]
 pub fn is_task(text: &str) -> bool {
     let has_heading = |name: &str| {
@@ -118,7 +118,7 @@ pub(super) fn section_name(heading: &str) -> String {
         .to_lowercase()
 }
 
-/// An error of the reader or the player of scenes, in the words of a task.
+/// An error of the reader or the player of lessons, in the words of a task.
 pub(super) fn about_task(mut error: SceneError) -> SceneError {
     for article in ["a ", "the ", "every "] {
         let (old, new) = (format!("{article}lesson "), format!("{article}task "));

@@ -79,7 +79,7 @@ impl Task {
     /// Prepares the task for a run that exists, and under the behaviour of that run.
     ///
     /// # Errors
-    /// As [`Self::prepare`]. Or the run does not begin with the setup, the seed and the preparation of the task.
+    /// Fails like [`Self::prepare`], and also if the run does not begin with the setup, the seed and the preparation of the task.
     pub fn prepare_for(&self, recording: &Recording) -> Result<PreparedTask, SceneError> {
         let (_, prepared) = self.prepare_under(recording.setup.behaviour)?;
         let (own, start) = (&prepared.preparation, prepared.start);

@@ -10,8 +10,8 @@ static CRC32C: Crc<u32> = Crc::<u32>::new(&CRC_32_ISCSI);
 const SYMBOLS: [char; 6] = ['|', '<', '>', '=', '!', ','];
 
 impl Task {
-    /// Whether both have the same settings, preparation and conditions, so that they judge every run alike. The
-    /// title, the view, texts, solutions, comments and spacing may differ.
+    /// Whether two tasks have the same settings, preparation and conditions, so that they judge every run alike. The title,
+    /// the view, texts, solutions, comments and spacing may differ.
     #[must_use]
     pub fn has_same_rules(&self, other: &Self) -> bool {
         self.rules() == other.rules()

@@ -120,7 +120,7 @@ fn narrated<'a>(stop: &'a Stop, sentence: &Sentence) -> Option<&'a LogEntry> {
     }
 }
 
-/// A command can be in a log twice. The entry that the stop counts is then meant, or else the newer one.
+/// The entry for a command. If the command is in a log twice, this is the entry that the stop counts, or else the newer one.
 fn entry_with<'a>(stop: &'a Stop, subject: &Subject) -> Option<&'a LogEntry> {
     let mut entries = counted(stop).into_iter().chain(stop.is.newest_entries());
     entries.find(|entry| Subject::of_entry(entry) == *subject)

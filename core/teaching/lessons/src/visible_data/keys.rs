@@ -30,8 +30,8 @@ pub struct WantedKeys {
 }
 
 impl WantedKeys {
-    /// `typed` is a key that is shown, whether any node has it or not. `in_logs` are the named values that the
-    /// picture shows in the logs.
+    /// Ranks the keys of a frame. `typed` is a key that is shown, whether any node has it or not. `in_logs` are the named
+    /// values that the view shows in the logs.
     #[must_use]
     pub fn of(frame: &Frame, typed: Option<&str>, named: &Named, in_logs: &[String]) -> Self {
         let is_searched = !named.values.is_empty() || !named.keys.is_empty();

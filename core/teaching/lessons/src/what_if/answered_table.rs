@@ -75,13 +75,13 @@ pub struct Answered {
 }
 
 impl Answered {
-    /// Answers quickly enough for each keystroke.
+    /// Answers the questions about a table, quickly enough to run at each keystroke.
     #[must_use]
     pub fn of(table: Table) -> Self {
         Self::with_effort(table, Effort::Quick)
     }
 
-    /// Answers with a chosen limit on the search for a history.
+    /// Answers the questions about a table, with a chosen limit on the search for a history.
     #[must_use]
     pub fn with_effort(table: Table, effort: Effort) -> Self {
         let answers = replayed_answers(&table, effort);

@@ -15,7 +15,7 @@ use crate::log::{length, shared, term_at};
 use crate::sketch::Sketch;
 use crate::topic::Topic;
 
-/// Entries of the leader's term and of earlier ones each get as many a yes as a no.
+/// The cases with their weights. Yes and no are equally likely, both for entries of the leader's term and for earlier ones.
 pub(super) const CASES: [(Entry, usize); 4] = [
     (Entry::EarlierOnMajority, 1),
     (Entry::EarlierBelowCurrent, 1),

@@ -141,7 +141,7 @@ pub(super) fn term_reason(term: u64, own: u64) -> Reason {
     Reason::new(rule, check)
 }
 
-/// `<`, `=` or `>`.
+/// The sign that compares two values: `<`, `=` or `>`.
 pub(super) fn sign<T: Ord + Copy>(left: T, right: T) -> char {
     match left.cmp(&right) {
         Ordering::Less => '<',

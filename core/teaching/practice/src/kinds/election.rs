@@ -67,7 +67,7 @@ impl Winners {
         (self.0 < sketch.logs.len()).then_some(sketch.leader)
     }
 
-    /// `ties` has all nodes, in the order that logs of equal length take.
+    /// Whether the logs of a sketch fit this case. `ties` lists all nodes, in the order that breaks ties between logs of equal length.
     fn fits(self, sketch: &Sketch, ties: &[NodeId]) -> bool {
         let up = ties.iter().filter(|it| Some(**it) != self.down(sketch));
         let logs = up.map(|node| sketch.log(*node));

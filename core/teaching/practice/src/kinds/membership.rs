@@ -100,8 +100,9 @@ impl Change {
         self.has_majority(&self.new) && (self.stage == Stage::New || self.has_majority(&self.old))
     }
 
-    /// The leader was elected under the old configuration, and the paper leaves open whether a node outside its own
-    /// configuration stands. Under the new one, a group with both majorities would reveal no misconception.
+    /// Whether the situation makes a good question. A leader was elected under the old configuration, and the paper leaves
+    /// open whether a node outside its own configuration stands. Under the new configuration, a group with both majorities
+    /// would reveal no misconception.
     fn is_worth_asking(&self) -> bool {
         let is_joint = self.stage == Stage::Joint;
         let has_role = if self.leads {

@@ -14,7 +14,7 @@ use crate::dice::Dice;
 use crate::log::{MAX_LOG, random_log};
 use crate::topic::Topic;
 
-/// All entries, some and none remain equally often.
+/// The cases with their weights, which make it equally likely that all, some or none of the entries remain.
 pub(super) const CASES: [(Arrival, usize); 5] = [
     (Arrival::EarlierTerm, 1),
     (Arrival::Overtaken, 2),

@@ -145,7 +145,8 @@ impl Race {
         self.timeouts[self.winner()] + 2 * self.deciding_delay()
     }
 
-    /// No comparison may be a tie, the third node must not stand, and the first must not stand twice.
+    /// Whether the election goes as its kind says. No comparison may be a tie, the third node must not stand, and the first
+    /// must not stand twice.
     fn takes_its_course(&self) -> bool {
         let (winner, [first, second, third]) = (self.winner(), self.timeouts);
         let fits = match self.election_kind {

@@ -83,7 +83,8 @@ fn own_file(entry: &Entry<'_>) -> Option<OwnFile> {
 }
 
 impl Reader<'_> {
-    /// `is_whole` says that these entries are the whole input, apart from class lists and the folders around them.
+    /// Accounts for the entries of one folder. `is_whole` says that they are the whole input, apart from class lists and the
+    /// folders around them.
     fn add(&mut self, entries: &[Entry<'_>], is_whole: bool) -> Result<(), String> {
         let mut download = self.download(entries);
         let (is_download, are_groups) = (!download.is_empty(), are_groups(entries));

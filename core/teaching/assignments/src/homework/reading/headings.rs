@@ -11,7 +11,8 @@ pub(super) const MAX_TITLE_ROWS: usize = 30;
 /// The number of columns whose headings are interpreted. Links are found in all columns.
 pub(super) const MAX_COLUMNS: usize = 256;
 
-/// The index of the row. Only strong evidence can turn the rows above it into a title, because they could be students.
+/// The index of the row that holds the headings. Only strong evidence can turn the rows above it into a title, because they
+/// could be students.
 pub(super) fn find(rows: &[Record]) -> Option<usize> {
     let count = rows
         .iter()

@@ -22,7 +22,7 @@ pub(super) struct Matching<'a> {
     members: Vec<Vec<usize>>,
     /// The schemes through which rows of two sources were joined, such as `Student ID` and `ID number`.
     related: Vec<[Scheme; 2]>,
-    /// Unless they are related, these mean something else in each source: `ID` can be a platform's or the university's.
+    /// The schemes that mean something else in each source unless they are `related`: `ID` can be a platform's or the university's.
     unrelated: Vec<Scheme>,
 }
 

@@ -245,7 +245,7 @@ pub(super) fn awaits_mark(cell: &str) -> bool {
     vocabulary::is_among(cell, "needs grading,needs marking")
 }
 
-/// The file of an attempt that has no name of its own, and begins `Name: Ada Brandt (ada_brandt)`.
+/// Reads Blackboard's receipt, which is the file of an attempt that has no name of its own and begins like `Name: Ada Brandt (ada_brandt)`.
 fn blackboard_receipt(file: &str, text: &str) -> Option<OwnFile> {
     let (prefix, rest) = split_at_attempt(file)?;
     let (_, person) = text.lines().next()?.split_once([':', '：'])?;
@@ -270,7 +270,7 @@ fn brightspace(entry: &str) -> Option<Owner<'_>> {
     })
 }
 
-/// `index.html`, in which a row with only a name stands above the rows of that student's files.
+/// Reads Brightspace's `index.html`, in which a row with only a name stands above the rows of that student's files.
 fn brightspace_index(file: &str, text: &str) -> Option<OwnFile> {
     (file.starts_with("index") && file.ends_with(".html")).then_some(())?;
     let mut students: Vec<(String, Vec<String>)> = Vec::new();
@@ -291,8 +291,8 @@ fn brightspace_index(file: &str, text: &str) -> Option<OwnFile> {
     (!students.is_empty() || grid::links_in(text).is_empty()).then_some(OwnFile::Index(students))
 }
 
-/// `brandtada_101_text.html`, `brandtada_LATE_101_20002_link.txt` with the number of the attachment, or
-/// `brandt_ada101_question_77_20002_link.txt` from a quiz.
+/// Reads a name from Canvas, such as `brandtada_101_text.html`, `brandtada_LATE_101_20002_link.txt` with the number of the
+/// attachment, or `brandt_ada101_question_77_20002_link.txt` from a quiz.
 fn canvas(entry: &str) -> Option<Owner<'_>> {
     let parts: Vec<&str> = entry
         .split('_')

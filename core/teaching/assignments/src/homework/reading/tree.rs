@@ -29,7 +29,7 @@ pub(super) struct Entry<'a> {
 #[derive(PartialEq)]
 pub(super) enum Listing {
     Nobody,
-    /// Probably someone, which counts for more than the name of the file but for less than that of its folder.
+    /// The content probably names someone. That counts for more than the name of the file, but for less than the name of its folder.
     Someone,
     Class,
 }

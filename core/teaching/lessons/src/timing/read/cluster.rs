@@ -75,7 +75,8 @@ impl Said {
         }
     }
 
-    /// A crashed leader without a name is the node without a timeout, unless that makes the size of the cluster even.
+    /// Narrows down the readings of a crashed leader without a name. It is the node without a timeout, unless that makes the
+    /// size of the cluster even.
     fn narrow_leader(&self, all: &mut Vec<Timing>, is_fixed: bool) {
         let leader = |timing: &Timing| timing.table.rows().iter().position(Row::leads).unwrap_or(0);
         let is_spare = |timing: &Timing| timing.timeouts[leader(timing)].is_empty();

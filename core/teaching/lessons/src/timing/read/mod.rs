@@ -59,7 +59,7 @@ fn with_logs_apart(text: &str) -> String {
     marked
 }
 
-/// The sides in what follows the word `partition`. That of the word `rest` is empty.
+/// Parses the sides that follow the word `partition`. The word `rest` yields an empty side.
 fn sides(text: &str, naming: &Naming) -> Option<Vec<Vec<NodeId>>> {
     let mut all = Vec::new();
     for side in text.replace('{', " ").split(['|', '/', '}', ']', ')']) {

@@ -23,7 +23,7 @@ use gloo::utils::document;
 
 use session::{SessionCommand, Store};
 
-/// Shows the page in the element `app` of the document.
+/// Shows the app in the element `app` of the document.
 pub fn show() {
     browser::show_panics(|place| texts::common::panicked(place).text());
     let Some(root) = document().get_element_by_id("app") else {

@@ -1,4 +1,4 @@
-//! The page: its layout, dialogs, keys and notices.
+//! The app: its layout, dialogs, keys and notices.
 
 use std::rc::Rc;
 
@@ -69,7 +69,7 @@ pub(crate) fn App(props: &AppProps) -> Html {
 #[component]
 fn Page() -> Html {
     let (start, nodes, page) = use_view(|view| (view.start, view.frame.nodes.len(), view.page));
-    // The page renders again when the language changes, because it makes some labels itself.
+    // The app renders again when the language changes, because it makes some labels itself.
     let _language = use_view(|view| view.language);
     let is_real = use_view(|view| view.report().is_some());
     let screen = use_view(|view| view.screen.clone());
@@ -111,7 +111,7 @@ fn Page() -> Html {
             store.open_file().emit(file);
         }
     });
-    // Without this, the browser shows a dropped file in place of the page.
+    // Without this, the browser shows a dropped file in place of the app.
     let ondragover = Callback::from(|event: DragEvent| event.prevent_default());
     // The panel of a network has no column for each node.
     let is_network = use_view(is_mesh);

@@ -4,7 +4,7 @@ use glassraft_diagnosis::{self as diagnosis, Verdict};
 
 use crate::moment::{Finding, Section};
 
-/// The checker decides whether an observation or a broken rule comes first.
+/// The findings of a verdict. The checker decides whether an observation or a broken rule comes first.
 pub(crate) fn findings(verdict: &Verdict) -> Vec<Finding> {
     let likeliest = match verdict.reason() {
         Some(diagnosis::Finding::Observation(first)) => Some(first),

@@ -51,7 +51,7 @@ fn last_index(node: &NodeState) -> Index {
     node.first_index + node.log.len() as Index - 1
 }
 
-/// A log that only messages reveal may be longer, so it ends with an unknown entry.
+/// The last index shown of a node's log. A log that only messages reveal may be longer, so it ends with an unknown entry.
 fn last_shown(node: &NodeState) -> Index {
     last_index(node) + Index::from(!node.is_log_saved)
 }

@@ -134,7 +134,7 @@ pub enum Cell {
     Entry {
         term: u64,
         is_applied: bool,
-        /// Whether the request of the current step names it as its last entry.
+        /// Whether the request of the current step names this entry as its last one.
         is_named: bool,
     },
     /// The trace does not reveal the entry.
@@ -173,7 +173,7 @@ pub enum Sign {
 pub struct Arrow {
     pub from: u8,
     pub to: u8,
-    /// The place in [`Moment::columns`] at which it is sent, which is negative if that was earlier.
+    /// The place in [`Moment::columns`] at which the message is sent, which is negative if that was earlier.
     pub start: i32,
     /// The place at which the message arrives, which may lie beyond the last; `None` if it never arrives.
     pub end: Option<i32>,

@@ -18,8 +18,8 @@ pub(crate) struct Steps {
     pub(crate) fates: Vec<Fate>,
     /// The lines of the findings.
     pub(crate) findings: Vec<u32>,
-    /// Ascending. In a test with a bad network, nine requests in ten never arrive, so these are left out unless they are
-    /// findings, and so are the callers that give up.
+    /// The lines at which stepping stops, in ascending order. In a test with a bad network, nine requests in ten never arrive, so these are
+    /// left out unless they are findings, and so are the callers that give up.
     pub(crate) lines: Vec<u32>,
 }
 

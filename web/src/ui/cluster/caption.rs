@@ -8,7 +8,7 @@ use crate::session::View;
 use crate::ui::cluster::rules;
 use crate::words::{self, Phrase};
 
-/// A broken promise is the subject of the page for this long, in µs.
+/// How long a violated property stays the subject of the caption and the chart, in µs.
 pub(crate) const BROKEN_SHOWN_US: Micros = 1_000_000;
 
 /// The heading of the lesson's current step, which states its point, unless the user has left the lesson's script.

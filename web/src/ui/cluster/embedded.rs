@@ -1,4 +1,4 @@
-//! The page in a frame of another page: the view, a few buttons, and the text of a lesson or a task.
+//! The app in a frame of another page: the view, a few buttons, and the text of a lesson or a task.
 
 use yew::prelude::*;
 
@@ -47,7 +47,7 @@ pub(crate) fn Embedded() -> Html {
     }
 }
 
-/// Steps of a lesson, or else of the run.
+/// The buttons that play and step through the lesson, or through the run if there is no lesson.
 #[component]
 fn Buttons() -> Html {
     let store = use_store();
@@ -69,7 +69,7 @@ fn Buttons() -> Html {
     }
 }
 
-/// The link to the whole page at the same moment.
+/// The link to the whole app at the same moment.
 #[component]
 fn OpenFull() -> Html {
     let store = use_store();

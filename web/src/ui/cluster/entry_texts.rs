@@ -21,7 +21,7 @@ const MAX_VALUE_CHARS: usize = 40;
 pub(crate) const LONG_KEY_CHARS: usize = 10;
 pub(crate) const SHORT_KEY_CHARS: usize = 2;
 
-/// Index and term identify an entry: nodes that have the same have the same log up to there.
+/// The index and term that identify an entry. Two logs that share such an entry are identical up to its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct EntryId {
     pub(crate) index: u64,

@@ -21,7 +21,8 @@ pub(crate) fn name_and_key(offer: &FuturesCommand) -> (&'static str, &'static st
     }
 }
 
-/// While the count is shown, Escape closes it, and a presenter opens its examples like the answers to a question.
+/// The command for a key while the count is shown. Escape closes the count, and in the presenter mode a letter opens an example, as it
+/// would answer a question.
 pub(crate) fn futures_key(key: &str, view: &View) -> Option<SessionCommand> {
     let forecast = view.throttled.forecast.as_ref()?;
     if key == "Escape" {
@@ -35,7 +36,7 @@ pub(crate) fn futures_key(key: &str, view: &View) -> Option<SessionCommand> {
         .then(|| FuturesCommand::Open(group.number).into())
 }
 
-/// Outcomes differ in shape or by a number, and not only in colour.
+/// The mark of an outcome. Marks differ in shape or by a number, and not only in colour.
 fn mark(outcome: Outcome) -> Html {
     let kind = match outcome {
         Outcome::Survived => "survived",

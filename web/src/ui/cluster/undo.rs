@@ -6,7 +6,7 @@ use crate::model::Undoable;
 use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::{self, Argument};
 
-/// *Undo* stays while there is something to redo, so that neither button moves under the pointer.
+/// The buttons *Undo* and *Redo*. *Undo* stays while there is something to redo, so that neither button moves under the pointer.
 #[component]
 pub(crate) fn UndoButtons() -> Html {
     let store = use_store();
@@ -40,7 +40,7 @@ pub(crate) fn UndoButtons() -> Html {
     }
 }
 
-/// Beside an outcome, that of the action which the lecturer had tried first. A click exchanges the two runs.
+/// A button beside an outcome, which tells the outcome of the action that the lecturer tried first. A click swaps the two runs.
 #[component]
 pub(crate) fn OtherEnding() -> Html {
     let onclick = use_store().on_click(SessionCommand::SwapEndings);

@@ -56,7 +56,7 @@ fn changes(store: &Store) -> Html {
     }
 }
 
-/// The record is summed up in a few areas, each named by the kind of question that a click on it asks.
+/// The area under which the student's record sums up a topic. Each area is named by the kind of question that a click on it asks.
 fn area_of(topic: Topic) -> Kind {
     match topic {
         Topic::Configurations => Kind::Membership,

@@ -15,7 +15,7 @@ pub(super) fn quiz_result(store: &Store, quiz: &Quiz) -> Html {
     let Quiz { kind, answers, .. } = quiz;
     let wrong: Vec<&QuizAnswer> = answers.iter().filter(|answer| !answer.is_right).collect();
     let right = answers.len() - wrong.len();
-    // A lesson with two mistakes stands once.
+    // A lesson with two mistakes is listed only once.
     let is_first = |(index, answer): &(usize, &&QuizAnswer)| {
         let mut earlier = wrong[..*index].iter();
         earlier.all(|other| other.question.lesson != answer.question.lesson)

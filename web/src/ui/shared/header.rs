@@ -240,7 +240,7 @@ impl Subject {
     }
 }
 
-/// What the page follows.
+/// What the app follows.
 fn subtitle(cluster: &FollowedCluster, nodes: u8, has_kubernetes: bool) -> Html {
     let text = match cluster {
         FollowedCluster {

@@ -20,7 +20,7 @@ pub(crate) fn exchange<T: 'static>(kept: &Kept, name: &'static str, value: T) ->
     before.downcast().ok().map(|found| *found)
 }
 
-/// The values that the page keeps. A component that is drawn outside the page keeps nothing.
+/// The values that the app keeps. A component that is drawn outside the app keeps nothing.
 #[hook]
 pub(crate) fn use_kept() -> Kept {
     use_context::<Kept>().unwrap_or_else(|| PtrEq(Rc::default()))

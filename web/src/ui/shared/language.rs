@@ -1,4 +1,4 @@
-//! The choice of the language, and the parts of the page that follow it.
+//! The choice of the language, and the parts of the app that follow it.
 
 use std::collections::BTreeMap;
 
@@ -15,7 +15,7 @@ use crate::{browser, texts};
 #[derive(PartialEq, Properties)]
 pub(crate) struct LanguageFieldProps {
     pub(crate) test_id: &'static str,
-    /// What gets the focus when the page is drawn anew, by its name for tests.
+    /// What gets the focus when the app is drawn anew, by its name for tests.
     pub(crate) focused: &'static str,
 }
 
@@ -57,7 +57,7 @@ pub(crate) fn LanguageField(props: &LanguageFieldProps) -> Html {
     }
 }
 
-/// Makes its components anew for each language, because they keep the texts that they have made.
+/// Recreates its children when the language changes, because components keep the texts that they have made.
 #[component]
 pub(crate) fn InLanguage(props: &ChildrenProps) -> Html {
     let language = use_view(|view| view.language);
@@ -67,7 +67,7 @@ pub(crate) fn InLanguage(props: &ChildrenProps) -> Html {
     }
 }
 
-/// Yew replaces a component whose key has changed, but no such fragment.
+/// A wrapper that carries a key. Yew replaces a component whose key has changed, but does not replace a fragment.
 #[component]
 fn Keyed(props: &ChildrenProps) -> Html {
     props.children.clone()

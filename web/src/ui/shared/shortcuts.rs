@@ -38,11 +38,9 @@ const PRESSED: &str = "button, summary, a, [role=menu], .dropdown-panel";
 /// Elements that scroll by arrow and page keys.
 const SCROLLING: &str = ".scroller, .output";
 
-/// The action of a shortcut.
 #[derive(Clone, Debug, PartialEq)]
 #[allow(clippy::large_enum_variant, reason = "there is one for each key press")]
 pub(crate) enum KeyAction {
-    /// Send a command.
     Send(SessionCommand),
     FocusConsole,
     /// Focus the console, and type this character there.
@@ -123,8 +121,8 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
     Some(meaning)
 }
 
-/// A closed dialog keeps the focus until the next frame, but must not take any more keys. One that a command has closed
-/// even stays open until it is rendered again, and on a busy page the next key can come first.
+/// Whether the target of a key is in a closed dialog, which keeps the focus until the next frame but must not take any more keys. A dialog
+/// that a command has closed even stays open until it is rendered again, and on a busy page the next key can come first.
 fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
     let is_in = |selector: &str| matches!(target.closest(selector), Ok(Some(_)));
     is_in("dialog:not([open])")
@@ -172,7 +170,7 @@ fn write_key(key: &str, store: &Store) -> Option<SessionCommand> {
     }
 }
 
-/// The command for a key in the presenter mode, where letters are shortcuts because the page shows no console.
+/// The command for a key in the presenter mode, where letters are shortcuts because the app shows no console.
 fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page != PageView::Presenting {
         return None;
@@ -280,7 +278,7 @@ fn lesson_key(key: &str, view: &View) -> Option<SessionCommand> {
     })
 }
 
-/// Systems side by side have no time to step through, so these keys change only the page.
+/// The command for a key while systems are shown side by side. There is no run to step through, so keys only change the screen.
 fn side_by_side_key(key: &str, view: &View) -> Option<SessionCommand> {
     if view.page == PageView::Embedded {
         return None;
@@ -309,7 +307,7 @@ fn cover_key(key: &str, view: &View) -> Option<SessionCommand> {
     }
 }
 
-/// A slide remote reveals the next covered answer about a table of logs, or covers the last one again.
+/// The command with which a slide remote reveals the next covered answer about a table of logs, or covers the last one again.
 fn turn_answer(view: &View, reveals: bool) -> Option<SessionCommand> {
     let draft = view.edited_table()?;
     let cards = words::log_table::cards(&draft);

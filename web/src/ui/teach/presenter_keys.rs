@@ -32,7 +32,7 @@ fn use_is_asked() -> bool {
         let on_key = ask.clone();
         let listeners = [
             EventListener::new(&window(), "pointermove", move |_| ask()),
-            // The page takes the keys that it knows, but it may hear those of a slide remote after this listener.
+            // The app takes the keys that it knows, but it may hear those of a slide remote after this listener.
             EventListener::new(&window(), "keydown", move |event| {
                 let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
                 let turns = key.is_some_and(|name| {

@@ -11,7 +11,7 @@ const PULL: usize = 4;
 /// A whole test.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Overview {
-    /// 0 if the trace has no times, in which case its lines are spread evenly.
+    /// The duration of the test; 0 if the trace has no times, in which case its lines are spread evenly.
     pub duration_us: u64,
     /// For each slice, the last line up to its end.
     pub ends: Vec<u32>,

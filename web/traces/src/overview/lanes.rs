@@ -49,7 +49,7 @@ pub(crate) fn overview(test: &Test, steps: &Steps, room: usize) -> Overview {
     }
 }
 
-/// A lane, and how its node stands at its end.
+/// A lane that is being built, with the latest role and term of its node.
 struct Draft {
     lane: Lane,
     role: Option<Role>,
@@ -70,7 +70,7 @@ impl Draft {
         }
     }
 
-    /// Returns whether the role or the term has changed.
+    /// Records the node's role and term, and returns whether either has changed.
     fn stand(&mut self, lane_state: LaneState, slice: usize, line: u32) -> bool {
         let role = Role::of(lane_state.role, lane_state.is_down);
         let is_new_role = self.role.replace(role) != Some(role);
@@ -116,7 +116,7 @@ impl Draft {
     }
 }
 
-/// Returns whether the event has a mark. `committed` is the highest leaderCommit so far.
+/// Adds the event's mark to the lane, and returns whether it has one. `committed` is the highest leaderCommit so far.
 fn mark(lane: &mut Lane, test: &Test, event: &Event, slice: usize, committed: &mut Index) -> bool {
     let (marks, value) = match event.what {
         What::Crash => (&mut lane.crashes, 0),

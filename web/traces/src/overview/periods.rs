@@ -8,7 +8,7 @@ use super::chart::Period;
 use super::clock::Clock;
 use crate::steps::Steps;
 
-/// A shorter period is not shown. The handlers of correct labs take up to about half as long.
+/// The shortest period that is shown. The handlers of correct labs take up to about half as long.
 const MIN_PERIOD_US: u64 = 250_000;
 
 /// Requests that are this close in time belong to one broadcast.

@@ -25,7 +25,6 @@ pub(crate) fn on_click(
     })
 }
 
-/// The first node that is paused.
 pub(crate) fn paused_node(frame: &Frame) -> Option<NodeId> {
     let mut nodes = frame.nodes.iter();
     let paused = nodes.find(|node| matches!(node.state, NodeState::Paused(_)));

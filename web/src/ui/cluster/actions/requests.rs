@@ -63,7 +63,8 @@ impl Proposal {
     }
 }
 
-/// The next shelf. Lessons, tasks and students' programs are about a key of their own, which is the one written last.
+/// The key to propose, which is usually the next shelf. Lessons, tasks and students' programs are about a key of their own, so they get the
+/// one that was written last.
 fn proposed_key(store: &Store) -> String {
     let view = store.view();
     let system = view.setup.system_kind();

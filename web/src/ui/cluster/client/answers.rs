@@ -8,7 +8,7 @@ use crate::texts::{self, ask, phrase};
 use crate::words::ask::MAX_KEY_CHARS;
 use crate::words::{beginning, ending};
 
-/// The longest value.
+/// The maximum number of characters shown of a value.
 const MAX_CHARS: usize = 40;
 
 fn shown(value: &[u8]) -> String {

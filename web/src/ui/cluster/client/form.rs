@@ -19,7 +19,7 @@ use crate::words::{self, ask::KeyRequest};
 use super::listeners::{focus, listen};
 use super::sending::Request;
 
-/// The longest line in a tooltip, and the longest error.
+/// The maximum number of characters of a command in a tooltip, and of an error.
 const MAX_CHARS: usize = 200;
 
 #[derive(PartialEq, Properties)]
@@ -122,7 +122,7 @@ fn recipients(view: &View) -> Vec<(u8, String)> {
         .collect()
 }
 
-/// Finding a proposal means reading the whole recording, so among other clients only the user's own commands renew it.
+/// The proposed request. Finding it reads the whole recording, so while other clients are active, only the user's own commands renew it.
 #[hook]
 fn use_proposal() -> Rc<Proposal> {
     let store = use_store();

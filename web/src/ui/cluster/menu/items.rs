@@ -251,7 +251,7 @@ fn network_rows(rows: &mut Rows, frame: &Frame, node: NodeId) {
     }
 }
 
-/// Snapshots and membership changes.
+/// Adds the items for snapshots and membership changes in the paper's Raft.
 fn paper_rows(rows: &mut Rows, frame: &Frame, of: &NodeFrame) {
     let node = of.node;
     rows.group();
@@ -312,7 +312,7 @@ fn machine_rows(rows: &mut Rows, of: &NodeFrame, setup: &Setup) {
     rows.form(MenuAction::NodeSettings, FormSubject::Options(node));
 }
 
-/// The voters that can take over from a leader.
+/// Adds an item for each voter to which the leader can transfer its leadership.
 fn hand_over(rows: &mut Rows, frame: &Frame, node: NodeId) {
     let leader = frame.node(node);
     let voters = leader.map_or(&[][..], |leader| &leader.configuration.voters[..]);

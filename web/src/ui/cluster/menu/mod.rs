@@ -34,7 +34,6 @@ impl OpenMenu {
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct OpenMenu {
-    /// The subject of the menu.
     pub(crate) target: MenuTarget,
     /// The subject of the first menu, if this one was opened from another.
     pub(crate) from: MenuTarget,
@@ -49,7 +48,7 @@ pub(crate) struct MenuProps {
     pub(crate) on_change: Callback<Option<MenuTarget>>,
 }
 
-/// The user moves with arrow keys, and closes the menu with Escape or a click elsewhere.
+/// The open menu. The user moves through it with the arrow keys, and closes it with Escape or a click elsewhere.
 #[component]
 pub(crate) fn Menu(props: &MenuProps) -> Html {
     let store = use_store();
@@ -176,7 +175,7 @@ fn on_key(event: &KeyboardEvent, list: &NodeRef, close: &Callback<()>) {
     take(event, || focus(list, focused(list) + step));
 }
 
-/// A form handles its keys itself, except Escape. No key reaches the page's shortcuts.
+/// A form handles its keys itself, except Escape. No key reaches the app's shortcuts.
 fn on_form_key(event: &KeyboardEvent, close: &Callback<()>) {
     match event.key().as_str() {
         "Escape" => take(event, || close.emit(())),

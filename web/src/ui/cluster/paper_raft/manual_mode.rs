@@ -7,7 +7,7 @@ use crate::session::{SessionCommand, use_store, use_view};
 use crate::texts::paper;
 use crate::words;
 
-/// A lesson tells the nodes what to do, so it needs no such line.
+/// The line about manual mode. It is hidden in a lesson, because the lesson tells the nodes what to do.
 #[component]
 pub(crate) fn ManualMode() -> Html {
     let store = use_store();

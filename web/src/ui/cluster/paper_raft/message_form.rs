@@ -76,7 +76,7 @@ pub(crate) fn HandForm(props: &HandFormProps) -> Html {
     let cancel = callback(&store, |store, ()| {
         close(store, SessionCommand::Lecture(LectureCommand::Ask(None)));
     });
-    // No key in the form reaches the page's shortcuts.
+    // No key in the form reaches the app's shortcuts.
     let onkeydown = callback(&cancel, |cancel, event: KeyboardEvent| {
         event.stop_propagation();
         if event.key() == "Escape" {

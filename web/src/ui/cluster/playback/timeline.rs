@@ -45,12 +45,12 @@ impl Scale {
         }
     }
 
-    /// The length of a duration.
+    /// Converts a duration to CSS pixels.
     pub(super) fn length(self, us: Micros) -> f64 {
         us as f64 / self.window as f64 * self.width
     }
 
-    /// The duration of a length, in µs.
+    /// Converts a length in CSS pixels to µs.
     #[expect(
         clippy::cast_possible_truncation,
         reason = "within some windows of time"

@@ -60,7 +60,7 @@ pub(crate) fn Repeat() -> Html {
             }
             let store = store.clone();
             spawn_local(async move {
-                // The process remembers more of a long run than this page.
+                // The process remembers more of a long run than the app does.
                 let whole = if follows {
                     browser::get_live("test.md").await
                 } else {

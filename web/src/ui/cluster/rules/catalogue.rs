@@ -20,7 +20,7 @@ thread_local! {
 #[derive(Clone, PartialEq)]
 struct Choice {
     system: SystemKind,
-    /// The mistake of the page, or else those that the nodes make.
+    /// The mistake whose page is shown, or else the mistakes that the nodes make.
     marked: Vec<Mistake>,
     shown: Option<Mistake>,
     /// Whether other changes are offered. In a lesson or a task they are not, because they would lead out of it.

@@ -141,13 +141,13 @@ fn in_order(reasoning: &Reasoning, group: Group, system: SystemKind) -> Vec<Rule
     rules
 }
 
-/// The part of a rule in a step.
+/// The role that a rule has played in a step.
 #[derive(Clone, Copy)]
 enum State<'a> {
     Unchecked,
     Checked(&'a Check),
     Decides(&'a Check),
-    /// The node has come to the rule, and done something else.
+    /// The node has reached the rule, but has done something other than it prescribes.
     Changed(&'a Check),
 }
 

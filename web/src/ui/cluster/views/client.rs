@@ -104,7 +104,7 @@ pub(super) fn result(read: &ReadResult) -> String {
     }
 }
 
-/// A stale read is too important for a mere mark, so its value stands above its node.
+/// The value of a stale read, as a label above its node, because it is too important for a mere mark.
 fn stale_label(of: usize, read: &ReadResult, node: Point, props: &ClientMarksProps) -> Html {
     let (text, font) = (result(read), props.font);
     let (width, height) = ((bold_em(&text) + 0.8) * font, font * 1.3);
@@ -171,7 +171,7 @@ fn empty_promise(view: &View, node: NodeId) -> Option<(ClientStatus, Option<Read
     is_shown.then_some((ClientStatus::Answered, None))
 }
 
-/// A presentation has no list of answers, so the client keeps its last one until the next action.
+/// The client's last answer in the presenter mode. That mode has no list of answers, so the client shows it until the next action.
 fn last_answer(view: &View, node: NodeId) -> Option<(ClientStatus, Option<ReadResult>)> {
     let is_kept = view.page == PageView::Presenting
         && view.throttled.actions > view.throttled.prepared

@@ -231,7 +231,7 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
         Some(state) => phrase!(texts::flights::WithState, message = name, state),
         None => name,
     };
-    // Who controls the page by voice says what is written.
+    // A user of voice control says the visible label, so the accessible name has to include it.
     let name = match written {
         Some(written) => phrase!(texts::flights::WithLabel, label = written, message = name),
         None => name,
@@ -334,7 +334,7 @@ fn entries(frame: &Frame, packet: &Packet, font: f64) -> (Html, Option<String>) 
     (chip, Some(text).filter(|text| !text.is_empty()))
 }
 
-/// A message that only says something.
+/// A message drawn as a pill with its words, such as an acknowledgement or a vote.
 pub(super) fn pill(saying: Saying, packet: &Packet, font: f64) -> Html {
     let text = saying.text(packet);
     let (width, height) = word_size(&text, font);

@@ -98,7 +98,7 @@ fn draw_card(message: &Message, width: f64, height: f64) -> Html {
     }
 }
 
-/// Entries are drawn as cells, since the same field of a card in the Logs view gives their indexes and not their terms.
+/// Draws the value of a field. Entries are drawn as cells, because the same field in the Logs view gives their indexes, not their terms.
 fn draw_value(field: &Field) -> Html {
     let value = told(field.value());
     let terms: Result<Vec<u64>, _> = value.split(' ').map(str::parse).collect();

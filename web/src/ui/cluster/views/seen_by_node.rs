@@ -189,7 +189,7 @@ impl<'a> Sheet<'a> {
         self.log + ((index - self.indexes.start()) as f64 + 0.5) * ROW_EM * self.font
     }
 
-    /// The height of a node's middle. It stands raised if it is believed to lead.
+    /// The y coordinate of a node's centre. The node that is believed to lead is raised.
     fn height_of(&self, node: NodeId) -> f64 {
         self.level
             - if self.known.own.leader == Some(node) {

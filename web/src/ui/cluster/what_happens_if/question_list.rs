@@ -123,7 +123,7 @@ pub(crate) fn KeyedQuestions() -> Html {
 /// The largest cluster in which each node has a key that crashes it.
 const MAX_OFFERED_NODES: u8 = 9;
 
-/// Present has no header in which to choose the size of the cluster.
+/// The buttons that choose the size of the cluster in the presenter mode, which has no header for that.
 #[component]
 fn Sizes() -> Html {
     let store = use_store();

@@ -25,7 +25,8 @@ enum Attempt {
     Refused(Wording),
 }
 
-/// A search, an error or an answer is shown only while the form asks its question, so editing cancels a search.
+/// The page of the exhaustive search. A search, an error or an answer is shown only while the form still asks its question, so editing the
+/// form cancels a search.
 #[component]
 pub(crate) fn ExplorePage() -> Html {
     let (store, list) = (use_store(), use_node_ref());

@@ -1,4 +1,4 @@
-//! A search in short slices, between which the page draws and takes input.
+//! A search in short slices, between which the app draws and takes input.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -15,7 +15,7 @@ use crate::texts::{explore, numbers, phrase};
 /// The most memory that the states may take, because a browser ends a tab that asks for too much.
 const MAX_BYTES: u64 = 500_000_000;
 
-/// How long the search runs before it lets the page respond, in ms.
+/// How long the search runs before it lets the app respond, in ms.
 const SLICE_MS: f64 = 25.0;
 
 /// How long the search runs at a time in a hidden tab, in ms. The timers of such a tab fire at most once a second.

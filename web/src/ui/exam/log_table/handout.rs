@@ -17,7 +17,7 @@ use super::field::DraftProps;
 use super::legend::{legend, marked_figure};
 use super::storyboard::Storyboard;
 
-/// The sheet exists only while it is printed, so typing does not have to keep it up to date.
+/// The button that prints the table. The sheet exists only while it is printed, so typing does not have to keep it up to date.
 #[component]
 pub(super) fn PrintButton(props: &DraftProps) -> Html {
     let is_printing = use_state_eq(|| false);

@@ -17,7 +17,7 @@ pub(super) struct ExplainedProps {
 #[component]
 pub(super) fn Explained(props: &ExplainedProps) -> Html {
     let ExplainedProps { question, feedback } = props;
-    // This brings it into sight on a phone, and a screen reader says the verdict.
+    // Focusing the feedback scrolls it into view on a phone, and makes a screen reader say the verdict.
     use_effect_with((), |()| browser::focus_named("feedback"));
     let (class, verdict) = if feedback.is_right() {
         ("right", practice::right())

@@ -10,7 +10,7 @@ use crate::ui::shared::widgets::Alone;
 use super::panel::PracticePanel;
 use super::question::QuestionCard;
 
-/// A projector and a frame in another page show the question alone.
+/// The open question beside its panel. A projector and a frame in another page show the question alone.
 #[component]
 pub(crate) fn Practice() -> Html {
     let (page, shown) = use_view(|view: &View| (view.page, view.open_exercise()));

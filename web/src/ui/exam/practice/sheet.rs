@@ -180,7 +180,7 @@ struct PrinterProps {
     times: u32,
 }
 
-/// Generates one variant at a time, so that the page keeps responding, and then prints them all.
+/// Generates one variant at a time, so that the app keeps responding, and then prints them all.
 #[component]
 fn Printer(props: &PrinterProps) -> Html {
     let PrinterProps { order, times } = props;

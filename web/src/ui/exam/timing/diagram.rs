@@ -23,7 +23,8 @@ struct Columns {
 }
 
 impl Columns {
-    /// A message that takes no time arrives in the next column, so that its arrow does not cover that of the reply.
+    /// Assigns the events to columns. A message that takes no time arrives in the next column, so that its arrow does not cover that of the
+    /// reply.
     fn of(outcome: &Outcome, flights: &[&Flight], end: u64, room: f64) -> Self {
         let mut moments = BTreeMap::new();
         for step in &outcome.steps {
@@ -156,7 +157,7 @@ pub(super) fn diagram(timing: &Timing, outcome: &Outcome, end: u64, room: f64) -
     }
 }
 
-/// A lost message ends in a cross, less than half-way to the next lane.
+/// Draws the arrow of a message. If the message is lost, the arrow ends in a cross less than half-way to the next lane.
 fn arrow(flight: &Flight, columns: &Columns) -> Html {
     let packet = flight.packet;
     let tone = match packet.kind {

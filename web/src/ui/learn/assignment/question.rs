@@ -15,7 +15,7 @@ use super::part::PartProps;
 #[component]
 pub(super) fn QuestionPart(props: &PartProps) -> Html {
     let (store, variant) = (use_store(), props.variant());
-    // Only complete answers are saved, so this holds the others.
+    // Only complete answers are saved, so this state holds an incomplete one.
     let draft = use_state(|| {
         props
             .part()

@@ -54,7 +54,7 @@ pub(super) fn TaskPart(props: &PartProps) -> Html {
     props.card(&store, &prepared.title.to_string(), content)
 }
 
-/// The student's variant in the language of the page; `None` if its preparation fails.
+/// The student's variant in the language of the app; `None` if its preparation fails.
 fn prepare(part: &Part, variant: u64) -> Option<(TaskToOpen, PreparedTask)> {
     let (source, task) = part.task()?;
     let (_, mut prepared) = task.variant(variant).prepare().ok()?;

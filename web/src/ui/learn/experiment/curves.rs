@@ -146,7 +146,7 @@ fn draw_curve(drawing: &mut Drawing, axes: &Axes, measured: &Measured) -> Vec<Pl
     for (rank, point) in (1_u32..).zip(&summary.points) {
         let place = axes.at(point.time_us, f64::from(rank) / f64::from(summary.trials));
         spots.push((place, measured.trial(point.trial)));
-        // Steps too small to see would only slow the page down and blur the dashes.
+        // Steps too small to see would only slow the app down and blur the dashes.
         if distance(last, place) > 0.3 {
             corners.extend([last, (place.0, last.1), place]);
         } else if corners
@@ -172,7 +172,7 @@ fn draw_curve(drawing: &mut Drawing, axes: &Axes, measured: &Measured) -> Vec<Pl
     corners
 }
 
-/// Faster curves are named further up, which is where they have room on their right.
+/// Labels the curves. A faster curve gets its label further up, where it has room on its right.
 fn name_curves(drawing: &mut Drawing, labels: &mut Labels, results: &Results) {
     let mut ordered: Vec<&Measured> = results.all.iter().collect();
     ordered.sort_by_key(|it| {

@@ -35,7 +35,7 @@ fn touches(area: Area, (x, y): Place) -> bool {
         && (area.top - 0.1..area.bottom + 0.1).contains(&y)
 }
 
-/// Height counts more than width, because level lines to the labels do not cross each other.
+/// The distance from a place to its label. Height counts more than width, because horizontal lines to the labels do not cross each other.
 fn remoteness(named: Place, area: Area) -> f64 {
     let (x, y) = area.nearest_to(named);
     0.5 * (x - named.0).abs() + 2.5 * (y - named.1).abs()

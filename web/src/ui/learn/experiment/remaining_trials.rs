@@ -8,7 +8,7 @@ use crate::browser;
 
 use super::sampling::Sampling;
 
-/// Runs the remaining trials for as long as they are wanted. Meanwhile, the page draws and takes input.
+/// Runs the remaining trials for as long as they are wanted. Meanwhile, the app draws and takes input.
 pub(crate) async fn finish_trials(experiment: Rc<Experiment>, is_wanted: impl Fn() -> bool) {
     let sampling = Sampling::new(experiment);
     while is_wanted() && sampling.advance() {

@@ -1,4 +1,4 @@
-//! Running trials in short slices, between which the page draws and takes input.
+//! Running trials in short slices, between which the app draws and takes input.
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -10,7 +10,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::model::{Measured, Results};
 
-/// How long trials run before the page may respond, in ms.
+/// How long trials run before the app may respond, in ms.
 const SLICE_MS: f64 = 10.0;
 
 /// The most trials in a slice, which ends it where the clock is coarse or stands still.
@@ -23,7 +23,7 @@ const REDRAW_MS: f64 = 150.0;
 const MAX_REMEMBERED: usize = 128;
 
 thread_local! {
-    /// The latest series come last. Their measures depend on nothing else, so the page, lessons and handouts share them.
+    /// A cache of series, the latest last. Their measures depend on nothing else, so experiment pages, lessons and handouts share them.
     static REMEMBERED: RefCell<Vec<Rc<Growing>>> = RefCell::default();
 }
 

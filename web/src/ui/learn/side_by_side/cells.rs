@@ -63,7 +63,7 @@ pub(super) fn cell(
     }
 }
 
-/// The duration, with a bar that is as long as it took.
+/// A duration as text, with a bar whose length is its share of the `longest` one.
 fn gap(duration: Micros, longest: Micros) -> Html {
     let width = 100.0 * duration as f64 / longest.max(1_000) as f64;
     let text = match duration {

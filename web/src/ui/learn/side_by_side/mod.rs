@@ -28,7 +28,7 @@ use crate::{browser, texts, words};
 use cells::cell;
 use column::{Column, columns};
 
-/// How long the runs are computed at a time, in ms. In between, the page draws and takes clicks.
+/// How long the runs are computed at a time, in ms. In between, the app draws and takes clicks.
 const BUDGET_MS: f64 = 12.0;
 
 #[derive(PartialEq, Properties)]

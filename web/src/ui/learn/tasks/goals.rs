@@ -1,4 +1,4 @@
-//! The goals of a task, each with what the page sees at the shown moment.
+//! The goals of a task, each with what the app observes at the shown moment.
 
 use glassraft_lessons::scene::Text;
 use glassraft_lessons::task::GoalState;
@@ -8,7 +8,7 @@ use crate::session::{SessionCommand, Store, TaskView};
 use crate::texts;
 use crate::ui::learn::lessons::text_html;
 
-/// Once the task is solved, a goal leads to the moment when it began to hold.
+/// The list of goals. Once the task is solved, each goal leads to the moment when it began to hold.
 pub(super) fn goals(store: &Store, task: &TaskView) -> Html {
     let goal = |(index, (label, state)): (usize, (&Text, &GoalState))| {
         let heard = if state.holds {
@@ -16,7 +16,7 @@ pub(super) fn goals(store: &Store, task: &TaskView) -> Html {
         } else {
             texts::tasks::goal_open(label.to_string())
         };
-        // A screen reader hears when a goal changes, and not each time the page sees something else.
+        // A screen reader announces when a goal changes, and not each time the app observes something else.
         let content = html! {
             <>
                 <span class="unseen" aria-live="polite" aria-atomic="true">{ heard.text() }</span>

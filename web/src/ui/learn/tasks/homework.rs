@@ -49,7 +49,7 @@ pub(crate) fn Homework() -> Html {
     }
 }
 
-/// The task of the links, the teacher's own if one was opened, and those that come with the page.
+/// The task of the links, the teacher's own if one was opened, and those that come with the app.
 fn task_menu(own: Option<(String, TaskSource)>, task: &UseStateHandle<Option<TaskSource>>) -> Html {
     let built_in = built_in_tasks().map(|it| {
         (

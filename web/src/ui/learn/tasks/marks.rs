@@ -16,7 +16,7 @@ use crate::ui::shared::widgets::{Button, PtrEq};
 use super::export::FillGradebook;
 use super::{gradebook, verdicts};
 
-/// How long links are replayed at a time, in ms. In between, the page draws and takes clicks.
+/// How long links are replayed at a time, in ms. In between, the app draws and takes clicks.
 const BUDGET_MS: f64 = 40.0;
 
 #[derive(Clone, PartialEq, Properties)]

@@ -166,7 +166,7 @@ fn hint_button(store: &Store, shown: usize, all: usize, has_solution: bool) -> H
             store.send(learn.into());
         }
     };
-    // Nor must a key that is held down.
+    // A key that is held down must not give the solution away either.
     let onkeydown = |event: KeyboardEvent| {
         if event.repeat() && event.key() == "Enter" {
             event.prevent_default();

@@ -43,7 +43,7 @@ pub(super) fn read_timeout_us(text: &str) -> Option<Micros> {
     notation::parse_time_us(&with_unit(text, "ms")).filter(|us| (1_000..=MAX_TIME_US).contains(us))
 }
 
-/// The timeouts from a minimum on.
+/// Parses a spread in per cent, and returns the range of timeouts that begins at `min_us`.
 pub(super) fn read_spread(text: &str, min_us: Micros) -> Option<DurationRange> {
     let ppm = u64::from(notation::parse_ppm(&with_unit(text, "%"))?);
     let max_us = min_us + min_us * ppm / MILLION;

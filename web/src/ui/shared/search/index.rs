@@ -17,7 +17,7 @@ pub(super) struct Loaded {
     pub(super) has_failed: bool,
 }
 
-/// The index of the current language, and what tries again after a failure. Opening the search does that, too.
+/// The search index of the current language, and a callback that retries loading it after a failure. Opening the search retries, too.
 #[hook]
 pub(super) fn use_index(is_needed: bool) -> (Loaded, Callback<()>) {
     let loaded = use_state_eq(Loaded::default);

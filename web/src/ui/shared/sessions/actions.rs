@@ -36,7 +36,6 @@ pub(super) struct SessionActions {
 }
 
 impl SessionActions {
-    /// Reloads the list.
     pub(super) fn reload(&self) {
         let this = self.clone();
         spawn_local(async move {

@@ -99,7 +99,7 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
     }))
 }
 
-/// A lesson that compares systems has no pauses to draw, so its title and its question stand for it.
+/// The title and the question of a lesson that compares systems. They stand for the lesson, because it has no pauses to draw.
 fn comparison(lesson: &SceneSource) -> SlideTexts {
     let all = Scene::parse(lesson.text()).map(|scene| scene.texts());
     let question = all.into_iter().flatten().nth(1).map(|mut text| {

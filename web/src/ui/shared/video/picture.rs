@@ -134,7 +134,7 @@ fn paper(view: &View) -> Html {
     html! { <g class="picture">{ picture_or_chart(view, DisplayKind::Page, size, true) }</g> }
 }
 
-/// The line for a rule keeps its room while it is empty, so that the picture does not jump.
+/// Draws a picture of a video. The line for a rule keeps its room while it is empty, so that the picture does not jump.
 fn screen(view: &View, text: &Phrase, rule: Option<&DecidingRule>) -> Html {
     let has_line = has_rule_line(view);
     let (width, height) = (f64::from(SCREEN.0), f64::from(SCREEN.1));

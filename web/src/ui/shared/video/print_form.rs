@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::browser;
 use crate::texts::{handout, video};
 
-/// The key in local storage for the address at which students find the page.
+/// The key in local storage for the address at which students find the app.
 const ADDRESS_KEY: &str = "glassraft.public-address";
 
 /// The address of a page as people type or copy it, without a run; `None` if it is none.

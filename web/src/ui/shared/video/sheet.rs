@@ -1,4 +1,4 @@
-//! A handout: a picture and a text for each step, questions, the sentence to remember, and the way to the page.
+//! A handout: a picture and a text for each step, questions, the sentence to remember, and the way to the app.
 //!
 //! A question stands where the lesson asks it, because the steps after it give its answer away.
 
@@ -34,7 +34,7 @@ struct Step {
     number: usize,
     /// The index of the step's picture in the video.
     picture: usize,
-    /// Whether the sheet asks about its moment, so that the deciding rule could give the answer away.
+    /// Whether the sheet asks about this step's moment, so that the deciding rule could give the answer away.
     is_asked: bool,
     /// Whether the picture is the chart that answers the question of its step.
     is_answer: bool,
@@ -43,7 +43,7 @@ struct Step {
 }
 
 struct SheetQuestion {
-    /// The number of its step.
+    /// The number of the question's step.
     number: Option<usize>,
     /// What has to be known, if the step has no picture.
     context: Html,
@@ -180,11 +180,11 @@ pub(super) struct SheetProps {
     pub(super) drawing: PtrEq<Drawing>,
     /// The number of the handout's pictures that have been drawn so far.
     pub(super) drawn: usize,
-    /// Where students find the page, if that is known.
+    /// Where students find the app, if that is known.
     pub(super) page: Option<String>,
 }
 
-/// The sheet of a lesson depends only on its studio, so several lessons can be printed one after the other.
+/// The sheet of a handout. A lesson's sheet depends only on its studio, so several lessons can be printed one after the other.
 #[component]
 pub(super) fn Sheet(props: &SheetProps) -> Html {
     let SheetProps {

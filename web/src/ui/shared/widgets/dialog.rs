@@ -31,7 +31,7 @@ pub(crate) struct DialogProps {
     pub(crate) children: Html,
 }
 
-/// The dialog also shows the current problem, because it covers the notice of the page.
+/// A modal dialog. It covers the app's notice, so it shows the current problem itself.
 #[component]
 pub(crate) fn Dialog(props: &DialogProps) -> Html {
     let notice = use_view(|view| {

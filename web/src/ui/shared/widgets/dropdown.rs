@@ -42,7 +42,7 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
             let button = target.and_then(|target| target.closest("button").ok().flatten());
             match button {
                 None => {}
-                // After a click with the pointer, the next key is for the page, and not for this menu.
+                // After a click with the pointer, the next key is for the app, and not for this menu.
                 Some(_) if event.detail() > 0 => set.set(false),
                 Some(_) => close(),
             }

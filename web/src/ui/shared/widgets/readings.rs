@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::texts::exam;
 
-/// Lists the ways to read an ambiguous input. `is_first_used` says that the page already goes by the first one.
+/// Lists the ways to read an ambiguous input. `is_first_used` says that the app already goes by the first one.
 pub(crate) fn readings(all: &[String], is_first_used: bool, on_choose: &Callback<String>) -> Html {
     let button = |(number, line): (usize, &String)| {
         let chosen = line.clone();

@@ -1,4 +1,4 @@
-//! Sections of the lab and of the panel for sharing.
+//! Sections of the tab *Faults* and of the dialog for sharing.
 
 use yew::prelude::*;
 

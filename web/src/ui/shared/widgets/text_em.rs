@@ -1,6 +1,6 @@
 //! The width of a text, as far as it can be known without drawing it.
 
-/// The approximate width of a text in em. The fonts of systems differ, so it is rather too large.
+/// The approximate width of a text in em. Fonts differ between systems, so the estimate errs on the large side.
 pub(crate) fn text_em(text: &str) -> f64 {
     let em = |character: char| match character {
         'f' | 'i' | 'j' | 'l' | 'r' | 't' | 'I' | ' ' | '.' | ',' | ':' | '/' | '\'' | '-' => 0.4,

@@ -13,7 +13,7 @@ use crate::model::{ClassOrder, PhoneScreen, PhoneTranslation};
 use crate::session::{Store, View, load_language};
 use crate::texts;
 
-/// How often a screen is tried while the page is busy, and the time between two tries in ms.
+/// How often a screen is tried while the app is busy, and the time between two tries in ms.
 const MAX_TRIES: usize = 100;
 const RETRY_MS: i32 = 20;
 
@@ -23,7 +23,7 @@ pub(super) fn languages(view: &View) -> (Vec<String>, &'static str) {
     (of_phones.unwrap_or_default(), view.language)
 }
 
-/// A screen that is not sent yet. If this is dropped before, it never is.
+/// A screen that has yet to be sent. Dropping this value cancels the sending.
 pub(super) struct Sending {
     is_outdated: Rc<Cell<bool>>,
     _timer: Timeout,
@@ -36,7 +36,7 @@ impl Drop for Sending {
 }
 
 /// Sends a screen after some ms. `screen` makes it in the present language of the texts, or returns `None` if it cannot
-/// now. It must not wait for a timer, or the page would draw itself in the language of a phone.
+/// now. It must not wait for a timer, or the app would draw itself in the language of a phone.
 pub(super) fn send(
     store: Store,
     delay_ms: u32,
@@ -82,7 +82,7 @@ async fn in_language(
     screen: &impl AsyncFn() -> Option<PhoneScreen>,
 ) -> Option<PhoneScreen> {
     for _ in 0..MAX_TRIES {
-        // The page has drawn all that it has to, in its own language.
+        // The app has drawn all that it has to, in its own language.
         browser::next_task().await;
         let own = texts::language();
         texts::set_language(language);

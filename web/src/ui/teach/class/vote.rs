@@ -22,7 +22,7 @@ use super::dots_and_bars::{DotArea, bar, dots};
 /// The width for which a view of a phone is drawn, in pixels.
 pub(super) const PHONE_WIDTH: f64 = 390.0;
 
-/// Longer questions and answers have smaller letters, so that they have room.
+/// A question or an answer with more characters than this gets smaller letters, so that it fits.
 const LONG_QUESTION: usize = 60;
 const LONG_ANSWER: usize = 55;
 

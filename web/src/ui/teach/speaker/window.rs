@@ -18,7 +18,7 @@ use super::plan::JUMP;
 /// How long the main window says that the window was blocked, in ms.
 const NOTICE_MS: u32 = 5_000;
 
-/// The page keeps this component while the window is closed, so the clock keeps running.
+/// The speaker's window. The app keeps this component while the window is closed, so the clock keeps running.
 #[component]
 pub(crate) fn Speaker() -> Html {
     let store = use_store();

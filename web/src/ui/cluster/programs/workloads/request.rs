@@ -1,4 +1,4 @@
-//! One request across all nodes: a row for each, below the one that told it first.
+//! One request across all nodes. Each node has a row, below the row of the node that first told it of the request.
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_run::check::spread::{MAX_SEARCHED, Novelty, Party, Spread, Telling};
@@ -26,7 +26,7 @@ const LEFT_PX: f64 = 68.0;
 const RIGHT_PX: f64 = 62.0;
 const AXIS_PX: f64 = 20.0;
 
-/// The lowest and the highest row.
+/// The minimum and the maximum height of a row.
 const ROW_PX: (f64, f64) = (15.0, 70.0);
 
 #[derive(PartialEq, Properties)]

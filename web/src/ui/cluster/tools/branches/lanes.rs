@@ -21,7 +21,7 @@ const LANE: f64 = 24.0;
 
 const TITLE: f64 = 30.0;
 
-/// The shortest span with a text.
+/// The minimum width of a span that gets a label.
 const TEXT: f64 = 110.0;
 
 pub(super) fn lanes_html(

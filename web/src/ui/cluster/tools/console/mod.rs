@@ -122,7 +122,7 @@ fn show_newest(output: &HtmlElement, has_ended: bool) {
 
 #[component]
 fn Entries() -> Html {
-    // `glassraft live` runs the commands also while the page is paused.
+    // `glassraft live` runs the commands also while the app is paused.
     let goes_on = use_view(|view| {
         let cluster = view.throttled.cluster.as_ref();
         cluster.is_some_and(|cluster| cluster.may_act)

@@ -30,7 +30,6 @@ const MAX_TITLE_CHARS: usize = 400;
 /// The maximum length of the older value of a node.
 const MAX_OLD_CHARS: usize = 12;
 
-/// The catalog of a node.
 #[derive(Clone)]
 struct NodeKeys {
     run: u64,
@@ -219,7 +218,7 @@ fn fact(kv: &KeyValue) -> Option<String> {
     )
 }
 
-/// The beginning of a value. An object of Kubernetes can be a secret.
+/// The tooltip of a value, which shows its beginning. An object of Kubernetes can be a secret, so it gets only its `fact`.
 fn title_of(kv: &KeyValue) -> String {
     fact(kv).unwrap_or_else(|| readable(&kv.value, MAX_TITLE_CHARS))
 }

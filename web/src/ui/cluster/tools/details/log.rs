@@ -82,7 +82,7 @@ struct Entries {
 }
 
 impl Entries {
-    /// The logs of a student's program can have mistakes, and break the Log Matching Property.
+    /// Merges the logs of the nodes. `has_mistakes` is for a student's program, whose logs can break the Log Matching Property.
     fn of(nodes: &[Rc<NodeFrame>], has_mistakes: bool) -> Self {
         let filled = nodes.iter().filter(|node| !node.log.is_empty());
         let first = filled

@@ -7,7 +7,7 @@ use crate::session::{SessionCommand, Violation, use_store, use_view};
 use crate::texts;
 use crate::words;
 
-/// A label for each promise. That of a broken one leads to the event.
+/// A label for each property. The label of a violated property leads to the event that violated it.
 #[component]
 pub(crate) fn Promises() -> Html {
     let (verdicts, unchecked) =

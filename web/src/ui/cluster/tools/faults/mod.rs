@@ -1,5 +1,5 @@
-//! The lab: faults, clients and settings of the whole cluster. Those of a single node, link or
-//! message are in its menu.
+//! The tab *Faults*: faults, clients and settings of the whole cluster. A single node, link or message has its faults and settings in its
+//! own menu.
 
 mod console_files;
 mod members;

@@ -8,7 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::session::View;
 
-/// What the content depends on. It is cheap enough to compare in every animation frame.
+/// What the drawn logs and catalogs depend on. A fingerprint is cheap enough to compare in every animation frame.
 #[derive(Clone, Debug, PartialEq)]
 pub(in crate::ui::cluster::views) struct Fingerprint {
     run: u64,

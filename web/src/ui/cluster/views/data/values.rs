@@ -14,7 +14,7 @@ use crate::words::{self, beginning, ending};
 use super::super::text_width::{bold_em, halves, letters, text_em};
 use super::services::Instance;
 
-/// The shortest cut of a value.
+/// The minimum number of characters to which a value is shortened.
 const MIN_CHARS: usize = 2;
 
 /// How much of a value a screen reader says.

@@ -106,7 +106,8 @@ fn name_em(field: &Field) -> f64 {
     text_em(field.name) + SPACE_EM * 0.4
 }
 
-/// The message that the node has received, and what it sends back. Without the first, what it sends of its own accord.
+/// The cards for the message that the node has received and for its reply. If it has received none, the card shows what it sends of its own
+/// accord.
 fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
     let card = |message| Card::of(system, message);
     let outgoing = || step.sent.iter().chain(&step.waiting);

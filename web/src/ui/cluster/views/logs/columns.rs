@@ -135,7 +135,7 @@ impl<'a> Planner<'a> {
     }
 }
 
-/// The width of the index above a column. Where letters are as small as they may be, it has those of the cells.
+/// The width of the index above a column. At the smallest font size, the index is as large as the text in the cells.
 fn index_em(index: u64) -> f64 {
     f64::from(index.max(1).ilog10() + 1) * text_em("0") + 0.4
 }

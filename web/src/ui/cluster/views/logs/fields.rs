@@ -109,7 +109,6 @@ impl Field {
         }
     }
 
-    /// The font size of the field.
     pub(super) fn font(&self, heights: &Heights) -> f64 {
         let wanted = match self {
             Self::Role(..) => (heights.small * 0.85).min(heights.font),

@@ -185,7 +185,6 @@ impl Heights {
         self.top + self.pitch * (row as f64 + 0.45)
     }
 
-    /// The height of a cell.
     pub(super) fn cell(&self) -> f64 {
         (self.pitch * 0.65).min(self.font * 2.3)
     }
@@ -195,7 +194,6 @@ impl Heights {
         self.cell() * 1.32
     }
 
-    /// The radius of a badge.
     pub(super) fn radius(&self) -> f64 {
         (self.cell() * 0.52).max((self.pitch * 0.44).min(self.least))
     }

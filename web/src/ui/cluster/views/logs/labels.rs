@@ -61,7 +61,7 @@ fn is_number(subject: &Subject) -> bool {
         .is_some_and(|written| !written.is_empty() && written.iter().all(u8::is_ascii_digit))
 }
 
-/// Bold letters pick out a few values. If a text stresses more, their rings have to do.
+/// Whether a label is bold. If a text stresses more than `MAX_BOLD` values, none is bold, and only their rings highlight them.
 pub(super) fn is_bold(text: &str, named: &NamedEntries) -> bool {
     named.stressed.len() <= MAX_BOLD && is_stressed(text, named)
 }

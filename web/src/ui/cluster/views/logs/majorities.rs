@@ -38,7 +38,7 @@ fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
     }
     let own = leader?;
     let (node, index) = (own.node, own.last_index());
-    // Replicas commit no entry of an earlier term, so a new leader shows its votes. One from a table has none.
+    // Counting replicas commits no entry of an earlier term, so a new leader shows its votes. A leader from a table has no votes.
     if own.term_at(index) != Some(own.term) {
         return (own.votes.len() > 1)
             .then(|| (&**own, whole_paper::votes_for(node), own.votes.clone()));

@@ -22,7 +22,7 @@ use crate::words;
 
 use super::layout::token_radius;
 
-/// A smaller token has no room for the button of its menu, in px.
+/// The smallest radius, in px, at which a token has room for the button of its menu.
 const RADIUS_FOR_MENU: f64 = 18.0;
 
 #[derive(PartialEq, Properties)]
@@ -135,7 +135,7 @@ fn has_majority_on_its_side(frame: &Frame, node: NodeId) -> Option<bool> {
     Some(SideVoters::of(frame, side, bridge).is_majority)
 }
 
-/// A token stands on the ground that its side has in the Cluster view, and a minority says so.
+/// The background of a token during a partition, which matches that of its side in the Cluster view. A cross marks a minority.
 fn side_mark(has_majority: bool, radius: f64, font: f64) -> Html {
     let (corner, width) = (px(-1.32 * radius), px(2.64 * radius));
     html! {

@@ -148,8 +148,8 @@ struct Shown {
 }
 
 impl Scroll {
-    /// The left edge for the next picture. Whoever has scrolled back stays there while the run plays on, but is taken
-    /// along by a step or by a new start of playing.
+    /// The left edge for the next picture. If the user has scrolled back, the diagram stays there while the run plays on, but it follows
+    /// the run again after a step or when playing restarts.
     pub(super) fn follow(
         &mut self,
         camera: &Camera,

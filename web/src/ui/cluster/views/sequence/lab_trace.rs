@@ -148,7 +148,7 @@ fn sign(column: &Column, middle: f64, pitch: f64, is_current: bool) -> Html {
     moved(middle, y(column.node.into(), pitch), content)
 }
 
-/// A request's prevLogIndex stands at its tip if that is shown, so that a follower's lane tells how the leader backs up.
+/// Labels a request with its prevLogIndex, at the arrow's tip if that is visible, so that a follower's lane shows how the leader backs up.
 fn label(arrow: &Arrow, columns: f64, pitch: f64) -> Option<Html> {
     let (place, node, other) = match arrow.end.filter(|end| f64::from(*end) < columns) {
         Some(end) => (end, arrow.to, arrow.from),
@@ -164,7 +164,7 @@ fn label(arrow: &Arrow, columns: f64, pitch: f64) -> Option<Html> {
     ))
 }
 
-/// A lost message ends in a cross, shortly after it has left its lane.
+/// Draws the arrow of a message. If the message is lost, the arrow ends in a cross shortly after it has left its lane.
 fn arrow(arrow: &Arrow, current: f64, pitch: f64) -> Html {
     let (start, end) = (f64::from(arrow.start), arrow.end.map(f64::from));
     let (from, to) = (y(arrow.from.into(), pitch), y(arrow.to.into(), pitch));

@@ -8,7 +8,7 @@ pub(crate) type ItemId = u32;
 /// How many of an item's numbers may be its index.
 pub(crate) const MAX_ITEM_NUMBERS: usize = 3;
 
-/// The first of the numbers that stand for saved values of other types, since it matters whether such values change.
+/// Saved values of other types are represented by numbers from this one upwards, because it matters whether they change.
 pub(crate) const OTHER_VALUES: i64 = 1 << 60;
 
 /// An element of a list, which is an entry if it has a term.
@@ -110,7 +110,7 @@ pub(crate) struct Layout {
     pub(crate) log: Option<usize>,
     /// For each save, the index of the first item of its log, if that is certain.
     pub(crate) first_indexes: Vec<Option<Index>>,
-    /// Whether the first item of a log only holds a place.
+    /// Whether the first item of a log is a dummy entry.
     pub(crate) has_dummy: bool,
 }
 

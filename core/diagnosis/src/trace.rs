@@ -122,7 +122,7 @@ pub struct Call {
 pub(crate) enum Oddity {
     /// An earlier request described this entry differently.
     Contradicts(EntryId),
-    /// So many entries follow a negative prevLogIndex, in a log that begins at 1.
+    /// `count` entries follow a negative prevLogIndex, in a log that begins at 1.
     BeforeLog { previous: Index, count: Index },
     /// The request carries a snapshot or entries in a field that the paper's RPC does not have.
     CarriesMore,

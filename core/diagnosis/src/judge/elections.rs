@@ -69,7 +69,8 @@ impl Judge<'_> {
         }
     }
 
-    /// Whether a candidate names an entry of the term that it has not yet won, and has heard of no other leader in.
+    /// Whether a candidate's last entry has the term of its own election, although it cannot have won that election yet and
+    /// has heard from no leader of that term or a later one.
     fn is_premature(&self, node: usize, term: Term, log: EntryId) -> bool {
         let own = &self.nodes[node];
         let has_heard =

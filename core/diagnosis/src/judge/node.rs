@@ -94,7 +94,7 @@ pub(crate) struct Node {
     pub(crate) has: Option<(EntryId, Term)>,
     /// The highest term of a leader whose request the node has received, and the latest sent of these requests.
     pub(super) latest_request: Option<(Term, usize)>,
-    /// The end of the latest snapshot that the node has received, and that request.
+    /// The InstallSnapshot requests that the node has received: for each last included index, the latest such call.
     pub(super) snapshots: BTreeMap<Index, usize>,
     /// The highest index that the node has been told is committed.
     pub(super) told_commit: Index,

@@ -355,7 +355,7 @@ impl Judge<'_> {
     }
 }
 
-/// Names the removed entries from this one on.
+/// Names the removed entries from `lost` onwards.
 fn name_loss(lost: EntryId, doubt: &LogDoubt) -> String {
     let last = doubt
         .old

@@ -231,7 +231,8 @@ impl Judge<'_> {
         own.vote_doubt = pending.or(is_news.then_some(new));
     }
 
-    /// A handler that began after the doubt has ended, so the node has released its lock without correcting the save.
+    /// Confirms the doubt about a saved vote if the handler that has ended began after the doubt arose, because the node has
+    /// then released its lock without correcting the save.
     pub(super) fn settle_vote_doubt(&mut self, node: usize, ended: &Handler) {
         if self.nodes[node]
             .vote_doubt

@@ -7,7 +7,7 @@ use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
 use crate::saved_state::{Item, ItemId, MAX_ITEM_NUMBERS, Save, Told, VotePlace};
 use crate::trace::Test;
 
-/// The only list with entries.
+/// The place of the log among the saved lists: the only list, or else the only one that holds entries.
 pub(super) fn log_place(test: &Test) -> Option<usize> {
     let entries = |place: usize| {
         let added = test

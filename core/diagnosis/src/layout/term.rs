@@ -5,8 +5,8 @@ use std::cmp::Reverse;
 use super::acts::{Act, is_nearly_all, saves};
 use crate::trace::{Test, What};
 
-/// The places that most often hold the term in which a node acts, beginning with the best. In a tie, the one that falls
-/// least accuses least.
+/// The places that most often hold the term in which a node acts, beginning with the best. A tie goes to the place whose
+/// value falls least often, because that reading blames the lab least.
 pub(super) fn term_places(tests: &[Test], acts: &[Act<'_>], places: usize) -> Vec<usize> {
     let fits = |place| {
         acts.iter()

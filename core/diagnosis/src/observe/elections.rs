@@ -9,7 +9,7 @@ use crate::verdict::Outcome;
 
 /// An upper bound for election timeouts.
 const QUIET_US: u64 = 3 * SECOND / 2;
-/// A span that is shorter than the tester's wait for a leader.
+/// The time without a leader after which a cluster counts as stuck. It is shorter than the tester's wait for a leader.
 const STUCK_US: u64 = 3 * SECOND;
 
 /// How many refused terms in a row are suspicious. In labs that pass, a node refuses up to four.

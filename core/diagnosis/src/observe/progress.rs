@@ -9,7 +9,7 @@ use crate::trace::{Call, EntryId, Event, Index, Reply, Request, Term, What};
 /// The time after which an entry counts as stuck. Each step needs a heartbeat or two, and the tester may give up after 2 s.
 const STUCK_US: u64 = 6 * SECOND / 5;
 
-/// MIT's tester fails a test that takes longer, even if nothing else is wrong.
+/// MIT's tester fails a test that takes longer than this, even if nothing else is wrong.
 const TIME_LIMIT_US: u64 = 120 * SECOND;
 
 /// How many lines the other nodes may write while the tester stops the process.

@@ -133,7 +133,7 @@ impl<'a> Run<'a> {
         nodes.count() * 2 > self.test.nodes
     }
 
-    /// A position for each ordered pair of nodes.
+    /// The index of the link from a call's sender to its receiver, among all ordered pairs of nodes.
     pub(super) fn link(&self, call: &Call) -> usize {
         call.from * self.test.nodes + call.to
     }

@@ -35,7 +35,7 @@ impl Default for Items {
     }
 }
 
-/// The next number. A trace is too short to use them up.
+/// The number that the next element of a list gets. No trace is long enough to overflow a `u32`.
 fn next<T>(list: &[T]) -> u32 {
     u32::try_from(list.len()).unwrap_or(u32::MAX)
 }

@@ -15,7 +15,7 @@ pub(super) struct Runs<T> {
 }
 
 impl<T> Runs<T> {
-    /// Exchanges `draft` for the test of this run.
+    /// Sets `draft` aside and replaces it with the unfinished test of `run`, unless that run is already being read.
     pub(super) fn turn_to(&mut self, run: Option<u64>, draft: &mut Option<T>) {
         if run != self.current {
             self.waiting

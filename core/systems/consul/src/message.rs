@@ -15,7 +15,6 @@ use super::snapshot::Snapshot;
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Message(pub(super) Body);
 
-/// What a message says.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Body {
     /// The connections to the sender are closed: its server has stopped.

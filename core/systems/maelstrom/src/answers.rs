@@ -99,7 +99,7 @@ impl PendingRequest {
     }
 }
 
-/// The value, if it is a text or a whole number. Of other values, right programs can answer other texts.
+/// The value, if it is a string or a whole number. Correct programs can write other values in more than one way.
 fn plain(value: &Value) -> Option<&Value> {
     let is_number = || {
         value
@@ -441,7 +441,7 @@ impl AnswerChecker {
         }
     }
 
-    /// Whether every node had to know what was confirmed at this time when the client asked.
+    /// Whether an update that was confirmed at `at` had to be known to every node when the client sent its request.
     fn is_known(&self, at: Micros, asked: &Asked) -> bool {
         let grace_us = if self.is_final { FINAL_GRACE_US } else { 0 };
         self.calm.is_known_to_all(at, asked.at + grace_us)

@@ -21,12 +21,12 @@ use super::{INFO, Maelstrom};
 /// What a client prints of an answer that names no request.
 const WITHOUT_REQUEST: &str = "this answers no request: it has no in_reply_to";
 
-/// How often a request looks whether all programs have confirmed their neighbours, and how long it waits for programs
-/// that need not.
+/// How often a held request checks whether all programs have confirmed their topology, and how long it waits for that unless
+/// the workload is strict.
 const TOPOLOGY_POLL_US: Micros = 5_000;
 const TOPOLOGY_LIMIT_US: Micros = 500_000;
 
-/// How long a client waits after a final poll, and after one without messages. So it makes at most 10 000.
+/// The pause after a final poll with messages, and after one without. These pauses limit a client to 10 000 final polls.
 const FINAL_POLL_US: Micros = 1_000;
 const EMPTY_POLL_US: Micros = 20_000;
 
@@ -111,12 +111,13 @@ fn send_request(world: &mut World<Maelstrom>, id: RequestId, words: Vec<String>)
     }
 }
 
-/// A request to a node that is down, or to one with too many, is lost.
+/// Passes a request to a node. The request is lost if the node is down or has too many requests.
 fn hand_over(world: &mut World<Maelstrom>, node: NodeId, line: Rc<str>) {
     let _was_taken = world.members[node.index()].is_up() && world.send_input(node, line);
 }
 
-/// Sends a request once the programs know their neighbours: many handle each message in a thread of its own.
+/// Sends a held request once the programs know their neighbours. It has to wait because many programs handle each message in
+/// a thread of its own.
 pub(super) fn send_held(world: &mut World<Maelstrom>, id: RequestId, request: u64) {
     let environment = &mut world.environment;
     let is_strict = environment.workload.options().is_strict;
@@ -241,7 +242,7 @@ fn prompt(environment: &mut Environment<Maelstrom>, id: RequestId, node: NodeId)
     environment.emit_program(id, node, ProgramEvent::Prompted(format!("{node}> ").into()));
 }
 
-/// Reads a reply. One to a request that is over is shown, and ends nothing.
+/// Handles a reply. A reply to a request that has already ended is only shown.
 fn on_reply(environment: &mut Environment<Maelstrom>, id: RequestId, line: &str) {
     #[derive(Deserialize)]
     struct Reply {

@@ -114,7 +114,7 @@ impl Counter {
             .collect()
     }
 
-    /// The values that a node can read. Each addition that it may not know counts or does not.
+    /// The values that a node can read. Each addition that the node need not know yet may or may not count.
     pub(super) fn range(&self, is_known: impl Fn(Micros) -> bool) -> RangeInclusive<i128> {
         let count = self.confirmed.partition_point(|(at, _)| is_known(*at));
         let known = count

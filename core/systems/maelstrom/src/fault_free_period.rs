@@ -12,7 +12,7 @@ pub const RECOVERY_US: Micros = 10_000_000;
 /// The end of the line that says that a program sends more than is passed on.
 pub const MESSAGES_LEFT_OUT: &str = "messages in a second: the others are left out";
 
-/// A message that travels for longer is late.
+/// A message that travels for longer than this is late.
 const LATE_US: Micros = 1_000_000;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -385,7 +385,7 @@ fn latency(figure: Figure, all: impl Iterator<Item = Micros>) -> Option<Micros> 
     }
 }
 
-/// The value at ⌊n·q⌋ of the sorted ones.
+/// The element at index ⌊n · percent / 100⌋ of the n sorted values.
 fn quantile(mut all: Vec<Micros>, percent: usize) -> Option<Micros> {
     all.sort();
     all.get(all.len() * percent / 100).copied()

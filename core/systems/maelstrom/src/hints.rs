@@ -10,7 +10,7 @@ use super::message::Envelope;
 /// The prefix of a line with a hint.
 pub const HINT: &str = "hint: ";
 
-/// After this time of silence, a program does not just wait for a slow reply.
+/// A program that has been silent for this long is probably blocked, and not just waiting for a slow reply.
 const SILENCE_US: Micros = 900_000;
 
 /// The longest name of a type or a receiver in a hint.

@@ -2,7 +2,7 @@
 //!
 //! A node is a process outside of the simulation, which `glassraft live --program` starts. Its messages travel through
 //! the simulated network. The world knows of a program only what it prints ([`Action::Output`]), and reports what it
-//! hears ([`NodeEvent::Heard`]). So a recorded run needs no program, and a page repeats it.
+//! hears ([`NodeEvent::Heard`]). So a recorded run needs no program, and the app repeats it.
 //!
 //! What runs:
 //! - `message.rs`: the lines that a program writes and reads, and `line.rs`: their sender and type, for those who watch;
@@ -72,7 +72,7 @@ pub fn start(
     Ok(Box::new(World::<Maelstrom>::new(setup, seed, events)?))
 }
 
-/// How the line on standard error begins that says that a program has ended by itself.
+/// The start of the line on standard error that says that a program has ended by itself.
 pub const ENDED: &str = "the program has ended";
 
 /// What the list of systems says about such nodes.

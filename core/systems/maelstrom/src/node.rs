@@ -17,7 +17,7 @@ use super::report::ReportLine;
 use super::services::{ask_service, on_service_arrival};
 use super::state::{Client, ClientTimer, Clients};
 
-/// How long a program may take to answer `init` before the page says so.
+/// How long a program may take to answer `init` before the app says so.
 const INIT_LIMIT_US: Micros = 10_000_000;
 
 const UNANSWERED: &str = "the program has not answered init in 10 seconds: each message needs a line end, and a flush after it";
@@ -229,7 +229,7 @@ impl Node<Maelstrom> for ProgramNode {
         self.tick_us
     }
 
-    /// A program has its own clock, that of the machine. This one only finds out that it is silent.
+    /// Notices that the program has not answered `init` in time. A program needs no ticks, because it uses the machine's clock.
     fn tick(&mut self, _: Clock, host: &mut NodeHost<'_, Maelstrom>) {
         let Some(waited) = &mut self.unanswered_us else {
             return;
@@ -356,7 +356,7 @@ impl System for Maelstrom {
         }
     }
 
-    /// A client learns nothing of a crash, and waits.
+    /// Forgets the topology that the node's program has received. Its clients learn nothing of a crash, and keep waiting.
     fn disconnect_clients(world: &mut World<Self>, node: NodeId) {
         let state = &mut world.environment.clients;
         state.topologies.remove(&node);

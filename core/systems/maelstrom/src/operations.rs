@@ -221,7 +221,7 @@ impl Operations {
             .find_map(|(node, has_answered)| (!has_answered).then_some(*node))
     }
 
-    /// The verdict on the availability, once: when the last request of a test has ended.
+    /// Returns the verdict on availability exactly once, when the last request of a test has ended.
     pub(super) fn take_end(&mut self) -> Option<Shortfall> {
         let is_idle = || self.open.values().all(|asked| !asked.is_of_workload);
         self.finishing
@@ -229,7 +229,8 @@ impl Operations {
         Some(Shortfall(self.shortfall()))
     }
 
-    /// Maelstrom wants a success of each type of request, whatever its option `--availability` says.
+    /// Why the test has had too few answers, if it has. Maelstrom wants a success of each type of request, whatever its
+    /// option `--availability` says.
     fn shortfall(&self) -> Option<Failure> {
         if let Some(read) = &self.empty_read {
             return Some(read.after("the final"));

@@ -64,12 +64,12 @@ impl ReportedLog {
     }
 }
 
-/// An entry, as the first node had it that called it committed.
+/// A committed entry, as it was in the log of the first node that reported it as committed.
 #[derive(Clone, Debug)]
 struct Committed {
     entry: LogEntry,
-    /// The term of that node. The entry was committed in this term, or earlier. If the node does not report its
-    /// term, no leader can be said to be later.
+    /// The term of the node that first reported the entry as committed. The entry was committed in this term, or earlier. If
+    /// the node does not report its term, no leader can be said to be later.
     term: u64,
     node: NodeId,
     at: EventId,

@@ -36,7 +36,8 @@ const ANSWERS: [&str; 4] = ["value", "messages", "id", "echo"];
 /// The replies that only confirm a request.
 const CONFIRMATIONS: [&str; 4] = ["write_ok", "cas_ok", "add_ok", "broadcast_ok"];
 
-/// An identifier that is too long for a number of JSON here. Two of them could look the same.
+/// The exact text of a reply's `id` if it was parsed as a float, as a very long integer is. Rounding could make two such
+/// identifiers look the same.
 pub(super) fn long_identifier(body: &Body, line: &str) -> Option<String> {
     #[derive(Deserialize)]
     struct Reply<'a> {

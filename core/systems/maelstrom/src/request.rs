@@ -61,7 +61,7 @@ pub(super) fn unknown(name: &str) -> String {
     format!("no such request: {name}; `help' lists them")
 }
 
-/// A number is one in JSON, too, unless it would change: 007 is a text.
+/// Converts a word to a JSON number if that keeps its spelling, and otherwise to a string: `007` stays a string.
 fn json_of(word: &str) -> Value {
     match word.parse::<i64>() {
         Ok(number) if number.to_string() == word => json!(number),

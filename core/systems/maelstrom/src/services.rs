@@ -57,7 +57,7 @@ fn send_service_message(
 /// The fact that a service has executed a request, perhaps on an old state.
 struct Served(Option<Staleness>);
 
-/// Lets the message arrive that an event has sent.
+/// Delivers the message that the event `sent` has sent to or from a service.
 pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
     let environment = &mut world.environment;
     let Some((node, message)) = environment.clients.under_way.remove(&sent) else {

@@ -72,7 +72,7 @@ pub(crate) enum ClientTimer {
     Deadline(RequestId, u64),
     /// A client looks whether it can send its request with this number.
     Held(RequestId, u64),
-    /// The message to or from a service arrives that this event has sent.
+    /// The message that this event has sent to or from a service arrives.
     Service(EventId),
 }
 

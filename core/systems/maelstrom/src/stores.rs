@@ -135,8 +135,8 @@ struct Sequential {
 }
 
 impl Sequential {
-    /// A request runs on a random state that is not older than the last one of its node. If it would change that state,
-    /// it runs on the newest one.
+    /// Executes a request on a random state that is not older than the last one that its node has seen. A request that would
+    /// change that state runs on the newest state instead.
     fn serve(
         &mut self,
         node: NodeId,

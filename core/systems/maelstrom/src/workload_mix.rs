@@ -12,7 +12,7 @@ use super::state::{Client, Consumer, Mix};
 /// The most reads and writes in a transaction.
 const MAX_TXN_LENGTH: u32 = 4;
 
-/// After so many writes, a new key replaces that of transactions.
+/// After this many writes to a key, transactions use a new key in its place.
 const MAX_WRITES_PER_KEY: u64 = 16;
 
 /// The most keys that transactions use at a time. Each is twice as likely as the one before.

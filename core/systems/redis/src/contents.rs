@@ -152,7 +152,7 @@ impl NodeContents for RedisContents {
     fn facts(&self, max: usize) -> Vec<Fact> {
         let mut facts = Vec::new();
         if let Some(server) = &self.server {
-            // From time 0 on, no key has expired: a replica keeps one until the primary deletes it.
+            // Reading at time 0 includes expired keys, which a replica keeps until the primary deletes them.
             let keys = server.data.all_stored(0).take(max);
             facts.extend(keys.map(|(key, entry)| {
                 let value = match entry.expires_at_ms {
@@ -218,7 +218,7 @@ impl NodeContents for RedisContents {
     }
 
     fn value(&self, key: &str) -> Option<String> {
-        // From time 0 on, no key has expired.
+        // Reading at time 0 includes expired keys.
         let entry = self.server.as_ref()?.data.stored(key.as_bytes(), 0)?;
         Some(entry.value.to_value().to_string())
     }

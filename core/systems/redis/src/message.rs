@@ -22,7 +22,6 @@ pub(crate) struct Message {
     pub(super) body: Body,
 }
 
-/// What a message says.
 #[derive(Clone, Debug, Default)]
 pub(super) enum Body {
     /// The connection is closed, or was refused.

@@ -7,7 +7,7 @@ const MONTHS: [&str; 12] = [
     "Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec",
 ];
 
-/// The date of a time in ms since the run began. One after the year 9999 is shown as that beginning.
+/// Formats a time, in ms since the run began, as a date. A time after the year 9999 is shown as the start of the run.
 pub(super) fn date(ms: u64) -> String {
     let Some(date) = i64::try_from(ms / 1_000).ok().and_then(Date::from_unix) else {
         return date(0);

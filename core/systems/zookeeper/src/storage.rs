@@ -59,20 +59,20 @@ impl Files {
         self.log.get(usize::try_from(offset).ok()?)
     }
 
-    /// The index of the last change up to a number.
+    /// The index of the last change whose zxid is at most `zxid`.
     pub(super) fn index_through(&self, zxid: Zxid) -> u64 {
         let found = self.log.binary_search_by_key(&zxid, |change| change.zxid);
         let changes = found.map_or_else(|place| place, |place| place + 1);
         self.snapshot.changes + changes as u64
     }
 
-    /// Whether the log has a change.
+    /// Whether the log has the change with this zxid.
     pub(super) fn has(&self, zxid: Zxid) -> bool {
         let last = self.change(self.index_through(zxid));
         last.is_some_and(|change| change.zxid == zxid)
     }
 
-    /// The changes behind an index.
+    /// The changes after an index.
     pub(super) fn after(&self, index: u64) -> impl Iterator<Item = &Rc<Change>> {
         let skipped = index.saturating_sub(self.snapshot.changes);
         self.log
@@ -80,7 +80,7 @@ impl Files {
             .skip(usize::try_from(skipped).unwrap_or(usize::MAX))
     }
 
-    /// Forgets the changes behind an index.
+    /// Forgets the changes after an index.
     fn truncate(&mut self, last: u64) {
         let kept = last.saturating_sub(self.snapshot.changes);
         let kept = usize::try_from(kept).unwrap_or(usize::MAX);
@@ -176,8 +176,8 @@ impl Storage {
         self.files.log = Vector::new();
     }
 
-    /// The oldest `writes` are durable, or the disk says so. Returns what the server waits for, with the
-    /// connection of the time.
+    /// Finishes the oldest `writes`, which become durable unless the disk lies. Returns what the server was waiting for with
+    /// each write, and the connection that it had when the write began.
     pub(super) fn sync(&mut self, writes: usize, is_lie: bool) -> Vec<(Written, u32)> {
         let mut done = Vec::new();
         for write in self.pending.drain(..writes.min(self.pending.len())) {

@@ -21,7 +21,7 @@ pub struct Watches {
 }
 
 impl Watches {
-    /// The number of watches. One of `addWatch` counts twice, as it is on the data and on the children.
+    /// The number of watches. A watch that was set with `addWatch` counts twice, as it is on the data and on the children.
     #[must_use]
     pub fn len(&self) -> usize {
         self.data.len() + self.children.len()
@@ -78,7 +78,7 @@ impl Watches {
         }
     }
 
-    /// The sessions that hear of an event. Their usual watches are spent. Each hears of it once.
+    /// The sessions to notify of an event, each once. Their one-time watches for the event are removed.
     pub(super) fn fire(&mut self, (event, path): &Fired) -> BTreeSet<SessionId> {
         let is_about_children = *event == WatchEvent::NodeChildrenChanged;
         let mut heard = BTreeSet::new();

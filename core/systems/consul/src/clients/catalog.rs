@@ -14,7 +14,6 @@ use super::kv::read;
 use super::table::{row, table};
 use super::task::{CallResult, body};
 
-/// A service to register.
 #[derive(serde::Serialize)]
 #[serde(rename_all = "PascalCase")]
 struct Registration<'a> {

@@ -101,7 +101,7 @@ const LACKING: [&str; 22] = [
     "snapshot",
 ];
 
-/// Looks whether the words after `consul` are a command of the simulation, and not a call for help.
+/// Checks that the words after `consul` are a command of the simulation, and not a call for help.
 pub(super) fn check(words: &[String]) -> Result<(), Stop> {
     let is_help = |word: &&str| matches!(*word, "-h" | "-help" | "--help");
     let mut names = words.iter().map(String::as_str);

@@ -23,7 +23,7 @@ struct Entry {
     value: String,
 }
 
-/// The program. It writes one key after the other.
+/// A running `consul kv import`, which writes one key after the other.
 #[derive(Debug)]
 pub(super) struct Import {
     pub(super) node: NodeId,

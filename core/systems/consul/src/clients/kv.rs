@@ -40,7 +40,7 @@ fn path(key: &str) -> String {
     format!("/v1/kv/{key}")
 }
 
-/// The key without a leading slash; `MISSING` if a command needs one.
+/// The command's only argument, as a key without a leading slash. An empty key is an error unless `may_be_empty` is set.
 fn only_key(flags: &Flags, may_be_empty: bool) -> Result<String, String> {
     let key = match flags.arguments.as_slice() {
         [] => "",

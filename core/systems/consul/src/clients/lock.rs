@@ -28,7 +28,7 @@ pub(super) const KEY_SUFFIX: &str = "/.lock";
 /// The pause before the next attempt after a refused one.
 const RETRY_US: Micros = 5 * SECOND;
 
-/// How often the program looks after its lock in vain before it counts as lost.
+/// How often the program retries a failed check of its lock before the lock counts as lost.
 const MONITOR_RETRIES: u32 = 3;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -153,7 +153,7 @@ impl Lock {
         format!("/v1/kv/{}", self.key)
     }
 
-    /// Ends the session in passing, and the program.
+    /// Asks to destroy the session, and exits without waiting for the response.
     fn end(&self, status: i32, steps: &mut Steps) {
         if !self.session.is_empty() {
             let path = format!("/v1/session/destroy/{}", self.session);
@@ -167,7 +167,7 @@ impl Lock {
         self.end(1, steps);
     }
 
-    /// Looks at the key, once it has changed.
+    /// Reads the lock's key with a blocking query, which returns when the key has changed or after 15 s.
     fn look(&self, steps: &mut Steps) {
         let request = Request::get(self.path())
             .with("wait", "15s")
@@ -175,7 +175,7 @@ impl Lock {
         steps.call(Purpose::Look, request);
     }
 
-    /// Waits until the key has changed, with a majority's consent.
+    /// Waits for a change of the lock's key, with a blocking query in the consistent mode.
     fn monitor(&self, steps: &mut Steps) {
         let request = Request::get(self.path())
             .flag("consistent", true)
@@ -378,7 +378,7 @@ impl Task for Lock {
                 let is_removed = matches!(result, Ok(response) if response.body == "true");
                 self.clean_up(is_removed, steps);
             }
-            // A session that could not be renewed is noticed by its key.
+            // If a session could not be renewed, the program notices that when it reads the lock's key.
             Purpose::RenewSession | Purpose::DestroySession | Purpose::Command => {}
         }
     }

@@ -7,17 +7,16 @@ use crate::http::{Request, Response};
 use glassraft_base::{Micros, NodeId};
 use glassraft_world::Outcome;
 
-/// A program that runs.
 pub(super) trait Task: fmt::Debug {
     fn start(&mut self, steps: &mut Steps);
 
     /// Handles the response to a request.
     fn on_response(&mut self, purpose: Purpose, result: CallResult, steps: &mut Steps);
 
-    /// Reads a line of its input.
+    /// Reads a line of the program's input.
     fn read_line(&mut self, _: String, _: &mut Steps) {}
 
-    /// Does what is due at a time that it has asked for.
+    /// Does what is due at a time that the program has asked for.
     fn on_time(&mut self, _: &mut Steps) {}
 
     /// Handles Ctrl-C.
@@ -61,7 +60,7 @@ pub(super) enum Broken {
 #[derive(Debug)]
 pub(super) enum Step {
     Call(Purpose, Request),
-    /// Prints a text. That of a response says what the command has done.
+    /// Prints a text. If the text is a response, the outcome says what the command has done.
     Print(String, Option<Outcome>),
     WakeAt(Micros),
     /// Waits for input.

@@ -17,7 +17,7 @@ const MAX_VALUE_BYTES: usize = 512 * 1024;
 /// The maximum number of operations in a transaction.
 const MAX_OPERATIONS: usize = 64;
 
-/// How long a blocking query waits, and how long it can, in ms.
+/// The default and the maximum wait time of a blocking query, in ms.
 const WAIT_MS: u64 = 5 * 60_000;
 const MAX_WAIT_MS: u64 = 10 * 60_000;
 

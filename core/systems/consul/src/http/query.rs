@@ -76,7 +76,7 @@ pub(crate) fn read_response(
     }
 }
 
-/// The names of the keys with a prefix. Of those with a separator after it, only the part up to there.
+/// The names of the keys with a prefix. A name that has the separator after the prefix is cut off after that separator.
 fn key_names(state: &State, prefix: &str, separator: &str) -> Vec<String> {
     let mut names: Vec<String> = Vec::new();
     for (key, _) in state.keys.with_prefix(prefix) {

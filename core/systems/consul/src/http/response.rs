@@ -6,7 +6,6 @@ use crate::state::CommandResult;
 
 use super::json::{pairs, to_json};
 
-/// The response to a request.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Response {
     /// The status, such as 200.

@@ -88,7 +88,7 @@ impl Server {
         NodeId::first(self.nodes).map(member).collect()
     }
 
-    /// Writes the services to the catalog that it does not know.
+    /// Writes to the catalog those of the agent's services whose newest state it lacks.
     pub(super) fn sync_agent(&mut self, effects: &mut Effects<'_>) {
         for service in self.agent.tick(effects.now_ms, &self.state.catalog) {
             self.write_service(service, None, effects);

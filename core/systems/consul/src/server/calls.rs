@@ -21,10 +21,10 @@ const REFUSAL_MS: u64 = 1_000;
 /// The maximum number of open calls at a server.
 const MAX_CALLS: usize = 10_000;
 
-/// How long the Raft loop of a resumed process sleeps on, at most. Its other threads may run before it.
+/// The longest delay before the Raft loop of a resumed process continues. The other threads of the process may run first.
 const WAKE_UP_MS: u64 = 5;
 
-/// A resumed process notices that this much time has passed.
+/// A server that has had no input for this long concludes that its process was paused.
 const PAUSE_MS: u64 = 2_000;
 
 impl Server {

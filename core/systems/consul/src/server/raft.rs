@@ -152,7 +152,8 @@ impl Server {
         }
     }
 
-    /// From when until when a server waits before it stands. `None` if its timer will fire too early for that, and start again.
+    /// The start and the end of the server's wait before it stands for election. `None` for a leader, or if the timer will
+    /// fire too early for an election and start again.
     pub(crate) fn wait_ms(&self) -> Option<(u64, u64)> {
         // At worst, the timer fires just too early, and then runs for twice the timeout.
         let earliest_ms = self.election_at_ms.saturating_sub(3 * HEARTBEAT_TIMEOUT_MS);

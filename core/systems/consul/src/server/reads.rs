@@ -8,7 +8,7 @@ use glassraft_base::NodeId;
 
 use super::state::{Caller, OpenRead, Server};
 
-/// A blocking query waits this fraction longer, at random.
+/// A blocking query waits longer by a random time of at most its wait time divided by this number.
 const JITTER: u64 = 16;
 
 impl Server {

@@ -14,7 +14,6 @@ use glassraft_world::Deadlines;
 
 use super::raft_node::RaftNode;
 
-/// A running server.
 pub(crate) struct Server {
     pub(crate) node: NodeId,
     pub(crate) nodes: u8,
@@ -72,7 +71,8 @@ pub(crate) struct Calls {
     pub(crate) forwarded: BTreeMap<u64, ForwardedCall>,
     /// The number of the last call that was passed on.
     pub(crate) sent: u64,
-    /// The last calls of other servers. A connection delivers nothing twice, but a user can.
+    /// The latest calls from other servers, kept to detect duplicates. A connection delivers nothing twice, but a user can
+    /// duplicate a message.
     pub(crate) received: BTreeSet<(u64, NodeId)>,
     /// The blocking queries that wait for a change.
     pub(crate) blocked: Vec<OpenRead>,

@@ -66,7 +66,7 @@ pub(crate) struct ReleasedKey {
     pub(crate) lock_delay_ms: u64,
 }
 
-/// A key with its entry but the value, as writes answer.
+/// A key and its entry without the value, as the response to a write shows them.
 fn without_value((key, entry): Pair) -> Pair {
     let entry = KeyEntry {
         value: Rc::default(),

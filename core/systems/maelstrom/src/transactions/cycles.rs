@@ -4,8 +4,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 use super::components::components;
 
-/// From how many edges a cycle is searched. Each search can visit all transactions of a component. The limit hides no
-/// violation, because in the most general kind of cycle that a model forbids, the first search succeeds.
+/// The maximum number of edges from which a cycle is searched for. Each search can visit all transactions of a component.
+/// The limit hides no violation, because in the most general kind of cycle that a model forbids, the first search succeeds.
 const MAX_SEARCHES: usize = 500;
 
 /// Why a transaction has to precede another.

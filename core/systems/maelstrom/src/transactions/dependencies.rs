@@ -142,7 +142,7 @@ impl Analysis<'_> {
             .collect()
     }
 
-    /// A link to each transaction from those that had ended last when it began. The others follow from these.
+    /// A link to each transaction from those that had ended last when it began. All other links of time follow by transitivity.
     pub(super) fn links_of_time(&self) -> Vec<Link> {
         let moments = self
             .all

@@ -15,7 +15,7 @@ use super::write_order::{self, Conclusion, MAX_UNORDERED};
 /// How many transactions are remembered. After that, the verdict is undecided.
 const MAX_TRANSACTIONS: usize = 65_536;
 
-/// The search is repeated when the history has grown by one part in so many, and at the end of a test.
+/// The search is repeated when the history has grown by more than 1/`GROWTH`, and at the end of a test.
 const GROWTH: u64 = 16;
 
 /// The search is repeated after each transaction that a user types, up to this many.

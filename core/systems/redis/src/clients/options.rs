@@ -31,7 +31,7 @@ pub(super) enum Task {
 }
 
 impl Options {
-    /// Reads the words after the name of the program. Without an address, it is the server on `node`.
+    /// Parses the words after the name of the program. Without an address, the client connects to the server on `node`.
     pub(super) fn parse(words: &[String], node: NodeId) -> Result<Task, String> {
         let mut options = Self {
             process: Process::Server,
@@ -92,7 +92,6 @@ impl Options {
         Ok(Task::Connect(options))
     }
 
-    /// The address of the program.
     pub(super) fn address(&self) -> String {
         self.process.address(self.node)
     }

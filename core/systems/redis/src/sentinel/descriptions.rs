@@ -9,7 +9,6 @@ use super::instance::{Health, Peer, Reconfiguration, Watched};
 use super::state::{MASTER, Sentinel, id};
 use super::watch::TILT_MS;
 
-/// A name with its value.
 type Row = (&'static str, String);
 
 impl Sentinel {

@@ -6,7 +6,6 @@ use glassraft_base::NodeId;
 /// Whether another program answers.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Health {
-    /// Whether there is a connection.
     pub(super) is_connected: bool,
     /// Since when the program has not answered.
     pub(super) silent_since_ms: Option<u64>,

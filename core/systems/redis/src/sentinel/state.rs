@@ -61,7 +61,6 @@ pub(crate) fn id(node: NodeId) -> LongId {
     LongId(0x5e47_1e00 + u64::from(node.number()))
 }
 
-/// A running sentinel.
 #[derive(Debug)]
 pub(crate) struct Sentinel {
     pub(crate) node: NodeId,
@@ -167,7 +166,7 @@ impl Sentinel {
         primary.is_some_and(|server| server.health.is_down())
     }
 
-    /// How many sentinels have to agree.
+    /// The smallest number of sentinels that is a majority.
     pub(super) fn majority(&self) -> usize {
         let sentinels = self.peers.len() + 1;
         sentinels / 2 + 1

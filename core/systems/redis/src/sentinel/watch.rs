@@ -336,7 +336,7 @@ impl Sentinel {
     }
 }
 
-/// Whether a ping is due, which also tries a broken connection again.
+/// Returns whether a ping is due, and if so records it as sent. A ping also retries a broken connection.
 fn ping(health: &mut Health, period_ms: u64, now_ms: u64) -> bool {
     let is_due = if health.is_connected {
         now_ms > health.replied_ms + period_ms && now_ms > health.pinged_ms + period_ms / 2
@@ -350,7 +350,7 @@ fn ping(health: &mut Health, period_ms: u64, now_ms: u64) -> bool {
     is_due
 }
 
-/// Whether a program is down, if that has changed: it is silent, or it `has_left` its role.
+/// Decides whether a program is down, because it is silent or `has_left` its role. Returns `None` if that has not changed.
 fn judge(health: &mut Health, has_left: bool, after_ms: u64, now_ms: u64) -> Option<bool> {
     let silent_ms = health
         .silent_since_ms

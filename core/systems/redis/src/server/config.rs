@@ -91,7 +91,7 @@ impl Config {
         value.unwrap_or_default()
     }
 
-    /// After how many seconds the data is saved if there were so many changes.
+    /// The pairs of the setting `save`. Each says after how many seconds, and how many changes, the data is saved.
     pub(super) fn save_points(&self) -> Vec<(u64, u64)> {
         let text = self.get("save").unwrap_or_default();
         let numbers: Vec<u64> = text

@@ -42,8 +42,8 @@ impl Server {
         format!("# Clients\nconnected_clients:{connected}\nblocked_clients:{blocked}\n")
     }
 
-    /// The number of keys, of those that expire, and how long these have on average. There is no line without
-    /// a key.
+    /// The section `Keyspace`: the number of keys, the number of those that expire, and their average time to live. Without
+    /// any key, it has only its heading.
     fn keyspace_info(&self, now_ms: u64) -> String {
         let mut text = "# Keyspace\n".to_owned();
         let entries = self.data.all_stored(now_ms).map(|(_, entry)| entry);

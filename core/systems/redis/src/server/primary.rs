@@ -103,7 +103,7 @@ impl Server {
             acked: from,
             acked_at_ms: now_ms,
         };
-        // `missing` has what the others have not been sent yet, so this must not follow once more.
+        // `missing` includes what the other replicas have not been sent yet. Flushing first keeps the new replica from getting it twice.
         self.flush_stream(effects);
         self.replication.replicas.insert(node, replica);
         if let Some(commands) = missing {

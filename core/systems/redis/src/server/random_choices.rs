@@ -5,7 +5,7 @@ use rand_pcg::Pcg32;
 
 use super::state::Server;
 
-/// The maximum number of elements that a command can ask for repeatedly.
+/// The maximum number of elements that a command with a negative count returns.
 const MAX_REPEATED: usize = 10_000;
 
 impl Server {

@@ -70,7 +70,7 @@ impl Session {
 /// Whether a text matches a pattern with `*`, `?`, `[abc]` and `\`.
 pub(super) fn matches(pattern: &[u8], text: &[u8]) -> bool {
     let (mut pattern, mut text) = (pattern, text);
-    // What follows the last `*`, and the text that it was tried with. Earlier ones need no other try.
+    // The pattern after the last `*`, and the text that it was tried with. Only the last `*` needs backtracking.
     let mut last_star = None;
     loop {
         if let [b'*', rest @ ..] = pattern {

@@ -17,7 +17,6 @@ use super::replication::{Link, OWN_PARAMETERS, Replication};
 use super::saved_files::Saved;
 use super::session::Session;
 
-/// A running server.
 #[derive(Debug)]
 pub(crate) struct Server {
     pub(crate) node: NodeId,

@@ -10,7 +10,7 @@ use super::session::matches;
 use super::state::Server;
 
 impl Server {
-    /// Tells clients that keys were written; `None` stands for all keys.
+    /// Breaks the `WATCH` of each client that watches one of these written keys; `None` stands for all keys.
     pub(super) fn break_watches(&mut self, keys: Option<&[Bytes]>) {
         let is_written = |key: &Bytes| keys.is_none_or(|keys| keys.contains(key));
         for session in self.sessions.values_mut() {

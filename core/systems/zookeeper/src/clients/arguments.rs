@@ -129,7 +129,6 @@ impl Arguments {
         self.value(option).is_some()
     }
 
-    /// The value of an option.
     pub(super) fn value(&self, option: &str) -> Option<&str> {
         let found = self.options.iter().find(|(name, _)| *name == option);
         found.map(|(_, value)| value.as_str())
@@ -158,7 +157,7 @@ impl Arguments {
         Ok(path.into())
     }
 
-    /// The path of a node whose name is completed by a number, and can be nothing else.
+    /// The path of a sequential node. It only has to be valid once the sequence number is appended.
     pub(super) fn sequential_path(&self) -> Result<Path, Mistake> {
         let path = self.word(0)?;
         validate(&format!("{path}1"))?;
@@ -177,7 +176,7 @@ fn is_value(word: &str) -> bool {
     !word.starts_with('-') || word.len() == 1 || word.parse::<f64>().is_ok()
 }
 
-/// Reads a number. The program does not handle a wrong one.
+/// Parses a number. An invalid one crashes the program with an uncaught `NumberFormatException`.
 pub(super) fn number(text: &str) -> Result<i32, Mistake> {
     text.parse().map_err(|_| {
         let class = "java.lang.NumberFormatException";

@@ -20,8 +20,7 @@ enum Lacking {
 }
 
 impl Known {
-    /// What the simulation lacks of the command, if the option belongs to that; `None` stands for the command
-    /// itself.
+    /// Whether the simulation lacks this option of the command; `None` stands for the command itself.
     pub(super) fn lacks(&self, option: Option<&str>) -> bool {
         match (self.lacking, option) {
             (Lacking::Everything, _) => true,

@@ -67,7 +67,7 @@ pub(super) fn close_session(environment: &mut Environment<ZooKeeper>, id: Reques
     go_on(environment, id, then);
 }
 
-/// What the program does without a session.
+/// Continues with what the program does once its session is closed.
 pub(super) fn go_on(environment: &mut Environment<ZooKeeper>, id: RequestId, then: &Then) {
     match then {
         Then::Stay => prompt(environment, id),

@@ -21,7 +21,7 @@ pub(super) struct Options {
 }
 
 impl Options {
-    /// Reads the words after the name of the program. Without an address, it is the server on `node`.
+    /// Parses the words after the name of the program. Without an address, the client connects to the server on `node`.
     pub(super) fn parse(words: &[String], node: NodeId) -> Result<Self, String> {
         let mut options = Self {
             addresses: address::client_address(node),

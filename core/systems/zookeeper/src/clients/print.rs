@@ -26,7 +26,7 @@ pub(super) enum Print {
     List,
     /// The number of nodes below the first.
     Count,
-    /// Nothing: the nodes are deleted next, so many at once.
+    /// Nothing is printed. The nodes that were found are deleted next, `batch` at a time.
     Found {
         batch: usize,
     },

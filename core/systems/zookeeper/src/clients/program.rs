@@ -79,7 +79,7 @@ impl ProgramHandler<ZooKeeper> for Client {
         Self::end(world, id, 130);
     }
 
-    /// The program says no goodbye. Its session stays open until it expires.
+    /// Ends a program without closing its session, which stays open until it expires.
     fn end(world: &mut World<ZooKeeper>, id: RequestId, exit: i32) {
         if let Some(client) = world.environment.programs.remove(id) {
             let ended = ProgramEvent::Ended(exit);

@@ -23,7 +23,7 @@ const PAUSE: DurationRange = DurationRange {
     max_us: 1_000_000,
 };
 
-/// The further pause before a client tries the server again that had it last.
+/// The additional pause before a client retries the server to which it was last connected.
 const ROUND_US: Micros = 1_000_000;
 
 /// How long a client takes to clean up after a broken connection. Its requests fail only then.
@@ -265,7 +265,7 @@ pub(crate) fn close_connections(environment: &mut Environment<ZooKeeper>, node: 
     }
 }
 
-/// A client gives up its operation. It connects again, as it does not know what its server does.
+/// Gives up an operation of a client of the workload. The client reconnects, because it does not know what its server is doing.
 fn give_up_operation(environment: &mut Environment<ZooKeeper>, id: RequestId, operation: u32) {
     let Some(client) = environment.programs.get_mut(id) else {
         return;

@@ -286,7 +286,7 @@ impl Server {
         })
     }
 
-    /// Takes over the watches of a client that has changed its server. What it has missed is reported.
+    /// Takes over the watches of a client that has changed its server, and reports the events that the client has missed.
     fn set_watches(
         &mut self,
         client: Socket,

@@ -224,7 +224,7 @@ impl Server {
         }
     }
 
-    /// Forgets the changes behind an index.
+    /// Forgets the changes after an index.
     fn truncate(&mut self, last: u64, effects: &mut Effects) {
         self.storage.truncate(last);
         self.tree = self.storage.files.load();

@@ -123,7 +123,7 @@ pub(crate) struct Leading {
     /// Whether the leader's own disk has its history.
     pub(super) has_history: bool,
     pub(super) learners: BTreeMap<NodeId, Learner>,
-    /// The next half of a tick, and the number of halves so far.
+    /// When the current half of a tick ends, and the number of halves so far.
     pub(super) next_half_ms: u64,
     pub(super) halves: u64,
     /// The tree after all proposals.
@@ -200,7 +200,6 @@ pub(super) struct Statistics {
     pub(super) proposal_sizes: Option<(u64, u64, u64)>,
 }
 
-/// A running server.
 #[derive(Debug)]
 pub(crate) struct Server {
     pub(crate) node: NodeId,

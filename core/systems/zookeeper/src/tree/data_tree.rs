@@ -140,7 +140,7 @@ impl DataTree {
         };
         let mut found = vec![Rc::clone(path)];
         let mut place = 0;
-        // The tree ends somewhere, and so does the list.
+        // The list is also the queue of a breadth-first search, which ends because the tree is finite.
         while let Some(parent) = found.get(place) {
             let prefix = parent.trim_end_matches('/').to_owned();
             let children = self.get(parent).map(|node| node.children.clone());

@@ -1,6 +1,6 @@
 //! The paths of nodes.
 
-/// The path of the parent; `/` for itself.
+/// The path of a node's parent. The root is its own parent.
 pub(crate) fn parent(path: &str) -> &str {
     match path.rfind('/') {
         Some(0) | None => "/",

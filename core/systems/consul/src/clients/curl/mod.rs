@@ -45,7 +45,7 @@ impl<'a> Options<'a> {
             "GET" => Method::Get,
             "PUT" => Method::Put,
             "DELETE" => Method::Delete,
-            // The agent says so, and that is no error of `curl` unless it is asked to fail.
+            // The agent refuses the method, which `curl` treats as an error only with `--fail`.
             method => {
                 let problem = format!("method {method} not allowed");
                 return Err(if self.fails {
@@ -145,7 +145,7 @@ fn status(error: &str) -> i32 {
         .unwrap_or(1)
 }
 
-/// What a command does with keys. Of the reads, those of a bare value with a majority's consent are judged.
+/// What a command does with keys. A read is judged only if it has both parameters `consistent` and `raw`.
 pub(super) fn key_access(words: &[String]) -> Option<KeyAccess> {
     let (_, request) = Options::parse(words, None).ok()?.request().ok()?;
     let key = request.path.strip_prefix("/v1/kv/");

@@ -84,7 +84,7 @@ fn show(text: &[u8]) -> String {
     String::from_utf8_lossy(text).into_owned()
 }
 
-/// The node of a server; a node that does not exist for a port without one.
+/// The node whose server has this address. A port without a server gives a node that does not exist.
 fn server_at(host: &[u8], port: &[u8]) -> Option<NodeId> {
     let port: u16 = std::str::from_utf8(port).ok()?.parse().ok()?;
     if host != HOST.as_bytes() {

@@ -109,8 +109,7 @@ pub(super) fn not_an_integer() -> Reply {
     Reply::error("value is not an integer or out of range")
 }
 
-/// The reply to a command with too few or too many arguments. That of a subcommand is called
-/// `config|get`.
+/// The reply to a command with too few or too many arguments. The name of a subcommand has the form `config|get`.
 pub(super) fn wrong_arity(name: &str) -> Reply {
     Reply::error(format!("wrong number of arguments for '{name}' command"))
 }

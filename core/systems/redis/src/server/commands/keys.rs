@@ -143,7 +143,7 @@ pub(super) fn select(call: &mut Call<'_>) -> CommandResult {
     now(Reply::OK)
 }
 
-/// Whether the simulation has a database.
+/// Refuses every database but 0, which is the only one in the simulation.
 fn check_database(number: i64) -> Result<(), Reply> {
     match number {
         0 => Ok(()),

@@ -7,7 +7,6 @@ use crate::reply::Reply;
 
 use super::call::{Call, CommandResult, now, syntax_error, word};
 
-/// A member with its score.
 type Scored<'a> = (&'a Bytes, &'a f64);
 
 /// The members from the lowest score up, or from the highest down.

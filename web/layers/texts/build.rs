@@ -55,8 +55,8 @@ fn files(folder: &Path) -> BTreeMap<String, Messages> {
     files.collect()
 }
 
-/// The files of the story. They replace messages, and have none of their own. The code of such a message takes what
-/// either of the two needs.
+/// The files that tell the story of a library. They only replace messages in `files_of_raft`, and the code of such a message takes the
+/// arguments of both versions.
 fn files_in_story(files_of_raft: &mut BTreeMap<String, Messages>) -> BTreeMap<String, Messages> {
     let stories = files(Path::new("../../texts/en/library"));
     for (name, story) in &stories {

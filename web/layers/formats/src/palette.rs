@@ -12,7 +12,7 @@ pub(super) type Colour = [u8; 3];
 /// The most colours in a palette. With one more index for unchanged pixels, each index takes seven bits.
 const MAX_COLOURS: usize = 127;
 
-/// A colour of fewer pixels is left out if it is this near to another one. It is the square of the distance.
+/// A colour with fewer than `AREA` pixels is left out if its squared distance to a chosen colour is at most `NEAR`.
 const AREA: usize = 400;
 const NEAR: u32 = 250;
 

@@ -10,7 +10,7 @@ use webm_iterable::matroska_spec::{Master, MatroskaSpec as Tag, SimpleBlock};
 const TRACK: u64 = 1;
 const VIDEO_TRACK: u64 = 1;
 
-/// WebM counts time in this many ns.
+/// The nanoseconds in a millisecond, which is the unit of the timestamps in the WebM file.
 const MS_NS: u64 = 1_000_000;
 
 const PROGRAM: &str = "Glassraft";
@@ -29,7 +29,7 @@ pub struct EncodedVideo {
     pub width: u16,
     pub height: u16,
     pub duration_ms: u32,
-    /// The first is a key frame, and another one follows at least every 30 s.
+    /// The encoded pictures. The first is a key frame, and another key frame follows at least every 30 s.
     pub chunks: Vec<Chunk>,
 }
 

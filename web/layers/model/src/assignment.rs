@@ -1,4 +1,4 @@
-//! An assignment while the page shows it.
+//! An assignment while the app shows it.
 
 use std::rc::Rc;
 

@@ -1,10 +1,10 @@
-//! A class that votes with its phones: what the process that serves the page reports, and what it is told.
+//! A class that votes with its phones: what the process that serves the app reports, and what it is told.
 
 use glassraft_class_protocol as protocol;
 
 pub use protocol::{ClassReport, PhoneQuestion, VotePhase};
 
-/// The page knows all languages and all kinds of pieces as constants.
+/// The app knows all languages and all kinds of pieces as constants.
 type Tag = &'static str;
 
 pub type ClassOrder = protocol::ClassOrder<Tag>;

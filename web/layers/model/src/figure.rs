@@ -169,7 +169,8 @@ impl Figure {
         lengths.max().unwrap_or(0)
     }
 
-    /// The indexes to draw, for at least so many columns. `None` stands for those that look like both of their neighbours.
+    /// The indexes to draw in a figure that is at least `least` indexes wide. `None` stands for folded columns, each of which looks like
+    /// both of its neighbours.
     pub fn shown_indexes(&self, least: usize) -> Vec<Option<u64>> {
         let count = self.columns().max(least);
         let inner = self.first_index + 1..self.first_index + count as u64 - 1;

@@ -1,4 +1,4 @@
-//! What the page shows in place of the view: a backup, or a part of a test of a student's program.
+//! What the app shows in place of the view: a backup, or a part of a test of a student's program.
 
 use glassraft_world::EventId;
 

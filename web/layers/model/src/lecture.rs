@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 
-/// A question of the page to the user.
+/// A question that the app asks the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Prompt {
     /// Which request does the client send?

@@ -1,4 +1,4 @@
-//! Plain types that several layers of the page share: what can be opened, chosen and reported.
+//! Plain types that several layers of the app share: what can be opened, chosen and reported.
 //!
 //! They hold no state of the cluster and call no function of the browser, so every layer may use
 //! them.

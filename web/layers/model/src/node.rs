@@ -43,7 +43,7 @@ impl MessageFlag {
     }
 }
 
-/// The state of a node as the page shows it.
+/// The state of a node as the app shows it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum DisplayState {
     /// Running in this role.

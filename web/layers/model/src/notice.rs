@@ -14,7 +14,7 @@ use super::saved_session::{SavedAt, StorageError};
 use super::search::Unavailable;
 use super::task::TaskToOpen;
 
-/// A message to the user above the page.
+/// A message to the user at the top of the app.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Notice {
     /// The address of the opened page holds no valid run; a new run started.
@@ -135,7 +135,7 @@ pub enum CommandError {
     Assignment(String),
     /// A file with a student's progress cannot be read, for this reason.
     Progress(String),
-    /// The page does not have the same run as the process that it follows.
+    /// The app does not have the same run as the process that it follows.
     Diverged(FollowError),
 }
 

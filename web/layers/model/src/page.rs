@@ -1,10 +1,10 @@
-//! The parts of the page that other modules name: views, tabs, dialogs, export formats.
+//! The parts of the app that other modules name: views, tabs, dialogs, export formats.
 
 use glassraft_run::Run;
 use glassraft_share::export;
 use glassraft_world::EventId;
 
-/// How much of the page is shown. The end of the address says it: `#seed=7&view=embed`.
+/// How much of the app is shown. The end of the address selects it, as in `#seed=7&view=embed`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PageView {
     /// The whole app.
@@ -45,7 +45,7 @@ impl PageView {
     }
 }
 
-/// A dialog over the page.
+/// A dialog over the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PageDialog {
     /// Keys and legend.

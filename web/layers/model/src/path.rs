@@ -195,7 +195,7 @@ impl Topic {
     }
 }
 
-/// A lesson or a task that comes with the page.
+/// A lesson or a task that comes with the app.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Item {
     Lesson(&'static BuiltInScene),
@@ -282,7 +282,7 @@ pub(super) fn lesson_named(name: &str) -> Option<&'static BuiltInScene> {
     built_in_scenes().find(|scene| scene.name == name)
 }
 
-/// Reads a lesson that comes with the page.
+/// Reads a lesson that comes with the app.
 pub fn parsed(lesson: &BuiltInScene) -> Scene {
     Scene::parse(lesson.source).expect("what comes with the page is valid")
 }

@@ -48,7 +48,7 @@ impl PictureChoice {
         (self.observer, self.is_revealed) = (node, true);
     }
 
-    /// Follows the lesson's choice of such a node, which overrides the user's at each such pause.
+    /// Follows the lesson's choice of the node whose knowledge is shown, which overrides the user's choice at each pause that names one.
     pub fn follow_observer(&mut self, scripted: Option<(NodeId, usize)>) {
         if scripted != self.scripted_observer {
             self.observer

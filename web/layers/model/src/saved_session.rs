@@ -46,7 +46,7 @@ pub struct SessionSummary {
     /// How many of the actions the app has taken itself, before the user did anything.
     #[serde(default)]
     pub prepared: u64,
-    /// The fragment of the page's address.
+    /// The fragment of the app's address.
     pub fragment: String,
     /// Whose run it is, if the fragment names a task.
     #[serde(default)]

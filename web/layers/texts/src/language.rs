@@ -1,4 +1,4 @@
-//! The language of the page, and the messages in it. A message that it lacks is English.
+//! The language of the app, and the messages in it. A message that the language lacks is shown in English.
 
 use std::cell::{Cell, RefCell};
 use std::collections::{BTreeMap, HashMap};
@@ -45,7 +45,7 @@ pub fn set_language(tag: &'static str) {
     CHOSEN.set(tag);
 }
 
-/// The tag, if the page has the texts of this language.
+/// Returns the tag if the app has the texts of this language.
 pub fn loaded_language(tag: &str) -> Option<&'static str> {
     let own = (tag == ENGLISH).then_some(ENGLISH);
     own.or_else(|| loaded(tag).map(|language| language.tag.as_str()))

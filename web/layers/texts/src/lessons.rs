@@ -1,4 +1,4 @@
-//! The texts of lessons, tasks and lectures in the language of the page.
+//! The texts of lessons, tasks and lectures in the language of the app.
 
 use glassraft_lessons::lecture::{BuiltInLecture, Lecture};
 use glassraft_lessons::scene::Translation;
@@ -6,8 +6,7 @@ use glassraft_lessons::scene::Translation;
 use super::language::po_texts;
 use super::list::list;
 
-/// The translation of the file with this path in `docs/`. `None` stands for one that a user has written, which stays as
-/// it is.
+/// The translation of the file with this path in `docs/`. The path is `None` for a file that a user has written, which stays as it is.
 pub fn translation_at(path: Option<&str>) -> Translation {
     let texts = path.and_then(po_texts).into_iter().flatten();
     let pairs = texts.map(|(written, translated)| (written.as_str(), translated.as_str()));

@@ -1,4 +1,4 @@
-//! The texts of the page, from the Fluent files in `web/texts/`.
+//! The texts of the app, from the Fluent files in `web/texts/`.
 //!
 //! `build.rs` makes a function for each message with at most one argument: `present = Present` in `header.ftl` is
 //! `texts::header::present()`, and `all = All { $count } scenes` in `scenes.ftl` is `texts::scenes::all(count)`. A message
@@ -12,7 +12,7 @@
 //! told in the terms of Raft. A message that is in both files takes the arguments of both, and the [`Voice`]: as the
 //! first parameter of a function, or as the field `voice` of a struct.
 //!
-//! The program has the English files inside. The page loads any other language when it is chosen (`language.rs`).
+//! The program has the English files inside. The app loads any other language when it is chosen (`language.rs`).
 //!
 //! The compiler reports a missing message and a missing or misnamed argument, and a test reports an unused message. The
 //! core describes goals and the data of nodes with `wording!` templates, which are translated in `core.po`.

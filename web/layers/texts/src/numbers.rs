@@ -11,7 +11,7 @@ pub fn seconds(at: Micros, digits: usize) -> String {
     format!("{whole}{point}{}", &rest[..digits.min(6)])
 }
 
-/// A number that is rounded to so many digits after the point.
+/// A number, rounded to `digits` decimal places.
 pub fn decimal(number: f64, digits: usize) -> String {
     format!("{number:.digits$}").replace('.', common::decimal_point())
 }

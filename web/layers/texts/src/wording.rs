@@ -1,4 +1,4 @@
-//! Words of the core in the language of the page.
+//! Words of the core in the language of the app.
 
 use glassraft_base::Wording;
 use glassraft_languages::digest;

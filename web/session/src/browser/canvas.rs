@@ -11,7 +11,7 @@ pub fn svg_address(svg: &str) -> String {
     format!("data:image/svg+xml,{}", encode_uri_component(svg))
 }
 
-/// Pixels outside of the page.
+/// A canvas that is not part of the document.
 pub struct Canvas {
     pub(super) element: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
@@ -20,7 +20,7 @@ pub struct Canvas {
 impl Canvas {
     pub fn new() -> Result<Self, JsValue> {
         let element: HtmlCanvasElement = document().create_element("canvas")?.dyn_into()?;
-        // Then the processor draws, whose pixels are the same each time.
+        // This option makes the browser draw on the CPU, which yields the same pixels each time.
         let options = Object::new();
         Reflect::set(&options, &"willReadFrequently".into(), &true.into())?;
         let offered = element.get_context_with_context_options("2d", &options)?;
@@ -28,7 +28,7 @@ impl Canvas {
         Ok(Self { element, context })
     }
 
-    /// Takes the content of an SVG file, and `scale` times its size.
+    /// Draws an SVG file at `scale` times its size, and resizes the canvas to fit.
     pub async fn draw(&self, svg: &str, scale: u32) -> Result<(), JsValue> {
         let image = HtmlImageElement::new()?;
         image.set_src(&svg_address(svg));

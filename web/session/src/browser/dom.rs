@@ -99,7 +99,7 @@ pub fn blur() {
     }
 }
 
-/// After a click with the pointer nothing keeps the focus, so that the space bar keeps its meaning.
+/// Removes the focus after a click with the pointer, so that the space bar keeps its meaning.
 pub fn release_focus(click: &MouseEvent) {
     if click.detail() > 0 {
         blur();
@@ -135,12 +135,11 @@ pub fn is_selection_empty() -> bool {
     selection.is_none_or(|selection| selection.is_collapsed())
 }
 
-/// Sets an attribute of the document's root element.
 pub(crate) fn set_root_attribute(name: &str, value: &str) {
     let _never_fails = document_element().set_attribute(name, value);
 }
 
-/// Sets a style of an element. Unlike an attribute, the page's security policy allows that.
+/// Sets a style property of an element. The content security policy allows this, whereas it forbids a `style` attribute.
 pub fn set_style(node: &NodeRef, property: &str, value: &str) {
     if let Some(element) = node.cast::<HtmlElement>() {
         let _never_fails = element.style().set_property(property, value);

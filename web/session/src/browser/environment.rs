@@ -21,7 +21,7 @@ pub fn now_ms() -> f64 {
     performance.map_or(0.0, |performance| performance.now())
 }
 
-/// The time until a moment of this clock, in whole ms; 0 if it has passed.
+/// The time until a moment of the browser's monotonic clock, in whole ms; 0 if it has passed.
 #[expect(
     clippy::cast_possible_truncation,
     clippy::cast_sign_loss,
@@ -40,7 +40,7 @@ pub async fn sleep(ms: i32) {
     let _never_fails = JsFuture::from(passed).await;
 }
 
-/// Lets the page draw and take clicks. A hidden one needs neither, and its timers are slow.
+/// Lets the browser draw and handle clicks. A hidden tab does not wait, because it needs neither and its timers are slow.
 pub async fn next_task() {
     if !is_hidden() {
         sleep(0).await;
@@ -145,7 +145,6 @@ pub(crate) fn repeat_in_history() {
     }
 }
 
-/// The whole address.
 fn address() -> String {
     window().location().href().unwrap_or_default()
 }
@@ -157,7 +156,7 @@ pub fn address_with(fragment: &str) -> String {
     format!("{page}#{fragment}")
 }
 
-/// The address of the page without its run, unless only this computer can open it.
+/// The address of the app without its run, unless only this computer can open it.
 pub fn public_address() -> Option<String> {
     let host = window().location().hostname().ok()?;
     let is_own = ["", "localhost", "[::1]", "0.0.0.0"].contains(&host.as_str())
@@ -172,7 +171,7 @@ pub fn print() {
     let _refused = window().print();
 }
 
-/// Whether the page was opened from a file: it is `glassraft.html`.
+/// Whether the app was opened from a file: it is `glassraft.html`.
 pub fn is_file() -> bool {
     let protocol = window().location().protocol();
     protocol.is_ok_and(|protocol| protocol == "file:")
@@ -188,7 +187,7 @@ pub async fn copy(text: String) -> bool {
     }
 }
 
-/// Asks the browser to keep what the page has stored, even when space runs out. Some browsers ask the user.
+/// Asks the browser to keep what the app has stored, even when space runs out. Some browsers ask the user.
 pub fn keep_storage() {
     // Insecure pages and some builds of WebKit have no storage manager.
     let manager = window().navigator().storage();

@@ -38,7 +38,7 @@ extern "C" {
 }
 
 pub struct ChosenFile {
-    /// Begins with the name of what the user chose. A folder's path ends with `/`.
+    /// The path, which begins with the name of what the user chose. A folder's path ends with `/`.
     pub path: String,
     /// The file, or the reason why it cannot be read; `None` for a folder.
     pub(super) file: Result<Option<File>, String>,

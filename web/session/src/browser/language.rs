@@ -1,4 +1,4 @@
-//! The languages of the page. `web/static/start.js` finds the wanted one and loads it, because it can do so while the
+//! The languages of the app. `web/static/start.js` finds the wanted one and loads it, because it can do so while the
 //! program is still loading.
 
 use gloo::utils::document;

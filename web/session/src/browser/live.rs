@@ -1,4 +1,4 @@
-//! The connection to `glassraft`, if that process serves the page: to its cluster, or to the phones of a class.
+//! The connection to `glassraft`, if that process serves the app: to its cluster, or to the phones of a class.
 
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
@@ -14,12 +14,12 @@ use super::environment::{fragment, has_mark, store_in_tab, stored_in_tab, with_o
 /// The key of the token in the storage of the tab, so that it survives a reload.
 const TOKEN_KEY: &str = "glassraft.token";
 
-/// Whether the page is served by a process that runs a cluster.
+/// Whether the app is served by a process that runs a cluster.
 pub fn is_served_live() -> bool {
     has_mark("meta[name=\"glassraft-live\"]")
 }
 
-/// Whether the process that serves the page shows a run that has ended, which users cannot change.
+/// Whether the process that serves the app shows a run that has ended, which users cannot change.
 pub fn is_saved_run() -> bool {
     has_mark("meta[name=\"glassraft-live\"][data-saved]")
 }
@@ -31,7 +31,7 @@ pub fn live_program() -> Option<String> {
     (program != "live").then_some(program)
 }
 
-/// Whether the page is served by a process that lets phones vote.
+/// Whether the app is served by a process that lets phones vote.
 pub(crate) fn is_served_for_class() -> bool {
     has_mark("meta[name=\"glassraft-class\"]")
 }

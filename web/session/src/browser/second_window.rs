@@ -56,7 +56,7 @@ impl SecondWindow {
                 }
             }),
             EventListener::new(&second, "pagehide", move |_| on_close.emit(())),
-            // The next page could not draw into it.
+            // The window closes with this page, because the next page could not draw into it.
             EventListener::new(&window(), "pagehide", move |_| drop(closing.close())),
         ];
         Some(Self {
@@ -93,7 +93,7 @@ fn is_for_page(event: &KeyboardEvent) -> bool {
 /// Gives an empty document the styles and the language of the page.
 pub(super) fn begin(empty: &Document) -> Result<(), JsValue> {
     let writable: &HtmlDocument = empty.unchecked_ref();
-    // Only a written document can leave the mode for old pages.
+    // A document can leave quirks mode only if a doctype is written into it.
     writable.write_1("<!doctype html><html><head></head><body></body></html>")?;
     writable.close()?;
     let head = empty.query_selector("head")?.ok_or(JsValue::NULL)?;

@@ -56,7 +56,7 @@ fn observe(element: &Element, set: UseStateSetter<Size>) -> Option<SizeObserver>
     })
 }
 
-/// The sizes that a text may get, as parts of its own.
+/// The zoom factors that are tried on a text, in order. The empty string stands for its normal size.
 const ZOOMS: [&str; 5] = ["", "0.93", "0.86", "0.79", "0.72"];
 
 /// Makes a text smaller until it ends within the element around it. Only the browser knows how wide its letters are.

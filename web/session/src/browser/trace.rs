@@ -13,7 +13,7 @@ use super::file::read_part;
 /// How much of a file tells whether it is a trace, also if it is compressed.
 const START_BYTES: f64 = 4_096.0;
 
-/// How much is read before the page draws again. A compressed piece takes many times as long as a plain one.
+/// How much is read before the app draws again. A compressed piece takes many times as long as a plain one.
 const PIECE_BYTES: f64 = 262_144.0;
 
 #[wasm_bindgen]

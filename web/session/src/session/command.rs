@@ -77,7 +77,7 @@ pub enum SessionCommand {
     StartFreshOn(SystemKind),
     /// Start a new cluster of this system, and ask it a question.
     AskOf(SystemKind, WhatIf),
-    /// Open the run of the page's address.
+    /// Open the run of the app's address.
     OpenAddress,
     /// Open the lesson, task or screen with this fragment, which the search has found.
     OpenFound(String),
@@ -166,7 +166,7 @@ pub enum SessionCommand {
     /// Add a file that commands can read.
     AddFile(String, Rc<Vec<u8>>),
 
-    // The page.
+    // The rest of the app.
     ShowNotice(Notice),
     DismissNotice,
     /// Open the search, or close it.

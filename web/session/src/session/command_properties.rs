@@ -9,7 +9,7 @@ use super::teach::lecture::LectureCommand;
 pub(super) struct Properties {
     /// Whether the command opens what the address already names, and so adds no entry to the browser's history.
     pub(super) follows_address: bool,
-    /// Whether the command is about the run that the user sees, and not about the page or another run.
+    /// Whether the command is about the run that the user sees, and not about the rest of the app or another run.
     pub(super) needs_run: bool,
     /// Whether the command pauses the run, even if it then fails.
     pub(super) pauses: bool,
@@ -32,7 +32,7 @@ const ON_RUN: Properties = Properties {
 };
 
 impl Properties {
-    /// The match names every command, so that a new one cannot get its properties by accident.
+    /// The properties of a command. The match names every command, so that a new one cannot get its properties by accident.
     #[expect(
         clippy::too_many_lines,
         reason = "it is a table with a row for each command"

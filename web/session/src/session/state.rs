@@ -1,4 +1,4 @@
-//! The session's state, and the views that the page reads.
+//! The session's state, and the views that the app reads.
 
 use std::rc::Rc;
 
@@ -57,7 +57,7 @@ pub struct Session {
     pub(super) voice: Voice,
     /// The work that goes on in the background.
     pub(super) work: Option<Work>,
-    /// The cluster of another process that the page follows.
+    /// The cluster of another process that the app follows.
     pub(super) remote: Option<Remote>,
     /// A notice for the store to show.
     pub(super) notice: Option<Notice>,

@@ -1,4 +1,4 @@
-//! The view of a session that the page draws: immutable, and cheap to clone.
+//! The view of a session that the app draws: immutable, and cheap to clone.
 
 use std::borrow::Cow;
 use std::collections::VecDeque;
@@ -41,14 +41,14 @@ use super::learn::task_progress::TaskView;
 use super::teach::class::ClassState;
 use super::teach::lecture::LectureState;
 
-/// Everything that the page shows.
+/// Everything that the app shows.
 #[derive(Clone)]
 pub struct View {
-    /// How much of the page is shown.
+    /// How much of the app is shown.
     pub page: PageView,
     /// The view in which the run is drawn.
     pub picture: Picture,
-    /// Who wants to see which view.
+    /// The views that the user and the lesson have chosen.
     pub picture_choice: PictureChoice,
     pub screen: Screen,
     /// The screen to which closing the current one leads.
@@ -75,7 +75,7 @@ pub struct View {
     /// The number of nodes and the seed of the run.
     pub start: RunStart,
     pub setup: Rc<Setup>,
-    /// The number of runs that this page showed before.
+    /// The number of runs that the app showed before.
     pub runs: u64,
     pub playing: bool,
     pub speed: Speed,
@@ -135,7 +135,7 @@ pub struct ThrottledView {
     pub dropped: u64,
     /// The number of user actions in the active branch.
     pub actions: usize,
-    /// How many of the first actions are the page's own.
+    /// How many of the first actions are the app's own.
     pub prepared: usize,
     /// The questions that fit the shown moment, the most obvious first.
     pub questions: Vec<WhatIf>,
@@ -175,18 +175,18 @@ pub struct ThrottledView {
     pub lesson: Option<LessonView>,
     /// The task that is open.
     pub task: Option<Rc<TaskView>>,
-    /// The cluster of the process that the page follows.
+    /// The cluster of the process that the app follows.
     pub cluster: Option<FollowedCluster>,
 }
 
-/// The cluster of a process, as the page follows it.
+/// The cluster of a process, as the app follows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FollowedCluster {
     /// Whether the user may act on the cluster.
     pub may_act: bool,
-    /// The number of events up to which the page is known to have the same run.
+    /// The number of events up to which the app is known to have the same run.
     pub confirmed: u64,
-    /// Whether the page still repeats what happened before it was opened.
+    /// Whether the app still repeats what happened before it was opened.
     pub is_behind: bool,
     /// What the members report, if the cluster is a real one.
     pub report: Option<Rc<ClusterReport>>,
@@ -214,7 +214,7 @@ impl View {
         }
     }
 
-    /// Adds the view of the run and that of the page to a fragment without them.
+    /// Adds the view of the run and the `PageView` to a fragment without them.
     pub(crate) fn address_of(&self, fragment: &str, page: PageView) -> String {
         page.add_to(
             &self
@@ -223,7 +223,7 @@ impl View {
         )
     }
 
-    /// Shows the whole page again, but not in a frame of another page.
+    /// Shows the whole app again, but not in a frame of another page.
     pub(crate) fn leave_presentation(&mut self) {
         if self.page == PageView::Presenting {
             self.page = PageView::Full;
@@ -365,7 +365,7 @@ impl View {
         self.presented_class().is_some_and(|class| class.phones > 0)
     }
 
-    /// The class that is open, while the page is presented.
+    /// The class that is open, while the app is presented.
     pub fn presented_class(&self) -> Option<Rc<ClassReport>> {
         let opened = self.class.opened();
         opened

@@ -18,13 +18,13 @@ use super::tab;
 const MIN_INTERVAL_MS: f64 = 1_000.0;
 
 /// The interval is at least this many times as long as the last save took, so that saving a
-/// large session does not slow down the page.
+/// large session does not slow down the app.
 const MIN_INTERVAL_PER_COST: f64 = 20.0;
 
 /// Two sessions with the same fingerprint need not be saved twice.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Fingerprint {
-    /// The number of the run on this page.
+    /// The number of the run in this tab.
     pub run: u64,
     pub has_task: bool,
     pub branch: BranchId,

@@ -68,7 +68,6 @@ impl Database {
         })
     }
 
-    /// The text of a session.
     pub(super) async fn text(&self, id: &str) -> Result<String, StorageError> {
         let read = async |connection: &Connection| {
             let transaction = connection.transaction(&[TEXTS], TransactionMode::ReadOnly)?;

@@ -68,7 +68,7 @@ impl SessionStorage {
         self.save_text(summary, &to_text(session)?).await
     }
 
-    /// As [`Self::save`], with the text of the session.
+    /// Saves a named session as [`Self::save`] does, but takes the session's text.
     pub async fn save_text(
         &self,
         mut summary: SessionSummary,

@@ -56,7 +56,7 @@ pub(super) fn stored_id() -> Option<String> {
 
 fn store_id(id: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
-        // Without it a reload opens the run of the address.
+        // Without a stored id, a reload opens the run of the address.
         let _optional = storage.set_item(STORAGE_KEY, id);
     }
 }

@@ -56,7 +56,7 @@ pub fn housekeeping(subject: &Subject) -> &'static str {
     }
 }
 
-/// In place of a value: whether the key was deleted.
+/// The word that stands in place of a missing value, and says whether the key was deleted.
 pub fn absent(was_deleted: bool) -> &'static str {
     if was_deleted {
         views::deleted()
@@ -88,7 +88,7 @@ pub fn spoken_catalog(values: &[String], is_lost: bool) -> String {
     }
 }
 
-/// In place of the empty value of a lock's key: whether its client has the lock.
+/// The word that stands in place of the empty value of a lock's key, and says whether its client holds the lock or waits.
 pub fn locked(is_held: bool) -> &'static str {
     if is_held {
         views::locked()
@@ -97,7 +97,7 @@ pub fn locked(is_held: bool) -> &'static str {
     }
 }
 
-/// After the name of an entry, if it is of an older term.
+/// The words that follow the name of an entry from an older term.
 pub fn of_term(voice: Voice, system: SystemKind, of: u64) -> String {
     let phrase = phrase!(
         nodes::OfTerm,
@@ -443,7 +443,7 @@ pub fn same_messages(own_type: &str, count: usize) -> String {
     }
 }
 
-/// The name at the cross where a message ends that has no receiver. Nothing, if it would have no letter.
+/// The label of the cross at which a message to an unknown receiver ends. It is empty if there is no room for a letter of the name.
 pub fn no_such_receiver(receiver: &str, letters: usize) -> String {
     let room = letters.saturating_sub(1).min(MAX_RECEIVER_CHARS);
     if receiver.chars().count() <= room {

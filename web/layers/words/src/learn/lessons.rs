@@ -5,7 +5,7 @@ use glassraft_lessons::scene::Translation;
 use crate::model::Item;
 use crate::texts::lessons::{translated, translation_at};
 
-/// The translation of a lesson or task. `None` stands for one that a user has written, which stays as it is.
+/// The translation of a lesson or task. `item` is `None` for a user's own lesson or task, which stays as it is.
 pub fn translation(item: Option<Item>) -> Translation {
     translation_at(item.map(Item::path_in_docs).as_deref())
 }

@@ -1,4 +1,4 @@
-//! Notices above the page.
+//! The words of the notices at the top of the app.
 
 use crate::cluster::{promises, what_happens_if};
 use crate::model::{CommandError, FileError, MAX_FILE_MIB, Notice, SavedAt};

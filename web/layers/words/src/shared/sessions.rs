@@ -5,7 +5,7 @@ use crate::model::{
 };
 use crate::texts::{self, Phrase, phrase};
 
-/// A session without a name is called by its date, which `when` formats.
+/// The words of a message about saved sessions. A session without a name is called by its date, which `when` formats.
 pub fn message(message: &SessionMessage, when: fn(SavedAt) -> String) -> Phrase {
     let title = |summary: &SessionSummary| {
         let name = summary.name.clone();

@@ -42,7 +42,7 @@ impl Session {
         self.fork(Deferred::Act(actions))
     }
 
-    /// Fails for nodes that are students' programs, unless the user may act on the live cluster. Only that runs them.
+    /// Fails if the nodes are students' programs, because only the live cluster runs them. The error says whether the user may only watch.
     fn check_programs(&self) -> Result<(), CommandError> {
         if self.run().setup().system_kind() != SystemKind::Maelstrom {
             return Ok(());
@@ -124,7 +124,7 @@ impl Session {
 
     /// Interrupts a command.
     pub(crate) fn stop_command(&mut self, id: EntryId) {
-        // The process runs the command, also while the page shows the past.
+        // The process runs the command, also while the app shows the past.
         let follows = self.follows();
         let remote = self.remote.as_mut();
         if let Some(remote) = remote.filter(|remote| follows && remote.may_act) {

@@ -126,7 +126,7 @@ impl Session {
                 row.sentence = sentence;
             }
         });
-        // A majority is more than one acknowledgement.
+        // A commit rests on a majority, so its sentence gets all acknowledgements, and not only the one in the chain.
         for row in &mut chain {
             if let Sentence::Committed { by, .. } = &mut row.sentence {
                 *by = self.run().trace().acknowledgements(row.id);

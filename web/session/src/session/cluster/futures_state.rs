@@ -127,7 +127,7 @@ impl FuturesState {
             || sampling.futures.is_some() && !sampling.sample.is_complete())
     }
 
-    /// Where the user has asked.
+    /// The moment at which the user has asked about the futures.
     pub(crate) fn moment(&self) -> Option<Moment> {
         self.0.as_ref().map(|it| it.moment)
     }

@@ -30,7 +30,7 @@ pub(crate) enum ExamEffect {
     OpenLesson(String, Screen, LessonOpening),
     /// Open the task with this Markdown.
     OpenTask(String),
-    /// Let phones join, if the page is served for a class that is not open yet.
+    /// Let phones join, if the app is served for a class that is not open yet.
     OpenClass,
     /// Show the newest moment of this run in this view, and keep the present run.
     StartPaused(Box<Run>, Picture),

@@ -40,7 +40,7 @@ pub(crate) struct Solution {
 }
 
 impl Coursework {
-    /// Neither a lesson nor a task is open yet. Their texts will be in the language of the page.
+    /// Coursework without a lesson or a task. The texts of either will be in the app's language.
     pub(crate) fn new() -> Self {
         Self {
             lesson: None,
@@ -127,7 +127,8 @@ impl Coursework {
         self.lesson.is_some() || self.task.is_some()
     }
 
-    /// Looking up an answer neither finishes its lesson nor moves the student's place in the course.
+    /// Records that the search has opened the lesson at this pause. That neither finishes the lesson nor moves the student's place in the
+    /// course.
     pub(crate) fn look_up(&mut self, pause: usize) {
         self.looked_up = Some(pause);
     }
@@ -143,7 +144,7 @@ impl Coursework {
         std::mem::take(&mut self.advances)
     }
 
-    /// Translates the open lesson or task, if the page has another language than at the last call.
+    /// Translates the open lesson or task, if the app has another language than at the last call.
     pub(crate) fn follow_language(&mut self) {
         if std::mem::replace(&mut self.language, texts::language()) == texts::language() {
             return;

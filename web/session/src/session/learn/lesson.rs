@@ -1,4 +1,4 @@
-//! A lesson on the page.
+//! A lesson in the app.
 //!
 //! The lesson was played as a whole, and the session moves along its recorded run: it plays to the
 //! next [`Pause`], and waits there. An action of the user starts a branch, as it does anywhere in
@@ -270,7 +270,7 @@ impl Session {
             && !self.has_left_script()
     }
 
-    /// Playing stops at the first pause after the shown moment.
+    /// Makes playing stop at the lesson's first pause after the shown moment.
     pub(crate) fn aim_at_next_pause(&mut self) {
         if self.scripted().is_some() {
             self.coursework.aim_after(self.playback.frame().events);

@@ -11,7 +11,6 @@ use glassraft_run::{BranchId, Branches};
 use crate::model::{Advance, Place, QuizQuestion};
 use crate::session::cluster::time::pace::Pace;
 
-/// The lesson of a session.
 pub(crate) struct LessonProgress {
     pub(crate) source: SceneSource,
     /// The step whose question a quiz asks; `None` for the whole lesson.

@@ -8,7 +8,7 @@ use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
 use crate::model::Item;
 
-/// The lesson as the page shows it.
+/// The lesson as the app shows it.
 #[derive(Clone, Debug)]
 pub struct LessonView {
     /// The built-in lesson that plays; `None` for a user's own lesson.

@@ -1,4 +1,4 @@
-//! A task on the page.
+//! A task in the app.
 //!
 //! The run of a task is an ordinary run that begins with the task's preparation.
 //! A [`Judge`](glassraft_lessons::task::Judge) follows its active branch.

@@ -1,4 +1,4 @@
-//! How far a task has come, for the session and for the page.
+//! How far a task has come, for the session and for the app.
 
 use std::rc::Rc;
 
@@ -9,7 +9,6 @@ use glassraft_run::BranchId;
 use crate::model::{Item, TaskOwner, TaskToOpen};
 use crate::words;
 
-/// The task of a session.
 pub(crate) struct TaskProgress {
     pub(crate) source: Rc<TaskSource>,
     pub(crate) variant: Option<u64>,
@@ -50,7 +49,7 @@ impl TaskProgress {
     }
 }
 
-/// The task as the page shows it.
+/// The task as the app shows it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TaskView {
     pub source: Rc<TaskSource>,

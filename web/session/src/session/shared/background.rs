@@ -9,8 +9,7 @@ use crate::session::state::{FIRST_BRANCH, Session};
 
 use super::work::{Deferred, Work};
 
-/// How long new work may block the page, in ms. Most of it is done by then, so that the
-/// page does not show it as running.
+/// How long new work may block the app, in ms. Most of it is done by then, so that the app does not show it as running.
 const FIRST_BUDGET_MS: f64 = 120.0;
 
 impl Session {
@@ -21,9 +20,9 @@ impl Session {
         self.continue_work(|| browser::now_ms() >= deadline_ms)
     }
 
-    /// Ends the work that opens a run or a branch, if there is any. A command for the run would replace it.
+    /// Completes any work that opens a run or a branch, because a command for the run would otherwise replace that work.
     pub(crate) fn finish_opening(&mut self) -> Result<(), CommandError> {
-        // Some of it has several steps.
+        // Some of this work has several steps.
         while let Some(
             Work::ActivateBranch(_)
             | Work::Replay(..)

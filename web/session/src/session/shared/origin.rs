@@ -1,4 +1,4 @@
-//! Where the run of a session comes from, which decides whether the page may save it.
+//! Where the run of a session comes from, which decides whether the app may save it.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use glassraft_share::backup::Backup;
 /// What a run had before the user took over, and which data it has got from outside.
 pub(crate) struct Origin {
     start: RunStart,
-    /// How many of the first actions are the page's own.
+    /// How many of the first actions are the app's own.
     prepared: usize,
     /// Whether the run is complete. It is not while a saved session is being restored, or if that has failed.
     is_complete: bool,
@@ -37,7 +37,7 @@ impl Origin {
         self.start
     }
 
-    /// How many of the first actions are the page's own.
+    /// How many of the first actions are the app's own.
     pub(crate) fn prepared(&self) -> usize {
         self.prepared
     }
@@ -48,7 +48,7 @@ impl Origin {
     }
 
     /// Records that a branch has become active. What follows its actions is the user's, even if it began among the
-    /// page's own.
+    /// app's own.
     pub(crate) fn enter_branch(&mut self, recording: &Recording) {
         self.prepared = self.prepared.min(recording.actions.len());
     }

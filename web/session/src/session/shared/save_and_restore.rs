@@ -22,8 +22,8 @@ impl Session {
         Self::open_recorded(recording, shown, false)
     }
 
-    /// Like [`Self::open`]. `is_older` says that an earlier version has recorded a run that can take another course
-    /// now.
+    /// Opens a recorded run as [`Self::open`] does. `is_older` says that an earlier version has recorded the run, so that it can take
+    /// another course now.
     pub(crate) fn open_recorded(
         recording: Recording,
         shown: Option<Position>,

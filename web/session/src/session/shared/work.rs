@@ -79,7 +79,6 @@ pub(crate) enum LessonOpening {
     Question { step: usize, order: u64 },
 }
 
-/// A comparison of two branches.
 pub(crate) struct ComparisonWork {
     pub(crate) pair: [BranchId; 2],
     pub(crate) comparison: RunComparison,

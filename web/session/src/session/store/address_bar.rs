@@ -120,7 +120,7 @@ impl AddressBar {
         has_changed
     }
 
-    /// Whether the user has typed another fragment. The page does not replace it before it was opened.
+    /// Whether the user has typed another fragment. The app does not replace it before it was opened.
     fn has_changed(&self) -> bool {
         let has_changed = browser::fragment() != *self.0.written.borrow();
         if has_changed {

@@ -14,7 +14,7 @@ use super::Store;
 use super::saving::cover_fragment;
 
 impl Store {
-    /// Connects to the process that serves the page, if it lets phones vote.
+    /// Connects to the process that serves the app, if it lets phones vote.
     pub(super) fn connect_class(&self) {
         // A figure in the manual must not become a second projector.
         if !browser::is_served_for_class() || self.view().page == PageView::Embedded {

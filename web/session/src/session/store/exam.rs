@@ -28,7 +28,7 @@ impl Store {
         self.carry_out(effects, view)
     }
 
-    /// Opens the table or the practice that the page's address names, and returns whether it names one.
+    /// Opens the table or the practice that the app's address names, and returns whether it names one.
     pub(super) fn open_exam_in_address(&self, view: &mut View) -> bool {
         let (exam, context) = with_context(view);
         let opened = exam.open_address(&browser::whole_fragment(), &browser::fragment(), &context);

@@ -10,7 +10,7 @@ use crate::session::view::View;
 
 use super::{Inner, Listener, Store};
 
-/// The store of the page.
+/// The store of the app.
 #[hook]
 pub fn use_store() -> Store {
     use_context::<Store>().expect("the app provides the store")

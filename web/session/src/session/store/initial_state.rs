@@ -97,7 +97,7 @@ pub(super) fn new_session(notice: Option<Notice>) -> Opened {
     Opened::new(fresh_session(), true, notice)
 }
 
-/// Why the page's address cannot be opened.
+/// Why the app's address cannot be opened.
 pub(super) enum AddressError {
     Link(LinkError),
     Command(CommandError),
@@ -121,7 +121,7 @@ impl AddressError {
     }
 }
 
-/// Opens the run, the lesson or the task that a fragment names. The fragment no longer contains the page's view.
+/// Opens the run, the lesson or the task that a fragment names. The fragment no longer contains its `PageView`.
 pub(super) fn open_fragment(fragment: &str) -> Result<Opened, AddressError> {
     let (run, shown) = link::split_moment(fragment);
     if let Some(scene) = SceneSource::from_fragment(run) {

@@ -1,4 +1,4 @@
-//! Changing the language of the page.
+//! Changing the language of the app.
 
 use std::rc::Rc;
 
@@ -10,7 +10,7 @@ use crate::texts;
 
 use super::Store;
 
-/// Loads the texts of a language, unless the page has them. `None` if that fails.
+/// Loads the texts of a language, unless the app has them. `None` if that fails.
 pub async fn load_language(tag: &str) -> Option<&'static str> {
     match texts::loaded_language(tag) {
         Some(loaded) => Some(loaded),
@@ -36,7 +36,7 @@ pub async fn take_wanted_language() -> bool {
 }
 
 impl Store {
-    /// Shows the page in the language that the user wants, once its texts are there.
+    /// Shows the app in the language that the user wants, once its texts are there.
     pub async fn show_wanted_language(self) {
         if browser::wanted_language() == texts::language() {
             return;

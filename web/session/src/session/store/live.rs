@@ -1,4 +1,4 @@
-//! The page of `glassraft live`.
+//! The app when `glassraft live` serves it.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use super::Store;
 use super::initial_state::{Opened, new_session};
 
 impl Store {
-    /// Whether the page follows the cluster of the process that serves it. An address with a run opens that
+    /// Whether the app follows the cluster of the process that serves it. An address with a run opens that
     /// run instead.
     pub fn is_live() -> bool {
         let address = browser::fragment();

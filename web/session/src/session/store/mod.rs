@@ -63,7 +63,7 @@ const THROTTLE_MS: f64 = 100.0;
 
 type Listener = Rc<dyn Fn(&View)>;
 
-/// The store of the page. A clone is the same store.
+/// The store of the app. A clone is the same store.
 #[derive(Clone)]
 pub struct Store(Rc<Inner>);
 
@@ -218,7 +218,7 @@ impl Store {
         self.0.autosave.storage().clone()
     }
 
-    /// Draws the consequences of a change to the session or the view, and shows the result.
+    /// Updates everything that depends on a change to the session or the view, and publishes the result.
     fn conclude(&self, mut view: View, renews_throttled: bool) {
         let is_urgent = self.settle(&mut view);
         self.refresh(&mut view, renews_throttled || is_urgent);
@@ -313,7 +313,7 @@ impl Store {
             store.save_now();
         });
         let on_address = self.weakly(|store| {
-            // Some browsers send this event also when the page itself changes the address.
+            // Some browsers send this event also when the app itself changes the address.
             if store.0.address_bar.take_change() {
                 store.send(SessionCommand::OpenAddress);
             } else {
@@ -482,7 +482,7 @@ fn reuse_unchanged(mut new: ThrottledView, old: &ThrottledView) -> ThrottledView
     new
 }
 
-/// Whether both have the same `Rc`s.
+/// Whether two sequences consist of the same `Rc`s, compared by address.
 fn is_same<'a, T: 'a>(one: impl Iterator<Item = &'a Rc<T>>, other: &[Rc<T>]) -> bool {
     one.map(Rc::as_ptr).eq(other.iter().map(Rc::as_ptr))
 }

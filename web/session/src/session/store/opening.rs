@@ -32,7 +32,7 @@ use super::previous_runs::key_in_history;
 use super::progress::record;
 
 impl Store {
-    /// Opens a scene: on its system, or on several side by side.
+    /// Opens a lesson: on its system, or on several side by side.
     pub(super) fn open_lesson(
         &self,
         source: SceneSource,

@@ -61,7 +61,7 @@ impl Shelf {
     }
 }
 
-/// Follows the key in the history if the run is the user's attempt at a task. Its link alone would open as someone else's.
+/// The suffix of a run's key in the history if the run is the user's attempt at a task. The link alone would open it as someone else's.
 pub(super) const OWN_TASK: &str = " own task";
 
 /// The run that was open when the user left this entry of the history.

@@ -104,7 +104,7 @@ impl Store {
         }
     }
 
-    /// The address that opens the shown moment in a view of the page. If it is too long for a link,
+    /// The address that opens the shown moment in this `PageView`. If it is too long for a link,
     /// this is the last one that was not.
     pub fn address_of_moment(&self, page: PageView) -> String {
         if let Some(cover) = cover_fragment(&self.view()) {
@@ -120,7 +120,7 @@ impl Store {
         browser::address_with(&self.view().address_of(&fragment, page))
     }
 
-    /// The last fragment, without the views of the run and of the page.
+    /// The last fragment, without the view of the run and without the `PageView`.
     fn last_fragment(&self) -> String {
         let fragment = link::fragment_of(&self.0.address_bar.fragment());
         PageView::split(&fragment).0.to_owned()

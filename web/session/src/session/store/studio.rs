@@ -1,4 +1,4 @@
-//! Copies of the run and of its lesson, from which videos are drawn. The page's own run is left alone.
+//! Copies of the run and of its lesson, from which videos are drawn. The app's own run is left alone.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -140,7 +140,7 @@ impl Studio {
     }
 }
 
-/// Lets a session finish its work. In between, the page draws and takes clicks. Returns whether it is still wanted.
+/// Lets a session finish its work. In between, the app draws and takes clicks. Returns whether it is still wanted.
 async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, CommandError> {
     while session.is_busy() && is_wanted.get() {
         browser::next_task().await;
@@ -150,7 +150,7 @@ async fn finish(session: &mut Session, is_wanted: &Cell<bool>) -> Result<bool, C
     Ok(is_wanted.get())
 }
 
-/// A store that shows a session as a projector does, in the voice of the page. Without a `picture`, each pause has
+/// A store that shows a session as a projector does, in the voice of the app. Without a `picture`, each pause has
 /// that of its lesson.
 fn projected(session: Session, page: &Store, picture: Option<Picture>) -> Store {
     let store = Store::detached(session);

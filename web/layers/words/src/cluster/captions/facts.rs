@@ -1,4 +1,4 @@
-//! What texts are made of, where the types of the core do not say it.
+//! The facts that texts report, and for which the core has no types.
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::Tally;

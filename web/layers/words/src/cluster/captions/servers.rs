@@ -1,4 +1,4 @@
-//! How the servers of other systems than etcd are.
+//! Sentences about the state of the servers in systems other than etcd.
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::Situation;

@@ -1,4 +1,4 @@
-//! How the cluster is.
+//! Sentences about the state of the cluster as a whole.
 
 use glassraft_base::NodeId;
 use glassraft_explanation::narration::{Sentence, Situation};

@@ -9,7 +9,7 @@ use crate::cluster::programs::workloads;
 use crate::shared::names::{code, named};
 use crate::texts::{Argument, Phrase, events, list, phrase, program};
 
-/// That a message is sent or received, with the type that the program has given it.
+/// Says that a message is sent or received, and names it by the type that the program has given it.
 pub fn message_event(sentence: &Sentence, kind: &str) -> Option<Phrase> {
     let message = code(kind);
     match sentence {

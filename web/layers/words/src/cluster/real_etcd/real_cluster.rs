@@ -6,13 +6,14 @@ use glassraft_run::{ClusterReport, MemberReport};
 use crate::texts::numbers::grouped;
 use crate::texts::{Phrase, Piece, phrase, real_cluster};
 
-/// Members are asked at nearly the same time, so a busy one is some entries behind. From so many on, it lags.
+/// A member lags if it is at least this many entries behind. Members are asked at slightly different times, so a busy one can seem to be
+/// some entries behind.
 const LAGGING: u64 = 100;
 
 /// A database is nearly full from this share of its quota on.
 const FULL_PERCENT: u64 = 80;
 
-/// etcd's guide wants 99 % of the syncs of the log below the first, and of the commits below the second
+/// etcd's guide wants 99 % of the log's syncs to take less than `SLOW_SYNC_US`, and 99 % of the commits less than `SLOW_COMMIT_US`
 /// (`etcd.io/docs/v3.6/faq`).
 const SLOW_SYNC_US: Micros = 10_000;
 const SLOW_COMMIT_US: Micros = 25_000;
@@ -68,7 +69,8 @@ pub fn peer(member: &MemberReport) -> Option<Fact> {
     bound(member, member.metrics?.peer_us?, Micros::MAX)
 }
 
-/// etcd's bounds double, so the time is surely above a limit that half of its bound reaches.
+/// The fact that a latency is at most `us`. Each of etcd's bounds is twice the previous one, so the latency is certainly above `limit_us`
+/// if half of its bound reaches that limit.
 fn bound(member: &MemberReport, us: Micros, limit_us: Micros) -> Option<Fact> {
     let text = match us {
         Micros::MAX => real_cluster::very_long().to_owned(),
@@ -194,7 +196,7 @@ fn with_problem(leader: Phrase, report: &ClusterReport) -> Phrase {
     }
 }
 
-/// A time in its largest unit of which it has two, rounded down.
+/// A duration in seconds, minutes or hours, rounded down. A larger unit is used once the duration is at least two of that unit.
 fn duration(seconds: u64) -> String {
     match seconds {
         0..120 => real_cluster::seconds(seconds),

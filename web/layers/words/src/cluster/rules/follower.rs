@@ -19,7 +19,7 @@ pub(super) fn concede(walk: &mut Walk<'_>, packet: &Packet) {
     }
 }
 
-/// `handle_append_entries` of the raft crate.
+/// Explains how a follower handles AppendEntries (`handle_append_entries` of the raft crate).
 pub(super) fn append(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let reply = *walk.step.reply()?;
     concede(walk, packet);
@@ -124,7 +124,7 @@ fn accept(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     }
 }
 
-/// A conflict is where the node has written an entry in the place of another.
+/// Explains how a follower stores the entries of a request. A conflict shows as an entry that has replaced one of another term.
 fn store(walk: &mut Walk<'_>, packet: &Packet, last_new: u64) -> Phrase {
     let (before, after) = (walk.before, walk.after);
     let (node, from, last) = (walk.node, packet.from, before.last_index());
@@ -169,7 +169,7 @@ fn learns_commit(walk: &Walk<'_>, packet: &Packet) -> Phrase {
     phrase!(raft_rules::LearnsCommit, node, from, entries)
 }
 
-/// `handle_heartbeat` of the raft crate.
+/// Explains how a follower handles a heartbeat (`handle_heartbeat` of the raft crate).
 pub(super) fn heartbeat(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let (node, from, term) = (walk.node, packet.from, packet.term);
     (walk.after.leader == Some(from)).then_some(())?;
@@ -201,7 +201,7 @@ pub(super) fn read_index(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase>
     Some(learns_commit(walk, packet))
 }
 
-/// `handle_snapshot` and `restore` of the raft crate.
+/// Explains how a follower handles a snapshot (`handle_snapshot` and `restore` of the raft crate).
 pub(super) fn snapshot(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     let acknowledged = u64::from(walk.step.reply()?.packet.index);
     concede(walk, packet);

@@ -11,11 +11,11 @@ use super::reasoning::{Walk, change, compare, electorates, named_entries, set, s
 use super::rule::Rule;
 use super::state::both_majorities;
 
-/// `handle_append_response` of the raft crate.
+/// Explains how a leader handles a follower's reply (`handle_append_response` of the raft crate).
 pub(super) fn reply(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     let packet = &message.packet;
     let (node, from, index) = (walk.node, packet.from, u64::from(packet.index));
-    // A snapshot is refused only for its term, so this one was sent in an earlier one.
+    // A snapshot is refused only because of its term, so the refused snapshot was sent in an earlier term.
     let is_obsolete = walk.is_paper() && packet.reject && answers_snapshot(packet);
     let (false, (Some(before), after)) = (is_obsolete, walk.step.progress(from)) else {
         walk.decide(Rule::Outdated, []);
@@ -60,7 +60,7 @@ fn next_change(before: PeerProgress, after: PeerProgress) -> Option<String> {
     change(&name, before.next_index(), after.next_index())
 }
 
-/// `maybe_decr_to` of the raft crate.
+/// Explains how a leader backs up a follower's nextIndex after a rejection (`maybe_decr_to` of the raft crate).
 fn back_up(
     walk: &mut Walk<'_>,
     packet: &Packet,
@@ -142,7 +142,8 @@ fn of_majority(indexes: &[u64]) -> u64 {
     indexes.get(indexes.len() / 2).copied().unwrap_or(0)
 }
 
-/// `maybe_commit` of the raft crate, after one matchIndex has risen. `None` if no new entry is on a majority.
+/// Explains whether a leader commits after one matchIndex has risen (`maybe_commit` of the raft crate). `None` if no new entry is on a
+/// majority.
 fn commit(walk: &mut Walk<'_>, (peer, raised): (NodeId, u64)) -> Option<Phrase> {
     let (node, step, current) = (walk.node, walk.step, walk.before.term);
     let matched = |voter: NodeId| match step.progress(voter) {
@@ -266,7 +267,7 @@ fn propose(walk: &mut Walk<'_>) -> Option<Phrase> {
     Some(phrase!(raft_rules::Proposes, node, entries, term))
 }
 
-/// An append begins at the nextIndex that its receiver had when it was sent.
+/// Compares the leader's last index with the receiver's nextIndex at the time of sending, which is where the AppendEntries begins.
 fn reaches(walk: &Walk<'_>, append: &Packet) -> String {
     let (last, next) = (walk.after.last_index(), append.index + 1);
     format!("lastIndex {last} ≥ nextIndex[{}] {next}", append.to)
@@ -316,7 +317,7 @@ fn produce(walk: &mut Walk<'_>) -> Option<(NodeId, Phrase)> {
     ))
 }
 
-/// A snapshot has had no reply for long, or Consul has learned that a connection is closed.
+/// Explains why a leader probes a follower again: a snapshot has long had no reply, or Consul has learned that a connection is closed.
 fn probe_again(walk: &mut Walk<'_>) -> Option<Phrase> {
     let mut peers = walk.step.progress_after.iter();
     let (before, after) = peers.find_map(|after| {

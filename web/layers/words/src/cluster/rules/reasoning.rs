@@ -115,7 +115,7 @@ impl<'a> Walk<'a> {
         }
     }
 
-    /// There is room for one note: the first, unless a rule is broken.
+    /// Notes a departure from the paper. A step has room for only one note, so the first stays unless a rule is broken.
     pub(super) fn adds(&mut self, what: impl Into<Phrase>) {
         self.note
             .get_or_insert_with(|| Note::Departure(what.into()));
@@ -141,12 +141,12 @@ impl<'a> Walk<'a> {
     }
 }
 
-/// `commitIndex 3 → 5`, if the value has changed.
+/// Formats a change as `commitIndex 3 → 5`; `None` if the value has not changed.
 pub(super) fn change(name: &str, before: u64, after: u64) -> Option<String> {
     (before != after).then(|| format!("{name} {before} → {after}"))
 }
 
-/// `N 4 > commitIndex 3`, with the sign that holds.
+/// Formats a comparison with the sign that holds, as in `N 4 > commitIndex 3`.
 pub(super) fn compare(left: (&str, u64), right: (&str, u64)) -> String {
     let sign = match left.1.cmp(&right.1) {
         std::cmp::Ordering::Less => '<',
@@ -156,7 +156,7 @@ pub(super) fn compare(left: (&str, u64), right: (&str, u64)) -> String {
     format!("{} {} {sign} {} {}", left.0, left.1, right.0, right.1)
 }
 
-/// `log[6–10]`.
+/// Formats a range of the log as `log[6–10]`.
 pub(super) fn slice(indexes: &RangeInclusive<u64>) -> String {
     match (indexes.start(), indexes.end()) {
         (first, last) if first == last => format!("log[{first}]"),
@@ -164,7 +164,7 @@ pub(super) fn slice(indexes: &RangeInclusive<u64>) -> String {
     }
 }
 
-/// `{n1, n2}`.
+/// Formats a set as `{n1, n2}`.
 pub(super) fn set<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
     let texts: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
     format!("{{{}}}", texts.join(", "))
@@ -184,14 +184,14 @@ pub(super) fn electorates(node: &NodeFrame) -> Vec<(&'static str, &[NodeId])> {
     }
 }
 
-/// “entries 6 to 10”.
+/// Names a range of entries, as in “entries 6 to 10”.
 pub fn entries(indexes: &RangeInclusive<u64>) -> Phrase {
     let (first, last) = (*indexes.start(), *indexes.end());
     let count = (last + 1).saturating_sub(first);
     phrase!(raft_rules::Entries, count, first, last)
 }
 
-/// “entries 6 and 7 (emma and ubik)”, if these entries of the node's log are a few short writes.
+/// Names a range of entries in the node's log. If they are a few short writes, it adds their values: “entries 6 and 7 (emma and ubik)”.
 pub(super) fn named_entries(node: &NodeFrame, indexes: &RangeInclusive<u64>) -> Phrase {
     let entries = entries(indexes);
     if indexes.end().saturating_sub(*indexes.start()) >= MAX_NAMED_ENTRIES {

@@ -49,7 +49,8 @@ pub fn explain(step: &RaftStep, setup: &Setup) -> Reasoning {
     }
 }
 
-/// After a pause, Consul puts messages aside, and later handles all of them in one step.
+/// The sentence for a step that no rule explains. After a pause, for example, Consul puts messages aside, and later handles all of them in
+/// one step.
 fn without_rule(walk: &mut Walk<'_>) -> Phrase {
     walk.checks.clear();
     (walk.deciding, walk.note) = (None, None);
@@ -214,7 +215,7 @@ fn earlier_term(walk: &mut Walk<'_>, packet: &Packet) -> Phrase {
     }
 }
 
-/// A step that no request or reply of Raft has begun is known by what it has changed.
+/// Explains a step that no request or reply of Raft has triggered. Such a step is recognised by what it has changed.
 fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
     let leads = |role| role == Some(Role::Leader);
     match (leads(walk.before.role()), leads(walk.after.role())) {

@@ -299,7 +299,7 @@ fn entry_headline(answered: &Answered, cell: Cell) -> Option<Phrase> {
     })
 }
 
-/// With configurations, a fate can be undecided although all logs are known.
+/// The note for an entry whose fate is undecided although all logs are known, which can happen with configurations.
 fn open_fate(answered: &Answered, fate: Fate) -> Option<Phrase> {
     (fate == Fate::Unknown && answered.report.are_logs_known).then(|| log_table::open_fate().into())
 }

@@ -8,7 +8,8 @@ use crate::texts::{Phrase, Piece};
 use super::answers::Card;
 use super::story::StoryPanels;
 
-/// The pictures beside the answers show n1, n2 and so on, so a label comes with that number unless it ends with it.
+/// The names of the nodes. The pictures beside the answers show n1, n2 and so on, so a label comes with its node's number unless it already
+/// ends with it.
 fn names(draft: &TableDraft) -> Names {
     Names::of(&draft.labels).with_numbers()
 }

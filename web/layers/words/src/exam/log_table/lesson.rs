@@ -27,7 +27,7 @@ pub fn example_lesson(answered: &Answered, asked: Asked, example: &Example) -> S
 
 /// The lesson with a question for each topic, after which real nodes prove the most telling answer.
 ///
-/// The page draws the table in place of the run while it asks, because no cluster can start from an impossible table.
+/// The app draws the table in place of the run while it asks, because no cluster can start from an impossible table.
 pub fn vote_lesson(answered: &Answered, topics: &[TableTopic]) -> String {
     let proof = [answered.most_telling(), Asked::History]
         .into_iter()

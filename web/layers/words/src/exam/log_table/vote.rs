@@ -17,7 +17,7 @@ const MAX_CHOICES: usize = 4;
 pub(super) struct Choice {
     pub(super) text: Phrase,
     pub(super) is_right: bool,
-    /// What is wrong with the misconception that leads to it.
+    /// What is wrong with the misconception that leads to this answer.
     pub(super) reason: Option<&'static str>,
 }
 

@@ -12,7 +12,7 @@ use crate::session::view::View;
 use crate::words::{self, Phrase};
 
 impl View {
-    /// Whether the terms in sentences lead to their explanations, which are about Raft and appear only in the whole page.
+    /// Whether the terms in sentences lead to their explanations, which are about Raft and appear only when the whole app is shown.
     pub fn explains_terms(&self) -> bool {
         self.page == PageView::Full
             && self.setup.system_kind().has_raft_log()

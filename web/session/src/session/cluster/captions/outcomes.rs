@@ -142,7 +142,7 @@ impl Session {
         };
         if !all.is_awaited(shown.events, shown.at) && acted <= shown.events {
             if let Some(holding) = all.at(shown.events, shown.at).cloned() {
-                // The user has stepped beyond it, through elections that lead nowhere.
+                // The user has stepped beyond the outcome, through elections that lead nowhere.
                 self.show_just_after(self.playback.frame().at.max(holding.at - 1));
             }
             return;

@@ -1,4 +1,4 @@
-//! The cluster of `glassraft live`, as far as the page knows it.
+//! The cluster of `glassraft live`, as far as the app knows it.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -16,7 +16,7 @@ use crate::browser;
 /// The maximum number of lines of the process that are shown. The oldest are dropped.
 const MAX_ENTRIES: usize = 200;
 
-/// The lag, in µs, beyond which the page first catches up with the cluster.
+/// The lag, in µs, beyond which the app first catches up with the cluster.
 const CATCHING_UP_US: Micros = 2_000_000;
 
 /// A request of the user to the process that runs the cluster.
@@ -44,12 +44,12 @@ pub(crate) struct Remote {
     pub(crate) may_act: bool,
     reader: Reader,
     pub(crate) follower: Follower,
-    /// Whether the page has received all up to the present.
+    /// Whether the app has received everything up to the present.
     knows_present: bool,
     /// What the members report, if the process shows a real cluster. Then the run never begins.
     pub(crate) report: Option<Rc<ClusterReport>>,
     pub(crate) catalogs: Catalogs,
-    /// The lines typed at the process, by the users of all pages.
+    /// The lines that all connected users have typed into the console of the process.
     pub(crate) entries: BTreeMap<EntryId, Rc<ConsoleEntry>>,
     /// Requests that are not sent yet.
     pub(crate) outbox: Vec<RemoteRequest>,
@@ -84,7 +84,7 @@ impl Remote {
                 continue;
             }
             if let Some(first) = line.strip_prefix("entries from ") {
-                // The console has forgotten those before.
+                // The console has forgotten the entries before this one.
                 let first = EntryId(first.parse().unwrap_or(0));
                 self.entries = self.entries.split_off(&first);
                 continue;
@@ -105,7 +105,7 @@ impl Remote {
         Ok(())
     }
 
-    /// Whether a page that shows this time still repeats what happened before it was opened.
+    /// Whether the app, when it shows this time, is still replaying what happened before it was opened.
     pub(crate) fn is_behind(&self, now: Micros) -> bool {
         !self.knows_present || self.follower.end() > now + CATCHING_UP_US
     }

@@ -1,7 +1,7 @@
 //! Following the cluster of `glassraft live`.
 //!
-//! One branch repeats the run of the process, whether the page plays, is paused, or shows the past. The
-//! user's actions go to the process, if the user may act. Otherwise they start a branch of the page's own.
+//! One branch repeats the run of the process, whether the app plays, is paused, or shows the past. The
+//! user's actions go to the process, if the user may act. Otherwise they start a branch of the app's own.
 
 use glassraft_base::Micros;
 use glassraft_run::BranchId;
@@ -15,14 +15,13 @@ use crate::session::state::Session;
 
 use super::followed_cluster::{Remote, RemoteRequest};
 
-/// How far the page may be behind the process, in µs. Messages come in bursts, so a page without delay would
-/// not move evenly.
+/// How far the app may be behind the process, in µs. Messages come in bursts, so without a delay the run would not move evenly.
 const MAX_DELAY_US: Micros = 250_000;
 
-/// How long a page that is behind works for a frame, in ms. It draws nothing that moves.
+/// How long the app works in one frame while it catches up, in ms. Meanwhile it draws nothing that moves.
 const CATCHING_UP_MS: f64 = 100.0;
 
-/// Beyond this number of new events, the page shows only the last state.
+/// Beyond this number of new events, the app shows only the last state.
 const MAX_SHOWN_EVENTS: u64 = 5_000;
 
 impl Session {
@@ -101,7 +100,7 @@ impl Session {
         }
     }
 
-    /// Repeats the run of the process as far as it is known. If the newest moment is shown and the page
+    /// Repeats the run of the process as far as it is known. If the newest moment is shown and the app
     /// plays, time passes evenly.
     pub(crate) fn continue_following(
         &mut self,

@@ -41,7 +41,7 @@ impl ClientRow {
             return Vec::new();
         }
         let programs = &run.frame().programs;
-        // Of the clients of the workload, only those end that make the final reads.
+        // The only clients of the workload that ever end are those that make the final reads.
         let newest = run.trace().since(EventId(0)).rev();
         let recent = newest.take_while(|(_, event)| event.at + MAX_FINAL_US >= from);
         let started = recent.filter_map(|(_, event)| match &event.kind {

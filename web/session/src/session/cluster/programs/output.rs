@@ -107,7 +107,7 @@ impl Session {
                 NodeEvent::Logged(text) => match (lines.len(), text.strip_prefix(ENDED)) {
                     (0, Some(status)) => lines.push(status.trim_start_matches(": ").to_owned()),
                     (1, None) => lines.push(text.to_string()),
-                    // A user has stopped it, or all is known.
+                    // A user has stopped the program, or both lines have been found.
                     _ => drop(known.insert(*node)),
                 },
                 NodeEvent::Started { .. } => drop(known.insert(*node)),

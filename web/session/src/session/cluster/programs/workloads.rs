@@ -28,7 +28,7 @@ pub struct ServiceFlight {
 }
 
 impl Session {
-    /// The checks have read the whole run, also what follows the shown moment.
+    /// The checks of a student's program. They have read the whole run, including what follows the shown moment.
     pub fn program_checks(&self) -> Option<&ProgramChecker> {
         self.console.observer().programs()
     }

@@ -1,4 +1,4 @@
-//! What the page shows of branches that were compared or hashed.
+//! What the app shows of branches that were compared or hashed.
 
 use std::rc::Rc;
 

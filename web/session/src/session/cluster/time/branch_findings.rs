@@ -10,7 +10,7 @@ use super::branch_comparison::{BranchComparison, BranchDivergence, BranchFinding
 /// The findings about one run. Branches are deleted through them, so that no comparison outlives one of its branches.
 #[derive(Default)]
 pub(crate) struct Findings {
-    /// What the page shows. It has the name of `deleted`, and at most one hash for each branch.
+    /// What the app shows. It has the name of `deleted`, and at most one hash for each branch.
     of_branches: Rc<BranchFindings>,
     /// The branch that was deleted last, which can be restored.
     deleted: Option<DeletedBranch>,

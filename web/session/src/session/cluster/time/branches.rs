@@ -108,7 +108,7 @@ impl Session {
         self.hash_next(remaining)
     }
 
-    /// Starts with the last of these branches whose hash is unknown.
+    /// Starts to hash the last of these branches whose hash is unknown.
     fn hash_next(&mut self, mut remaining: Vec<BranchId>) -> Result<(), CommandError> {
         while let Some(branch) = remaining.pop() {
             let events = self.branches.get(branch).map(|branch| branch.head.events);

@@ -59,7 +59,6 @@ impl Playback {
         &self.picture.frame
     }
 
-    /// The shown time.
     pub(crate) fn now(&self) -> Micros {
         self.picture.now
     }
@@ -326,7 +325,7 @@ impl Playback {
         let shown = self.picture.frame.events;
         let actions = &run.recording().actions;
         let last = self.copy.take().filter(|copy| {
-            // While this page shows the past, the cluster of a process has new actions.
+            // While the app shows the past, the cluster of a process has new actions.
             let next = actions.get(copy.recording().actions.len());
             copy.run().trace().dropped() <= shown && next.is_none_or(|next| next.at > at)
         });

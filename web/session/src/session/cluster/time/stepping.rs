@@ -109,7 +109,7 @@ impl Session {
         self.take_step(|stepping, parts| Ok(stepping.finish_glide(parts)))
     }
 
-    /// Lends a step the parts that it moves, and carries out what it cannot do by itself.
+    /// Calls `step` with the parts of the session that it moves, and then carries out the effect that it returns.
     pub(crate) fn take_step(
         &mut self,
         step: impl FnOnce(&mut SteppingState, Parts<'_>) -> Result<Effect, CommandError>,

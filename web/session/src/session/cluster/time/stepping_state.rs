@@ -16,7 +16,7 @@ use super::step_animation::{Glide, GlideTarget};
 
 #[derive(Default)]
 pub(crate) struct SteppingState {
-    /// The step that is under way. Meanwhile the picture has a moment in between.
+    /// The step that is being animated. Meanwhile the picture shows a moment between its start and its end.
     glide: Option<Glide>,
     has_stepped: bool,
 }

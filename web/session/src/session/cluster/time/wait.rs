@@ -127,7 +127,7 @@ impl Wait {
         std::mem::take(&mut self.pause_requested)
     }
 
-    /// What the page says about the condition or the last step at the shown time, if anything.
+    /// What the app says about the condition or the last step at the shown time, if anything.
     pub(crate) fn status(&self, now: Micros) -> Option<WaitStatus> {
         if let Some(condition) = &self.condition {
             let start = condition.started_at();

@@ -1,7 +1,7 @@
 //! A video is a list of moments of a run, each with the time for which it is shown.
 //!
 //! It stands still at a few *steps*, which are also the pictures of a handout. Between them it moves at the pace of
-//! messages, as the page does. Nothing here reads a clock, so the same moment gives the same video.
+//! messages, as the app does. Nothing here reads a clock, so the same moment gives the same video.
 //! The views' own components render each moment off screen as SVG, so the same tests cover both.
 
 mod lesson;

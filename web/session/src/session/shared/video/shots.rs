@@ -22,7 +22,7 @@ pub(super) const MAX_MOVING: usize = 700;
 /// How long a video stands still at a fault or a repair, in ms.
 pub(super) const CAUSE_MS: u32 = 1_200;
 
-/// The maximum time for all of them, in ms. A video that has more shows each one more briefly.
+/// The maximum total time for which a video stands still at faults and repairs, in ms. If there are many, each is shown more briefly.
 const MAX_CAUSES_MS: u32 = 30_000;
 
 /// A picture of a video.

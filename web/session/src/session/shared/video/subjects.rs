@@ -227,7 +227,7 @@ fn part_in_election(sentence: &Sentence) -> Option<StepName> {
 fn election(run: &Run, shown: Position) -> Option<Vec<Step>> {
     let is_fault = |sentence: &Sentence| part_in_election(sentence) == Some(StepName::Fault);
     let is_part = |sentence: &Sentence| part_in_election(sentence).is_some();
-    // Not every fault causes one.
+    // Not every fault causes an election.
     let newest = last_told(run, shown.events, is_part)?;
     election_at(run, newest.0).or_else(|| {
         let before = last_told(run, shown.events, |told| is_part(told) && !is_fault(told))?;

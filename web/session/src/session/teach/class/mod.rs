@@ -1,4 +1,4 @@
-//! The class that votes with its phones. The process that serves the page counts the votes.
+//! The class that votes with its phones. The process that serves the app counts the votes.
 
 mod state;
 #[cfg(all(test, not(target_family = "wasm")))]

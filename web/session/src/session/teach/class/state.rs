@@ -30,7 +30,7 @@ pub(crate) enum ClassEffect {
     PreviousPause,
 }
 
-/// What a report of the process means for the page.
+/// What a report of the process means for the app.
 #[derive(Debug, Default, PartialEq)]
 pub(crate) struct News {
     /// Whether the class is open, but the lecturer has yet to go on from its code.
@@ -48,7 +48,7 @@ pub struct ClassState {
 }
 
 impl ClassState {
-    /// The class that can vote; `None` unless `glassraft class` serves the page.
+    /// The class that can vote; `None` unless `glassraft class` serves the app.
     pub fn report(&self) -> Option<&Rc<ClassReport>> {
         self.report.as_ref()
     }
@@ -58,7 +58,7 @@ impl ClassState {
         self.report().filter(|it| it.address.is_some())
     }
 
-    /// Whether the page is served for a class that is not open yet.
+    /// Whether the app is served for a class that is not open yet.
     pub fn can_open(&self) -> bool {
         self.report().is_some_and(|it| it.address.is_none())
     }

@@ -16,7 +16,7 @@ use crate::words::lecture_parts::{Staging, part};
 
 use super::command::{LectureCommand, PlanCommand, Turn};
 
-/// A lesson opens at its takeaway, or else at its last pause, if it is asked for a later one.
+/// Opens a lesson at its end. A pause beyond the last stands for the takeaway, or for the last pause if there is no takeaway.
 const AT_END: LessonOpening = LessonOpening::Pause(usize::MAX, None);
 
 /// What the store has to do for the lecture.
@@ -44,7 +44,7 @@ pub(crate) enum Stage {
     Cover(Screen),
 }
 
-/// What the page shows, as far as it tells where the lecture is.
+/// What the app shows, as far as it tells where the lecture is.
 pub(crate) struct Projected<'a> {
     /// The number of the run.
     pub(crate) run: u64,

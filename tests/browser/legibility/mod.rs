@@ -99,17 +99,28 @@ fn measure(
     Ok(findings)
 }
 
-#[test]
-fn the_first_lesson_can_be_read_on_a_projector() -> Result<()> {
-    let lesson = built_in_scenes().find(|it| it.name == "an-election");
-    with_walked_page("legibility-first", |page| {
-        let findings = measure(page, &[lesson.context("the lesson")?], PROJECTOR, true)?;
+fn check_lesson(name: &str, window: View, is_presenting: bool) -> Result<()> {
+    let lesson = built_in_scenes().find(|it| it.name == name);
+    with_walked_page(&format!("legibility-{name}"), |page| {
+        let lessons = [lesson.context("the lesson")?];
+        let findings = measure(page, &lessons, window, is_presenting)?;
         ensure!(
             findings.faults.is_empty() && !findings.smallest_px.is_empty(),
             "{findings:#?}"
         );
         Ok(())
     })
+}
+
+#[test]
+fn the_first_lesson_can_be_read_on_a_projector() -> Result<()> {
+    check_lesson("an-election", PROJECTOR, true)
+}
+
+/// This lesson has the value “yes” in a low row, where the stripe of its entry must leave room for the “y”.
+#[test]
+fn values_in_low_rows_can_be_read_on_a_phone() -> Result<()> {
+    check_lesson("a-watch-survives-a-crash", PHONE, false)
 }
 
 /// The sample deals the lessons out to the windows, so that each window gets different ones.

@@ -10,8 +10,15 @@ use crate::ui::shared::widgets::px;
 /// The space before a value and after its mark.
 const PADDING_PX: f64 = 6.0;
 
-/// The thickness of a mark that has only a colour.
-const STRIPE_PX: f64 = 3.0;
+/// The thickness of the stripe below a value, which shows the term of its entry where the index has no room. It is thinner in a low row.
+const MAX_STRIPE_PX: f64 = 3.0;
+const MIN_STRIPE_PX: f64 = 1.0;
+
+/// The space between the stripe and the bottom of the row.
+const BELOW_STRIPE_PX: f64 = 0.5;
+
+/// How far letters such as “y” reach below the nominal height of a text.
+const DESCENDER_OVERHANG_EM: f64 = 0.06;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ValueProps {
@@ -87,14 +94,16 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     let is_beside = text_em(&value.text) * font + sides * tag_width + PADDING_PX <= room;
     let is_above =
         tag.is_some() && !is_beside && tag_width <= room && tag_font * 1.15 + text_height <= height;
+    let centre = (height - props.mark.map_or(MAX_STRIPE_PX, |_| 0.0)) / 2.0;
     let (tag_middle, middle) = if is_above {
         (
             tag_font * 0.7,
-            (height / 2.0).max(tag_font * 1.15 + text_height * 0.45),
+            centre.max(tag_font * 1.15 + text_height * 0.45),
         )
     } else {
-        (height / 2.0, height / 2.0)
+        (centre, centre)
     };
+    let text_bottom = middle + text_height / 2.0 + DESCENDER_OVERHANG_EM * font;
     let class = classes!(
         "value",
         freshness,
@@ -117,7 +126,7 @@ pub(super) fn Value(props: &ValueProps) -> Html {
                     }
                 </text>
             </g>
-            { value.source.map(|source| mark(props, source, change.has_arrived)) }
+            { value.source.map(|source| mark(props, source, text_bottom, change.has_arrived)) }
             if let Some(name) = tag.filter(|_| is_beside || is_above) {
                 <text class="tag" x={px(room - 4.0)} y={px(tag_middle)} dy="0.36em" font-size={px(tag_font)}>{ name }</text>
             } else if let Some(name) = tag {
@@ -127,9 +136,11 @@ pub(super) fn Value(props: &ValueProps) -> Html {
     }
 }
 
-/// The index of an entry in the colour of its term.
-fn mark(props: &ValueProps, source: Source, has_arrived: bool) -> Html {
+/// The index of an entry in the colour of its term, or only a stripe of that colour below `text_bottom`.
+fn mark(props: &ValueProps, source: Source, text_bottom: f64, has_arrived: bool) -> Html {
     let &ValueProps { width, height, .. } = props;
+    let stripe_bottom = height - BELOW_STRIPE_PX;
+    let stripe = (stripe_bottom - text_bottom).clamp(MIN_STRIPE_PX, MAX_STRIPE_PX);
     html! {
         <g key={source.index} class={classes!("source", source.term.map(|term| format!("term-{}", term % 8)))}>
             if let Some((mark, font)) = props.mark {
@@ -138,7 +149,7 @@ fn mark(props: &ValueProps, source: Source, has_arrived: bool) -> Html {
                     <text dy="0.36em" font-size={px(font)}>{ format!("#{}", source.index) }</text>
                 </g>
             } else {
-                <rect class="box" x="3" y={px(height - STRIPE_PX - 0.5)} width={px((width - 6.0).max(0.0))} height={px(STRIPE_PX)} />
+                <rect class="box" x="3" y={px(stripe_bottom - stripe)} width={px((width - 6.0).max(0.0))} height={px(stripe)} />
             }
             // The style sheet moves a copy of the entry down by one unit, which is scaled to the distance from the log.
             if let Some(distance) = props.below_entry.filter(|_| has_arrived) {

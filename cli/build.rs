@@ -1,8 +1,8 @@
-//! Puts the page into the program, and the words for the phones of a class.
+//! Puts the app into the program, and the words for the phones of a class.
 //!
-//! A release has the page inside, so that `cargo install` needs nothing but Rust. It takes the one in the folder
+//! A release has the app inside, so that `cargo install` needs nothing but Rust. It takes the one in the folder
 //! `GLASSRAFT_PAGE`, or one that this clone has built from the same sources, or else builds it now. A debug build reads the
-//! page of `cargo run` when it runs, and so compiles quickly.
+//! app of `cargo run` when it runs, and so compiles quickly.
 
 use std::collections::BTreeMap;
 use std::env;
@@ -28,7 +28,7 @@ fn embed() -> Result<()> {
     let package = PathBuf::from(env::var("CARGO_MANIFEST_DIR")?);
     let root = package.parent().context("this package is in no clone")?;
     let output = PathBuf::from(env::var("OUT_DIR")?);
-    // It ends in `PROFILE/build/PACKAGE/out`. Cargo has locked only the folder of that profile.
+    // `OUT_DIR` ends in `PROFILE/build/PACKAGE/out`. Cargo has locked only the folder of that profile.
     let target = output.ancestors().nth(4).context("OUT_DIR is too short")?;
     let app = App {
         root: root.to_owned(),
@@ -87,12 +87,12 @@ fn phone_words() -> Result<String> {
     }
     let folder = glassraft_languages::folder();
     println!("cargo::rerun-if-changed={}", folder.display());
-    // They stand in a script, which `</script>` would end.
+    // The messages are embedded in a script, which `</script>` would end.
     Ok(serde_json::to_string(&words)?.replace('<', "\\u003c"))
 }
 
-/// Writes compressed copies of the page's files into a folder, and returns them as a list in Rust. The program can make
-/// the page in one file from the others.
+/// Writes compressed copies of the app's files into a folder, and returns them as a list in Rust. The program can make
+/// the app in one file from the others.
 fn contents(page: &Path, output: &Path) -> Result<String> {
     let mut files = String::from("&[\n");
     let mut folders = vec![String::new()];
@@ -115,7 +115,7 @@ fn contents(page: &Path, output: &Path) -> Result<String> {
     Ok(files)
 }
 
-/// The folder of a page that belongs to these sources.
+/// The folder of an app that was built from these sources.
 fn page(app: &App) -> Result<PathBuf> {
     if let Some(given) = env::var_os("GLASSRAFT_PAGE").filter(|given| !given.is_empty()) {
         return prebuilt_page(&app.root, Path::new(&given));
@@ -150,7 +150,7 @@ fn prebuilt_page(root: &Path, given: &Path) -> Result<PathBuf> {
     Ok(page)
 }
 
-/// Tells who waits in front of a terminal what happens. Cargo shows what a script prints only if it fails.
+/// Tells the user at the terminal what is happening. Cargo shows what a script prints only if it fails.
 fn tell(what: &str) {
     if let Ok(mut terminal) = fs::OpenOptions::new().write(true).open("/dev/tty") {
         let _unread = writeln!(terminal, "\rglassraft: {what}");

@@ -1,4 +1,4 @@
-//! The files of the page, which this program serves.
+//! The files of the app, which this program serves.
 
 use std::sync::OnceLock;
 
@@ -18,12 +18,12 @@ This debug build loads the app from the clone, where it has not been built yet. 
 /// The variable that names another folder for a debug build, such as `dist/`.
 const OTHER_FOLDER: &str = "GLASSRAFT_DIST";
 
-/// A file in gzip.
+/// Reads one of the app's files, compressed with gzip.
 fn read_compressed(name: &str) -> Option<Bytes> {
     static FOLDER: OnceLock<Folder> = OnceLock::new();
     static ONE_FILE: OnceLock<Option<Bytes>> = OnceLock::new();
     if name == one_file::NAME {
-        // It is seldom wanted, and would put a second copy of the app into the program.
+        // The app in one file is seldom wanted, and embedding it would put a second copy of the app into the program.
         let make = || {
             let whole = one_file::make(|part| gzip::decompress(&read_compressed(part)?).ok());
             Some(gzip::compress_quickly(whole.ok()?.as_bytes()).into())

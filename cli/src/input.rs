@@ -26,7 +26,7 @@ pub(crate) fn read_recording(text: &str) -> anyhow::Result<Recording> {
     recording_of(&read_session(text)?)
 }
 
-/// Reads a session, or any other run, also one that is too large for a page.
+/// Reads a session, or any other run, also one that is too large for the app.
 ///
 /// # Errors
 /// The text holds no valid recording.
@@ -284,7 +284,7 @@ impl<'a> Input<'a> {
 /// Compares the size of an input with its limit.
 ///
 /// # Errors
-/// It has more than `most` bytes.
+/// The input has more than `most` bytes.
 pub(crate) fn check_size(size: u64, most: u64) -> anyhow::Result<()> {
     ensure!(
         size <= most,

@@ -15,11 +15,11 @@ pub(crate) const INTERRUPTED: u8 = 130;
 /// Closed when standard input has ended, if [`end_with_input`] was called. It never has a permit.
 static INPUT: Semaphore = Semaphore::const_new(0);
 
-/// Takes the end of standard input as the request, too. If standard input is a pipe, it ends with the process that has
+/// Treats the end of standard input as a request to exit, too. If standard input is a pipe, it ends with the process that has
 /// started this one, however that ends.
 pub(crate) fn end_with_input() {
     thread::spawn(|| {
-        // An error ends it as well.
+        // A read error also counts as the end of the input.
         let _error = io::copy(&mut io::stdin(), &mut io::sink());
         INPUT.close();
     });
@@ -77,7 +77,7 @@ async fn signalled() -> io::Result<()> {
     tokio::signal::ctrl_c().await
 }
 
-/// Becomes true after the request, for work that has to clean up.
+/// A flag that becomes true once this process is asked to end, for work that has to clean up.
 ///
 /// # Errors
 /// The signal handler cannot be installed.

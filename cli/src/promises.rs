@@ -9,7 +9,7 @@ use glassraft_world::promises::Verdict;
 /// The exit status if a promise was broken.
 const BROKEN: u8 = 1;
 
-/// People read "violated", as in the app and the manual. Scripts search for "broken", so a pipe or a file gets that.
+/// Returns "violated" for a terminal, as in the app and the manual, and "broken" for a pipe or a file, because scripts search for it.
 pub(crate) fn violated(stream: &impl IsTerminal) -> &'static str {
     if stream.is_terminal() {
         "violated"

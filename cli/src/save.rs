@@ -6,7 +6,7 @@ use std::{fs, io};
 /// Writes a file that the user has named.
 ///
 /// # Errors
-/// It cannot be written.
+/// The file cannot be written.
 pub(crate) fn replacing(path: &Path, content: &[u8]) -> io::Result<()> {
     let had_content = path.metadata().is_ok_and(|it| it.is_file() && it.len() > 0);
     fs::write(path, content)?;
@@ -22,7 +22,7 @@ pub(crate) fn replacing(path: &Path, content: &[u8]) -> io::Result<()> {
 /// Writes a file whose name the program has chosen. Scripts expect that name, so an earlier file gets another.
 ///
 /// # Errors
-/// It cannot be written, or the earlier one cannot be copied.
+/// The file cannot be written, or the earlier one cannot be copied.
 pub(crate) fn keeping_old(path: &Path, content: &[u8]) -> io::Result<()> {
     if path.is_file() {
         if fs::read(path).is_ok_and(|old| old == content) {

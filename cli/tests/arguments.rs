@@ -251,7 +251,7 @@ fn the_list_of_subcommands_includes_aliases_and_help() {
     assert!(line("help ").ends_with("for a subcommand"), "{help}");
 }
 
-/// The file systems of macOS and Windows refuse such names.
+/// The file systems of macOS and Windows refuse names that are not UTF-8.
 #[cfg(target_os = "linux")]
 #[test]
 fn a_path_does_not_have_to_be_utf_8() {

@@ -26,7 +26,7 @@ impl Cluster {
         for line in BufReader::new(output).lines() {
             let line = line?;
             let (name, address) = line.split_once(' ').ok_or("no address")?;
-            // The last address, that of the page, follows when the cluster has a leader.
+            // The last address, that of the app, follows when the cluster has a leader.
             if let ("act", Some((page, token))) = (name, address.trim().split_once("?token=")) {
                 let (lab, token) = (format!("{page}lab"), token.to_owned());
                 return Ok(Self {

@@ -40,7 +40,7 @@ fn scenario_file(recording: &Recording) -> String {
     file
 }
 
-/// The page computes the same hash.
+/// The app computes the same hash.
 #[test]
 fn run_prints_the_hash_of_the_trace() {
     let leader_and_term = |run: &Run| {

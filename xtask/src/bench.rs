@@ -133,7 +133,7 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
         if is_wanted(part) {
             say(what);
             if package != TESTS {
-                // The program has the page inside.
+                // The program contains the app.
                 page::build_if_stale(Purpose::Publish)?;
             }
             let mut command = programs::cargo_for_tests()?;

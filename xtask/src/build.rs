@@ -1,4 +1,4 @@
-//! `cargo xtask build`: the page, ready for any static host, and the program that contains it.
+//! `cargo xtask build`: the app, ready for any static host, and the program that contains it.
 //!
 //! It fails if the first load exceeds 4.8 MB with gzip, or a language 175 kB. The libraries that open hand-ins and the
 //! checker of traces do not fit, so `web/documents/` is a second module, and no code has to be bent to meet the budget.
@@ -27,13 +27,13 @@ pub(crate) fn chore(mut args: Parser) -> Result<()> {
     Ok(())
 }
 
-/// Builds the page for a web host, and checks its size.
+/// Builds the app for a web host, and checks its size.
 pub(crate) fn build_page() -> Result<()> {
     page::build(&page::app(Purpose::Publish))?;
     sizes::report(&page::dist())
 }
 
-/// Builds `glassraft` with the page that was built before. Returns its file.
+/// Builds `glassraft` with the app that was built before. Returns its file.
 pub(crate) fn build_program(profile: &str) -> Result<PathBuf> {
     let time = Stopwatch::start();
     let mut program = cargo();

@@ -69,7 +69,7 @@ fn suites(tools: &Tools, python: &Path) -> Result<()> {
     })
 }
 
-/// Cargo may replace the file of the program, so this must not run while a suite starts clusters.
+/// Runs the example in Rust. Cargo may replace the program's file, so this must not run while a suite starts clusters.
 fn example_in_rust(path: &OsStr) -> Result<()> {
     let mut suite = programs::test()?;
     suite.args(programs::ANY_TEST);

@@ -1,6 +1,6 @@
-//! Compiles the page and the tests for wasm while the earlier steps of `cargo xtask test` run.
+//! Compiles the app and the tests for wasm while the earlier steps of `cargo xtask test` run.
 //!
-//! Those steps often wait for a real cluster, and the last part of the page keeps only one processor busy. The steps
+//! Those steps often wait for a real cluster, and the end of the app's build keeps only one processor busy. The steps
 //! that need the results build them as usual, and find little or nothing left to do.
 
 use crate::run::{cargo_program, low_priority_command};

@@ -151,7 +151,7 @@ impl Drop for Process {
 struct Cluster {
     process: Process,
     nodes: Vec<String>,
-    /// The address of the cluster's page, with the token.
+    /// The address of the app that shows the cluster, with the token.
     page: String,
 }
 

@@ -1,4 +1,4 @@
-//! `cargo xtask screenshots`: pictures of the page at each size and theme.
+//! `cargo xtask screenshots`: pictures of the app at each size and theme.
 
 use crate::page;
 use crate::setup::{Tool, set_up};
@@ -14,7 +14,7 @@ use std::time::Duration;
 /// The longest wait for a leader. An election takes a few seconds at normal speed.
 const LEADER_LIMIT: Duration = Duration::from_secs(30);
 
-/// JavaScript that is true when the page shows a leader, or has played several systems.
+/// JavaScript that is true when the app shows a leader, or has played several systems.
 pub(crate) const HAS_LEADER: &str = "\
     document.querySelector('[data-testid=\"side-by-side\"][data-done=\"true\"]') !== null || \
     document.querySelector('[data-testid=\"app\"][data-ready=\"true\"]') !== null && \

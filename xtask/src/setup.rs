@@ -35,7 +35,7 @@ pub(crate) use etcd::GO_BUILD_FAST;
 /// Something that a chore or a step of the tests needs beside Rust.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Tool {
-    /// The standard library for the page.
+    /// The standard library for the app.
     WasmTarget,
     /// The program that runs tests for wasm in a browser.
     WasmRunner,

@@ -5,7 +5,7 @@ use glassraft_hosting::gzip::compress;
 use std::fs;
 use std::path::{Path, PathBuf};
 
-/// The largest download of a visitor in English: all files of the page, compressed with gzip. At 10 Mbit/s, it takes
+/// The largest download of a visitor in English: all files of the app, compressed with gzip. At 10 Mbit/s, it takes
 /// 3.8 seconds.
 const MAX_GZIP_BYTES: usize = 4_800_000;
 
@@ -18,7 +18,7 @@ const LANGUAGE: &str = "texts-";
 /// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab, or to search.
 const ON_DEMAND: [&str; 2] = ["documents", "search"];
 
-/// The page in one file, which a visitor does not load.
+/// The app in one file, which a visitor does not load.
 const ONE_FILE: &str = "glassraft.html";
 
 /// Prints the sizes of all files that a visitor loads. Fails if they are too large together.

@@ -1,6 +1,6 @@
 //! Random runs with every fault, beside the other steps of `cargo xtask test`.
 //!
-//! These often wait or use one processor, so the random runs cost little time there.
+//! Those steps often wait or use one processor, so the random runs cost little time there.
 
 use crate::programs;
 use crate::run::{expect_success, low_priority_command};

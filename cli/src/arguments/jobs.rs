@@ -21,7 +21,7 @@ pub(crate) fn jobs_option() -> Arg {
 /// Reads the number of threads from `--jobs`.
 ///
 /// # Errors
-/// It is out of bounds.
+/// The number is out of bounds.
 pub(crate) fn read_jobs(matches: &ArgMatches) -> anyhow::Result<usize> {
     let cores = thread::available_parallelism().map_or(1, NonZero::get);
     let jobs = value(matches, "jobs").unwrap_or(cores.min(MAX_JOBS));

@@ -114,7 +114,7 @@ impl ToBreak {
     /// Reads the names of the rules to break.
     ///
     /// # Errors
-    /// One of them belongs to another system.
+    /// A rule belongs to another system.
     pub(crate) fn read(matches: &ArgMatches, system: SystemKind) -> anyhow::Result<Self> {
         let typed: Vec<&str> = values(matches, "break");
         let is_etcd = system == SystemKind::Etcd;

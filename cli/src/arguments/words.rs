@@ -14,7 +14,7 @@ const PRINTING_OPTION: &str = "--break=list";
 /// The words of a command line that clap gets to see, without the name of the program.
 ///
 /// A command line ends with its first request to print something, so `glassraft scene --list --oops` lists the
-/// scenes, and `glassraft help oops` prints the general help. clap would refuse both. Only the format of a list
+/// lessons, and `glassraft help oops` prints the general help. clap would refuse both. Only the format of a list
 /// may follow.
 pub(crate) fn effective_words(program: &Command, mut words: Vec<OsString>) -> Vec<OsString> {
     let subcommand = |at: usize| words.get(at).and_then(|name| program.find_subcommand(name));
@@ -75,7 +75,7 @@ fn protect_empty_log(word: &mut OsString) {
     }
 }
 
-/// Does the same for another program's flag within a question, and for a quoted message such as `--- FAIL: …`. A word that
+/// Keeps clap from parsing another program's flag in a question, or a quoted message such as `--- FAIL: …`, as an option. A word that
 /// may be a mistyped option of our own remains an error.
 fn protect_pasted_flags(command: &Command, words: &mut [OsString]) {
     let options = command.get_arguments().filter_map(clap::Arg::get_long);

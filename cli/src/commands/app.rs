@@ -1,4 +1,4 @@
-//! `glassraft` without a subcommand: serves the page on this machine, and opens it in the browser. From there, a class
+//! `glassraft` without a subcommand: serves the app on this machine, and opens it in the browser. From there, a class
 //! can vote.
 
 use std::process::ExitCode;
@@ -21,7 +21,7 @@ pub(crate) fn options() -> [Arg; 2] {
     [port_option("port").visible_alias("app-port"), no_open()]
 }
 
-/// An option for the port of the page.
+/// An option for the port of the app.
 pub(crate) fn port_option(name: &'static str) -> Arg {
     option(name, "P").value_parser(number::<u16>).help(format!(
         "Serve the app on this port. The default is {PORT}, or any free port if that one is taken."
@@ -32,7 +32,7 @@ pub(crate) fn no_open() -> Arg {
     switch("no-open").help("Print the app's URL without opening a browser.")
 }
 
-/// Serves the page until the process is interrupted.
+/// Serves the app until the process is interrupted.
 ///
 /// # Errors
 /// The port is not free.
@@ -49,7 +49,7 @@ pub(crate) fn page(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     })
 }
 
-/// Serves the page until the process is interrupted. `fragment` is the end of the address that the browser opens,
+/// Serves the app until the process is interrupted. `fragment` is the end of the address that the browser opens,
 /// and `more` has the routes that it needs.
 ///
 /// # Errors

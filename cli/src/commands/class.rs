@@ -1,4 +1,4 @@
-//! `glassraft class`: a lecture with the page on the projector, and a class that votes with its phones.
+//! `glassraft class`: a lecture with the app on the projector, and a class that votes with its phones.
 
 use std::net::IpAddr;
 use std::process::ExitCode;
@@ -15,7 +15,7 @@ use crate::commands::app;
 use crate::voting::{self, Class, Listen, PHONES_PORT};
 use crate::{input, lecture_file, list_option, server};
 
-/// The scene that is played by default.
+/// The lesson that is played by default.
 const DEFAULT_LESSON: &str = "minority-cannot-write";
 
 const DESCRIPTION: &str = "\
@@ -57,10 +57,10 @@ pub(crate) fn command() -> Command {
         .after_help(NOTES)
 }
 
-/// Serves the page and the phones of a class until the process is interrupted.
+/// Serves the app and the phones of a class until the process is interrupted.
 ///
 /// # Errors
-/// The options are invalid, there is no such scene, or no port is free.
+/// The options are invalid, there is no such lesson, or no port is free.
 pub(crate) fn class(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     if list_option::is_wanted(matches)? {
         return list_option::print(&Names::PRESENTED.items()?, matches);

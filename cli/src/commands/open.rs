@@ -1,4 +1,4 @@
-//! `glassraft open`: the page with a saved run, a scene, a task or a backup.
+//! `glassraft open`: serves the app with a saved run, a lesson, a task or a backup.
 
 use std::ffi::{OsStr, OsString};
 use std::path::Path;
@@ -46,11 +46,11 @@ const PLACES: [&str; 11] = [
     "what-if",
 ];
 
-/// How the page gets what it opens.
+/// How the app gets what it opens.
 enum Delivery {
-    /// As the fragment of the page's address.
+    /// As the fragment of the app's address.
     Fragment(String),
-    /// As a text that the page loads, and opens like a dropped file.
+    /// As a text that the app loads, and opens like a dropped file.
     File(String),
     /// As a stream of pieces, like the run of a live cluster.
     Pieces(Box<Recording>),
@@ -84,7 +84,7 @@ pub(crate) fn command() -> Command {
         .after_help(NOTES)
 }
 
-/// Serves the page until the process is interrupted.
+/// Serves the app until the process is interrupted.
 ///
 /// # Errors
 /// The options or the file are invalid, or the port is not free.
@@ -112,7 +112,7 @@ pub(crate) fn open(matches: &ArgMatches) -> anyhow::Result<ExitCode> {
     serve((&fragment, routes), port, opens)
 }
 
-/// The fragment that makes the page load a file, and the route that serves it.
+/// The fragment that makes the app load a file, and the route that serves it.
 pub(crate) fn file_route(content: Bytes) -> anyhow::Result<(String, Router)> {
     // Other websites cannot guess the address. The command line of the browser contains it.
     let token = random_token()?;
@@ -121,7 +121,7 @@ pub(crate) fn file_route(content: Bytes) -> anyhow::Result<(String, Router)> {
     Ok((format!("file={token}"), routes))
 }
 
-/// Serves the page with further routes, until the process is interrupted.
+/// Serves the app with further routes, until the process is interrupted.
 pub(crate) fn serve(
     (fragment, routes): (&str, Router),
     port: Option<u16>,
@@ -214,7 +214,7 @@ fn delivery_of(source: &OsStr, name: String, text: String) -> anyhow::Result<Del
     })
 }
 
-/// Whether the scene, task, lecture, rule change, assignment or place of a fragment exists; `None` if it names none.
+/// Whether the lesson, task, lecture, rule change, assignment or place of a fragment exists; `None` if it names none.
 fn check_lesson(fragment: &str) -> Option<Result<(), String>> {
     let scene = SceneSource::from_fragment(link::split_moment(fragment).0);
     let task = || Some(TaskSource::from_fragment(fragment)?.map(drop));

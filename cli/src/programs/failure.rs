@@ -95,7 +95,7 @@ impl End {
 }
 
 impl ProgramPlayer {
-    /// What is wrong with the programs, whatever the scene expects.
+    /// What is wrong with the programs, whatever the lesson expects.
     pub(crate) fn failure(&self) -> Option<Failure> {
         let ended = self.ended().map(|end| Failure::certain(end.reason()));
         ended
@@ -103,7 +103,7 @@ impl ProgramPlayer {
             .or_else(|| self.obstacle())
     }
 
-    /// Why the scene cannot begin or go on.
+    /// Why the lesson cannot begin or go on.
     pub(crate) fn obstacle(&self) -> Option<Failure> {
         if let Some(error) = &self.programs.start_error {
             return Some(Failure::uncertain(format!(
@@ -158,7 +158,7 @@ impl ProgramPlayer {
         })
     }
 
-    /// What it means that a console line of the scene has just failed.
+    /// What it means that a console line of the lesson has just failed.
     pub(crate) fn line_failure(&self, error: &SceneError) -> Failure {
         let reason = error.reason.replace('\n', "; ");
         let rating = self.player.failure_rating();
@@ -188,7 +188,7 @@ impl ProgramPlayer {
         self.weigh(&reason, delay_us)
     }
 
-    /// What it means that the scene has not ended within a time limit.
+    /// What it means that the lesson has not ended within a time limit.
     pub(crate) fn overtime(&self, limit: Duration) -> Failure {
         let delay_us = self
             .delay_in(&(0..self.elapsed_us()))
@@ -199,7 +199,7 @@ impl ProgramPlayer {
         )
     }
 
-    /// Why a scene that has reached its end has not been passed after all.
+    /// Why a lesson that has reached its end has not been passed after all.
     pub(crate) fn conclusion(&self) -> Option<Failure> {
         let observer = self.player.observer();
         let mut checks = observer.programs()?.clone();
@@ -277,7 +277,7 @@ impl ProgramPlayer {
         Some(self.load.lost_us(span)).filter(|us| us * BUSY_PARTS >= span.end - span.start)
     }
 
-    /// The time that was lost in the scene during the `length_us` before `end`, if the computer was busy then.
+    /// The time that was lost in the lesson during the `length_us` before `end`, if the computer was busy then.
     fn delay_before(&self, end: Micros, length_us: Micros) -> Option<Micros> {
         let start = end.saturating_sub(length_us).max(self.began_at?);
         Some(self.load.lost_us(&(start..end))).filter(|us| us * BUSY_PARTS >= length_us)

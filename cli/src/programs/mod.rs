@@ -114,7 +114,7 @@ impl Programs {
         }
     }
 
-    /// The actions that record what a process has done. None if its node has another process by now.
+    /// The actions that record what a process has done. The list is empty if its node has another process by now.
     pub(crate) fn actions(&mut self, heard: Heard) -> Vec<Action> {
         let Heard {
             node,
@@ -162,7 +162,7 @@ impl Programs {
             Verdict::Held => None,
         });
         self.caught.extend(told.map(|(promise, ..)| promise));
-        // The test is about the promise that the page explains.
+        // The test is about the promise that the app explains.
         if let Some((promise, at)) = to_explain(observer)
             && self
                 .broken

@@ -10,7 +10,7 @@ pub(super) fn to_program(line: &str, id: u64) -> String {
     }
 }
 
-/// A line of such a program as the world has to read it.
+/// Converts a line from a program that counts from zero to the simulation's node names.
 pub(super) fn from_program(line: &str) -> String {
     shift(line, 1)
 }

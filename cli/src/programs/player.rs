@@ -1,4 +1,4 @@
-//! Plays a scene in real time, with a program on each node.
+//! Plays a lesson in real time, with a program on each node.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -26,7 +26,7 @@ const MAX_PAUSE: Duration = Duration::from_millis(10);
 /// How long the player advances the run, or listens to the programs, before its caller can check limits and Ctrl-C.
 const MAX_TURN: Duration = Duration::from_millis(50);
 
-/// How long the scene waits for answers to `init`.
+/// How long the lesson waits for answers to `init`.
 pub(super) const START_LIMIT_US: Micros = 30_000_000;
 
 /// A program that has ended by itself.
@@ -41,18 +41,18 @@ pub(crate) struct End {
     pub(super) has_answered_init: bool,
 }
 
-/// A scene, its run, and the programs on the nodes.
+/// A lesson, its run, and the programs on the nodes.
 pub(crate) struct ProgramPlayer {
     pub(crate) player: ScenePlayer,
     pub(super) programs: Programs,
     heard: Receiver<Heard>,
     started: Instant,
-    /// The nodes that have not answered `init`. The scene begins when there is none, because a busy machine takes some
+    /// The nodes that have not answered `init`. The lesson begins when there is none, because a busy machine takes some
     /// time to start them.
     pub(super) unanswered: BTreeSet<NodeId>,
     /// How many programs have ended without answering `init`.
     never_started: usize,
-    /// When the last program answered `init`, so that the scene began.
+    /// When the last program answered `init`, so that the lesson began.
     pub(super) began_at: Option<Micros>,
     /// The type of the first answer to `init` that was not `init_ok`.
     pub(super) wrong_start: Option<String>,
@@ -73,7 +73,7 @@ impl ProgramPlayer {
     /// Starts a program on each node, in a new folder.
     ///
     /// # Errors
-    /// The scene's settings are impossible, or there can be no folder.
+    /// The lesson's settings are impossible, or there can be no folder.
     pub(crate) fn new(scene: Scene, command: &str, processes: Processes) -> anyhow::Result<Self> {
         let folder = tempfile::Builder::new().prefix("glassraft-").tempdir()?;
         let command = ProgramCommand {
@@ -104,7 +104,7 @@ impl ProgramPlayer {
         })
     }
 
-    /// Lets a moment pass. Returns whether the scene has ended.
+    /// Lets a moment pass. Returns whether the lesson has ended.
     ///
     /// # Errors
     /// A condition does not hold, a command fails, or a name is not defined.
@@ -268,7 +268,7 @@ impl ProgramPlayer {
                 self.wrong_start.get_or_insert(kind);
             }
         }
-        // None for a process that the scene has ended.
+        // There are no actions for a process that the lesson has ended.
         let actions = self.programs.actions(heard);
         let is_current = !actions.is_empty();
         for action in actions {

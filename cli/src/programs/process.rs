@@ -162,7 +162,6 @@ impl Processes {
         groups.into_values().max().unwrap_or(0) / 1_024
     }
 
-    /// Ends all processes.
     pub(crate) fn end_all(&self) {
         let numbers: Vec<u64> = self.lock().children.keys().copied().collect();
         for number in numbers {
@@ -199,7 +198,7 @@ impl Processes {
         let mut child = process.spawn()?;
         let (stdin, stdout, stderr) =
             (child.stdin.take(), child.stdout.take(), child.stderr.take());
-        // It may end before the next line.
+        // The process may end before the next line.
         let number = {
             let mut running = self.lock();
             running.started += 1;
@@ -249,7 +248,7 @@ impl Processes {
                 read_lines(stdout, |line| output.pass_on(line));
                 // Without its output, a node is of no use.
                 let status = processes.end(number);
-                // Its last words come before its end.
+                // The last lines on standard error must be reported before the end of the process.
                 let _all_read = errors.recv_timeout(LAST_ERRORS);
                 if let Some(status) = status {
                     output.say(Said::Ended(status));

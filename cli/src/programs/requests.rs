@@ -31,7 +31,7 @@ pub(super) struct Requests {
     tallies: BTreeMap<Kind, Tally>,
     availability_ppm: u32,
     is_final: bool,
-    /// The timeouts of the scene's own requests, and whether its last request is among them.
+    /// The timeouts of the lesson's own requests, and whether its last request is among them.
     typed_timeouts: Vec<Range<Micros>>,
     has_last_timed_out: bool,
 }

@@ -164,7 +164,7 @@ impl Trials {
         Ok((plan, times))
     }
 
-    /// In how many of [`TRIES`] runs the faults break a promise, while at most `left_out` lines are impossible. None, if
+    /// In how many of [`TRIES`] runs the faults break a promise, while at most `left_out` lines are impossible. Returns 0 if
     /// they need names from a part of `whole` that was left out.
     fn count_broken(
         &self,
@@ -192,7 +192,7 @@ impl Trials {
     /// Starts a cluster for a test.
     ///
     /// # Errors
-    /// The test is no scene, or the program cannot start.
+    /// The test is not a valid lesson, or the program cannot start.
     pub(crate) fn start(&self, seed: u64, source: &str) -> anyhow::Result<ProgramPlayer> {
         let scene = Scene::parse_on(source, Some(SystemKind::Maelstrom))?.with_seed(seed);
         ProgramPlayer::new(scene, &self.command, self.processes.clone())
@@ -201,7 +201,7 @@ impl Trials {
     /// Plays a test for each seed, several at once, until all are done or `stop` is set.
     ///
     /// # Errors
-    /// The test is no scene, the program cannot start, or `on_run` fails.
+    /// The test is not a valid lesson, the program cannot start, or `on_run` fails.
     pub(crate) fn run(
         &self,
         seeds: Range<u64>,

@@ -51,7 +51,7 @@ pub(crate) async fn accept_with(
                     && connections.len() < MAX_CONNECTIONS
                 {
                     let mut service = service(local.ip());
-                    // With TLS, the browser finds out: the certificate has another name.
+                    // With TLS, the browser itself detects DNS rebinding, because the certificate has another name.
                     if local.ip().is_loopback() && tls.is_none() {
                         service = service.layer(middleware::from_fn(refuse_websites));
                     }
@@ -69,7 +69,7 @@ async fn handle(stream: TcpStream, tls: Option<TlsAcceptor>, service: Router) {
     let Some(tls) = tls else {
         return serve_http(stream, service).await;
     };
-    // It fails if one side does not trust the other's certificate. The client learns why.
+    // The handshake fails if one side does not trust the other's certificate. The client learns why.
     if let Ok(Ok(stream)) = tokio::time::timeout(HANDSHAKE_TIMEOUT, tls.accept(stream)).await {
         serve_http(stream, service).await;
     }
@@ -78,7 +78,7 @@ async fn handle(stream: TcpStream, tls: Option<TlsAcceptor>, service: Router) {
 /// Serves HTTP/1 for JSON and pages, and HTTP/2 for gRPC.
 async fn serve_http(stream: impl AsyncRead + AsyncWrite + Send + Unpin + 'static, service: Router) {
     let mut server = auto::Builder::new(TokioExecutor::new());
-    // Like etcd, it sends no date, which would change the state of the header compression every second.
+    // Like etcd, the server sends no date, which would change the state of the header compression every second.
     server
         .http2()
         .max_concurrent_streams(MAX_CALLS)

@@ -1,4 +1,4 @@
-//! The address at which this machine's own browser gets the page.
+//! The address at which this machine's own browser gets the app.
 
 use std::process::ExitCode;
 
@@ -19,7 +19,7 @@ pub(crate) fn run(server: impl AsyncFnOnce() -> anyhow::Result<()>) -> anyhow::R
     Ok(ExitCode::SUCCESS)
 }
 
-/// Listens for the page, prints its address, and opens it in the browser.
+/// Listens for the app, prints its address, and opens it in the browser.
 ///
 /// # Errors
 /// The port is not free.

@@ -1,4 +1,4 @@
-//! What the servers of the page, of a class and of a live cluster share.
+//! What the servers of the app, of a class and of a live cluster share.
 
 mod authority;
 mod connections;

@@ -1,8 +1,8 @@
-//! A class that votes with its phones, while a scene waits at a question.
+//! A class that votes with its phones, while a lesson waits at a question.
 //!
-//! The page on the projector plays the scene. It says what phones show ([`projector`]), and this process counts their
+//! The app on the projector plays the lesson. It says what phones show ([`projector`]), and this process counts their
 //! answers ([`room`]). Phones get a small page without a simulation ([`phones`]). They can only vote: the projector's
-//! page is served to this machine alone.
+//! app is served to this machine alone.
 
 mod address;
 mod compressed_file;

@@ -1,4 +1,4 @@
-//! What phones get: a small page, its connection, the view as a picture, and after a vote the whole page with the
+//! What phones get: a small page, its connection, the view as a picture, and after a vote the whole app with the
 //! run so far.
 
 use std::net::SocketAddr;
@@ -118,8 +118,8 @@ async fn picture(
     }
 }
 
-/// A file of the whole page, with which students step through the run. They get none while a vote is open: the page
-/// has the answers to all built-in scenes.
+/// A file of the whole app, with which students step through the run. They get none while a vote is open: the app
+/// has the answers to all built-in lessons.
 async fn explore(State(phones): State<Phones>, Path(name): Path<String>) -> Response {
     if !phones.class.read(Room::may_explore) {
         return (

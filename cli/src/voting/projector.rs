@@ -1,4 +1,4 @@
-//! The connection to the page on the projector.
+//! The connection to the app on the projector.
 
 use std::time::Duration;
 
@@ -17,7 +17,7 @@ use super::phones::admit_phones;
 use super::room::Room;
 use super::state::Class;
 
-/// Tells the page that a class can vote.
+/// Tells the app that a class can vote.
 pub(crate) const HEAD: &str = "<meta name=\"glassraft-class\" content=\"class\">";
 
 /// The shortest time between two reports.
@@ -26,7 +26,7 @@ const REPORT_INTERVAL: Duration = Duration::from_millis(30);
 /// How often the address of this machine is read again. It changes with the network.
 const ADDRESS_INTERVAL: Duration = Duration::from_secs(2);
 
-/// The address for the projector's page. It is served to this machine only.
+/// The route for the app on the projector. It is served to this machine only.
 pub(crate) fn routes(class: Class) -> Router {
     Router::new().route("/class", get(lead)).with_state(class)
 }
@@ -42,7 +42,7 @@ async fn lead(
     upgrade.on_upgrade(async move |socket| follow(class, socket).await)
 }
 
-/// Executes the orders of a page, and reports all changes to it.
+/// Executes the orders of the app, and reports all changes to it.
 async fn follow(class: Class, mut socket: WebSocket) {
     let mut changes = class.changes.subscribe();
     let mut error = None;

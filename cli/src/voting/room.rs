@@ -1,4 +1,4 @@
-//! The votes of a class. They are in memory only, until the next scene.
+//! The votes of a class. They are in memory only, until the next lesson.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -13,7 +13,7 @@ pub(super) const MAX_PHONES: usize = 1_000;
 /// The maximum number of answers in one vote, which include those of phones that have left.
 const MAX_VOTES: usize = 4 * MAX_PHONES;
 
-/// The maximum number of questions of a scene that are kept. The page asks few.
+/// The maximum number of questions of a lesson that are kept. The app asks few.
 const MAX_BALLOTS: usize = 200;
 
 /// The maximum number of answers to a question.
@@ -84,9 +84,9 @@ pub(super) struct Room {
     pub(super) languages: BTreeSet<&'static str>,
     /// The number of screens so far.
     screens: u64,
-    /// The votes on the questions of the present scene, by name.
+    /// The votes on the questions of the present lesson, by name.
     ballots: BTreeMap<String, Ballot>,
-    /// The scene before this one with its ballots, so that one key too many in a lecture costs no votes.
+    /// The lesson before this one with its ballots, so that one key too many in a lecture costs no votes.
     previous: Option<(String, BTreeMap<String, Ballot>)>,
     /// The number of ballots so far.
     numbered: u64,
@@ -220,7 +220,7 @@ impl Room {
         };
         ballot.phase = VotePhase::Done;
         if ballot.votes[0].is_empty() {
-            // The lecturer has skipped it.
+            // The lecturer has skipped the question.
             return;
         }
         for (id, phone) in &mut self.phones {
@@ -308,7 +308,7 @@ impl Room {
         self.open_votes().map_or(0, BTreeMap::len)
     }
 
-    /// What the lecturer's page knows. The projector shows `votes`, and only the speaker's window shows `so_far`.
+    /// The report for the lecturer's app. The projector shows `votes`, and only the speaker's window shows `so_far`.
     /// The room knows neither its address nor the result of the last order.
     pub(super) fn report(&self) -> ClassReport {
         let ballot = self.ballot();

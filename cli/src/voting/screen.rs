@@ -5,7 +5,7 @@ use glassraft_class_protocol::{PhoneQuestion, PhoneResult, PhoneScreen, PhoneTex
 /// A screen in the language of the projector, with its translations. The default is the blank screen before the first.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(super) struct Screen {
-    /// Tells scenes apart. Another scene begins without votes.
+    /// Tells lessons apart. Another lesson begins without votes.
     pub(super) scene: String,
     pub(super) question: Option<PhoneQuestion>,
     pub(super) own: Content,

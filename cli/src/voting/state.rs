@@ -44,7 +44,7 @@ impl Class {
     /// The address at which phones can connect, if they may.
     pub(super) fn address(&self) -> Option<SocketAddr> {
         let port = lock(&self.open).as_ref().map(|open| open.port)?;
-        // It changes with the network.
+        // The IP address changes with the network.
         Some(self.listen.address(port))
     }
 

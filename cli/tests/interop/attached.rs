@@ -1,4 +1,4 @@
-//! The page of a real cluster: `glassraft live --attach`.
+//! A real cluster in the app: `glassraft live --attach`.
 
 use std::fs;
 use std::io::{BufRead as _, BufReader};
@@ -26,7 +26,7 @@ fn the_console_of_a_real_cluster_is_etcdctl() {
     let txn = live
         .lab("etcdctl txn <<'EOF'\nvalue(\"/shelf/4\") = \"dune\"\n\nput /shelf/4 emma\n\n\nEOF");
     assert_eq!(txn, ("SUCCESS\n\nOK\n".to_owned(), 0));
-    // It offers no faults, and no way into this machine.
+    // The console offers no faults, and no way into this machine.
     for (line, reason) in [
         ("kill n1", "a real cluster"),
         ("etcdctl lock a touch /tmp/x", "Run others in a terminal"),
@@ -91,7 +91,7 @@ fn a_real_cluster_takes_no_options_of_a_simulated_one() {
 
 #[test]
 fn a_cluster_that_does_not_answer_is_reported() {
-    // It takes connections, and says nothing.
+    // This endpoint accepts connections, but never responds.
     let silent = TcpListener::bind("127.0.0.1:0").expect("a port is free");
     let address = silent.local_addr().expect("it has an address");
     let url = format!("http://{address}");
@@ -199,7 +199,7 @@ impl Secured {
     }
 }
 
-/// What a page that is opened now is told, as soon as a condition holds for it.
+/// What a tab of the app that is opened now is told, as soon as a condition holds for it.
 pub(super) fn told(
     live: &Live,
     what: &str,
@@ -286,7 +286,7 @@ fn a_cluster_with_tls_and_users_is_followed_while_its_leader_dies() {
         is_new && report.saw_election && report.members[place].silent_s > 0
     });
 
-    // It has forgotten its token.
+    // The restarted member has forgotten its auth token.
     cluster.etcd.restart(place).expect("it starts");
     let (last, _) = told(&live, "its return", |report, _| {
         report

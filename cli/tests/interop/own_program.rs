@@ -15,7 +15,7 @@ fn program(arguments: &str) -> String {
     )
 }
 
-/// Plays scenes with a program. Returns the exit status, and what was printed.
+/// Plays lessons with a program. Returns the exit status, and what was printed.
 fn play(command: &str, scenes: &[&str]) -> (Option<i32>, String) {
     let arguments = [&["scene", "--program", command], scenes].concat();
     let output = output(&arguments, b"");
@@ -173,7 +173,7 @@ fn search(program: &str, options: &[&str]) -> (String, String) {
 #[test]
 fn random_faults_find_a_mistake() {
     let (_, test) = search(&program("raft.py answers-early"), &["--shorten", "20"]);
-    // The test that it writes is a scene.
+    // The test that it writes is a lesson.
     assert!(
         test.contains("system: your program") && test.contains("expect"),
         "{test}"

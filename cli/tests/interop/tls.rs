@@ -115,7 +115,7 @@ fn clients_need_a_certificate_if_the_options_say_so() {
     assert_eq!(printed, (true, "OK\n".to_owned()));
     assert_certificate_is_needed(&live, &folder);
 
-    // As in etcd, the file alone demands one, too.
+    // As in etcd, `--trusted-ca-file` alone also makes the nodes demand a client certificate.
     let file = |name| folder.file(name);
     let given = Live::start(&[
         "--nodes",

@@ -313,7 +313,7 @@ async fn every_call_succeeds_again_after_a_leader_died() {
         assert_eq!((list.count(), list.more()), (round, round > 2));
         let revision = list.header().expect("a header").revision();
         eventually(async || match client.compact(revision, None).await {
-            // An earlier attempt has done it.
+            // An earlier attempt has already compacted the revision.
             Err(error) if error.to_string().contains("has been compacted") => Ok(()),
             compacted => compacted.map(drop),
         })

@@ -50,7 +50,7 @@ fn the_lab_returns_output_and_exit_status() {
     assert!(refusal.contains("n9"), "{refusal}");
 }
 
-/// A program reads it, such as JSON with many keys.
+/// Programs parse the output, which can be JSON with many keys.
 #[test]
 fn the_lab_returns_long_output_whole() {
     let live = Live::start(&["--nodes", "3"]);

@@ -12,7 +12,7 @@ const LIMIT: Duration = Duration::from_secs(30);
 
 const POLL_INTERVAL: Duration = Duration::from_millis(20);
 
-/// What the process requires of those who act.
+/// The token that callers need to act on the cluster.
 const TOKEN: &str = "token-of-the-tests";
 
 /// A cluster. Its process is stopped when this is dropped.
@@ -46,7 +46,7 @@ impl Live {
         Self::start_process(&[file])
     }
 
-    /// Shows the page of a real cluster.
+    /// Shows a real cluster in the app.
     pub fn start_attached(urls: &[String]) -> Self {
         Self::start_process(&["--attach", &urls.join(",")])
     }
@@ -106,17 +106,17 @@ impl Live {
         assert_eq!(exit, 0, "{line}: {output}");
     }
 
-    /// Gets a file from the address of the page.
+    /// Gets a file from the address of the app.
     pub fn get(&self, path: &str) -> Answer {
         get(&self.address(path), &[]).expect("the process answers")
     }
 
-    /// Sends a request to the address of the page.
+    /// Sends a request to the address of the app.
     pub fn post(&self, path: &str, headers: &[(&str, &str)], body: &str) -> Answer {
         post(&self.address(path), headers, body).expect("the process answers")
     }
 
-    /// The address of a path beside the page.
+    /// The address of a path beside the app.
     pub fn address(&self, path: &str) -> String {
         format!("{}{path}", self.process.watch.trim_end_matches('/'))
     }

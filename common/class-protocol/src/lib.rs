@@ -6,7 +6,7 @@
 //! ```
 //!
 //! The parameter `Tag` is the type of the short names in a screen: the tags of languages, and the kinds of pieces of a
-//! text. The page sends constants (`&'static str`), and the process reads them into a `String`.
+//! text. The app sends constants (`&'static str`), and the process reads them into a `String`.
 
 mod phone;
 mod projector;

@@ -1,4 +1,4 @@
-//! What the page on the projector tells the process, and what the process reports to it.
+//! What the app on the projector tells the process, and what the process reports to it.
 
 use serde::{Deserialize, Serialize};
 
@@ -10,7 +10,7 @@ use crate::screen::PhoneScreen;
 pub enum ClassOrder<Tag = String> {
     /// Let phones connect.
     Open,
-    /// The scene begins.
+    /// The lesson begins.
     Start,
     /// Show this on all phones.
     Show(Box<PhoneScreen<Tag>>),

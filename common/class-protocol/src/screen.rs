@@ -1,11 +1,11 @@
-//! What phones show, as the page on the projector sends it.
+//! What phones show, as the app on the projector sends it.
 
 use serde::{Deserialize, Serialize};
 
 /// What phones show.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PhoneScreen<Tag = String> {
-    /// Tells scenes apart, in any language.
+    /// Tells lessons apart, in any language.
     pub scene: String,
     pub texts: PhoneTexts<Tag>,
     /// The view as an SVG file; empty for none.
@@ -51,13 +51,13 @@ pub struct PhoneTexts<Tag = String> {
 /// The question on which phones vote.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PhoneQuestion {
-    /// The name of the question in the scene, which identifies it even after a reload of the projector's page.
+    /// The name of the question in the lesson, which identifies it even after a reload of the projector's page.
     pub name: String,
     /// The number of answers.
     pub answers: usize,
 }
 
-/// Which answers are right, and why. The page sends it when the run has shown it.
+/// Which answers are right, and why. The app sends it when the run has shown it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct PhoneResult<Tag = String> {
     /// The indices of the right answers.

@@ -18,7 +18,7 @@ type Compressed = Arc<OnceLock<Option<Arc<[u8]>>>>;
 #[derive(Debug)]
 pub struct Folder {
     path: PathBuf,
-    /// By name, with the time at which the file was written. It holds no file that has left the folder before the last
+    /// The cache of compressed files by name, each with its modification time. It holds no file that left the folder before the last
     /// request.
     compressed: Mutex<BTreeMap<String, (SystemTime, Compressed)>>,
 }

@@ -1,4 +1,4 @@
-//! The whole page in one file, which opens without a server.
+//! The whole app in one file, which opens without a server.
 //!
 //! It is `index.html` with each file as a `data:` address in the place of its name.
 
@@ -9,10 +9,10 @@ use base64::prelude::BASE64_STANDARD;
 use crate::files::INDEX;
 use crate::gzip::compress;
 
-/// The name of the file that holds the whole page.
+/// The name of the file that holds the whole app.
 pub const NAME: &str = "glassraft.html";
 
-/// The element which tells the app that it can link to the manual. The page in one file travels without it.
+/// The element which tells the app that it can link to the manual. The app in one file travels without it.
 pub const MANUAL_ELEMENT: &str = r#"<meta name="glassraft-manual" content="manual/" />"#;
 
 /// Puts the app's files into its page. `read` returns each by its name.
@@ -37,7 +37,7 @@ fn address(name: &str, content: Vec<u8>) -> Result<String> {
         "css" => ("text/css", content),
         "js" => ("text/javascript", content),
         "svg" => ("image/svg+xml", content),
-        // A third of the size. start.js unpacks them.
+        // Compressed, these files have a third of their size. start.js unpacks them.
         "wasm" | "json" => ("application/gzip", compress(&content)),
         _ => bail!("{name} has no known type"),
     };

@@ -1,4 +1,4 @@
-//! The page has the English templates of the core inside. So the file of a language names each only by a short hash.
+//! The app contains the English templates of the core, so the file of a language names each only by a short hash.
 
 use std::hash::Hasher as _;
 

@@ -1,4 +1,4 @@
-//! The Fluent files with the texts of the page.
+//! The Fluent files with the texts of the app.
 
 use std::collections::BTreeMap;
 

@@ -2,7 +2,7 @@
 //!
 //! A translation has the English text from which it was made beside it: as the comment above a Fluent message, and as
 //! the `msgid` in a PO file. If the English text has changed since, the translation is *stale*,
-//! and the page shows the English one.
+//! and the app shows the English one.
 //!
 //! It quotes the text rather than a hash, so that a translator sees what has changed, and can renew it in any editor.
 
@@ -20,10 +20,10 @@ use serde::{Deserialize, Serialize};
 
 pub use digests::digest;
 
-/// The tag of the language in which texts are written first. The page has it inside.
+/// The tag of the language in which texts are written first. The app has it inside.
 pub const ENGLISH: &str = "en";
 
-/// The texts of a language, as the page loads them.
+/// The texts of a language, as the app loads them.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Language {
     /// The language's BCP 47 tag, which is also the name of its folder: `pt-BR`.

@@ -1,4 +1,4 @@
-//! The page has the English lessons and tasks inside. So the file of a language need not repeat their texts, and says
+//! The app contains the English lessons and tasks, so the file of a language need not repeat their texts, and says
 //! instead where each one stands: `@120+45` means 45 bytes from byte 120 on, once all blanks are single spaces.
 
 use std::collections::BTreeMap;

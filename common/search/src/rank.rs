@@ -149,7 +149,7 @@ fn leeway(concepts: &[Concept], english: &Language) -> f32 {
 fn preference(entry: &Entry, is_query_visual: bool) -> f32 {
     match entry.kind {
         Kind::Action | Kind::Mark if is_query_visual => 1.5,
-        // Its few words would otherwise lose against all those of a lesson.
+        // An action's few words would otherwise lose against all those of a lesson.
         Kind::Action => 1.1,
         Kind::Lesson | Kind::Experiment | Kind::Term | Kind::Mark => 1.0,
         Kind::Manual if !entry.questions.is_empty() => 1.0,
@@ -279,7 +279,7 @@ impl Judge<'_> {
             let mention = |row: &&Row| {
                 row.1[at].likelihood
                     * match row.0.field {
-                        // Every pause repeats it.
+                        // Every pause repeats the context.
                         Field::Context => 0.0,
                         Field::Paragraph(_) => 0.3,
                         Field::Name | Field::Question(_) => 1.0,

@@ -12,7 +12,7 @@ pub(crate) struct Synonym {
 }
 
 impl Synonym {
-    /// Each phrase comes with its language. The typed words join the vocabulary, so that they can be mistyped too.
+    /// Builds a synonym from two phrases, each with its language. The typed words join the vocabulary, so that they can be mistyped too.
     pub(crate) fn new(
         typed: (&str, &Language),
         meant: (&str, &Language),

@@ -1,4 +1,4 @@
-//! What `index.html` and `Trunk.toml` say of the page.
+//! What `index.html` and `Trunk.toml` say of the app.
 //!
 //! Elements `<link data-trunk rel="…" href="…">` name its files. The one for Rust names the program itself, which
 //! is compiled before.
@@ -19,13 +19,13 @@ pub(crate) enum Kind {
     Copy,
 }
 
-/// A file that belongs to the page.
+/// A file that belongs to the app.
 #[derive(Debug, PartialEq)]
 pub(crate) struct Asset<'a> {
     pub(crate) kind: Kind,
     /// The file's path from the root of the repository.
     pub(crate) file: &'a str,
-    /// The folder of the page that it is copied to, if not the page's own.
+    /// The subfolder of the app that the file is copied to, or `None` for the app's own folder.
     pub(crate) folder: Option<&'a str>,
 }
 

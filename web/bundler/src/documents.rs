@@ -13,7 +13,7 @@ use crate::files::rename_by_content;
 /// The name of the documents module's crate, and of its compiled file.
 pub(crate) const CRATE: &str = "glassraft_documents_module";
 
-/// Writes the module and its script into the page's folder. Returns the page with an element that names both.
+/// Writes the module and its script into the app's folder. Returns the page with an element that names both.
 pub(crate) fn add(html: &str, base: &str, folder: &Path, compiled: &Path) -> Result<String> {
     bindings::generate(compiled, "documents", folder)?;
     let script = rename_by_content(folder, "documents.js")?;

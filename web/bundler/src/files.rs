@@ -1,4 +1,4 @@
-//! The names of the page's files.
+//! The names of the app's files.
 
 use std::fs;
 use std::hash::{DefaultHasher, Hash as _, Hasher as _};
@@ -6,7 +6,7 @@ use std::path::Path;
 
 use anyhow::{Context as _, Result};
 
-/// Adds a hash of its content to the name of a file, so that browsers can keep it for ever. The page's
+/// Adds a hash of its content to the name of a file, so that browsers can keep it for ever. The app's
 /// service worker recognises such names.
 pub(crate) fn rename_by_content(folder: &Path, name: &str) -> Result<String> {
     let file = folder.join(name);

@@ -1,4 +1,4 @@
-//! A file for each language, which the page loads when that language is wanted.
+//! A file for each language, which the app loads when that language is wanted.
 
 use std::fs;
 use std::path::Path;
@@ -8,7 +8,7 @@ use glassraft_languages::{ENGLISH, Language, lesson_on_disk};
 
 use crate::files::rename_by_content;
 
-/// Writes the files into the page's folder. Returns the page with an element for each language.
+/// Writes the files into the app's folder. Returns the page with an element for each language.
 pub(crate) fn add(html: &str, base: &str, folder: &Path) -> Result<String> {
     let (head, body) = html.split_once("</head>").context("no </head>")?;
     let mut elements = String::new();

@@ -1,7 +1,7 @@
-//! Makes the page's folder from its compiled module and the files that `index.html` names.
+//! Makes the app's folder from its compiled module and the files that `index.html` names.
 //!
-//! `index.html` and `Trunk.toml` describe the page for [trunk](https://trunkrs.dev), too, so `trunk serve`
-//! makes a page that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
+//! `index.html` and `Trunk.toml` describe the app for [trunk](https://trunkrs.dev), too, so `trunk serve`
+//! makes an app that works alike. This program knows only what they use, and compiles in a fifth of trunk's time.
 
 mod bindings;
 mod description;
@@ -73,7 +73,7 @@ fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../..")
 }
 
-/// Makes the folder. It gets its name when it is complete, so that a server never finds half a page.
+/// Makes the folder. It gets its name when it is complete, so that a server never finds half an app.
 fn bundle(module: &Path, folder: &Path, mode: Mode) -> Result<()> {
     let partial = folder.with_extension("partial");
     remove(&partial)?;
@@ -129,7 +129,7 @@ impl Program {
     /// Writes both files into the folder.
     fn make(module: &Path, folder: &Path, mode: Mode) -> Result<Self> {
         bindings::generate(module, "glassraft", folder)?;
-        // The page keeps its files for use without a network. It knows those that the page names.
+        // The app keeps its files for use without a network, but only knows those that its HTML names.
         ensure!(
             !folder.join("snippets").exists(),
             "a dependency brings JavaScript files of its own: let offline.js keep them, too"
@@ -145,7 +145,7 @@ impl Program {
     }
 }
 
-/// Copies a file of the page. Returns the element that names it in the page, if it needs one.
+/// Copies a file of the app. Returns the element that names it in the page, if it needs one.
 fn place(root: &Path, folder: &Path, base: &str, asset: &Asset<'_>) -> Result<String> {
     let source = root.join(asset.file);
     let name = source

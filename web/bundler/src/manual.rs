@@ -1,4 +1,4 @@
-//! The manual beside the page.
+//! The manual beside the app.
 
 use std::path::Path;
 

@@ -7,7 +7,7 @@ use anyhow::Result;
 
 use crate::files::rename_by_content;
 
-/// Writes the files into the page's folder. Returns the page with an element for each.
+/// Writes the files into the app's folder. Returns the page with an element for each.
 pub(crate) fn add(html: &str, base: &str, folder: &Path) -> Result<String> {
     let mut elements = String::new();
     for (tag, json) in glassraft_corpus::files()? {

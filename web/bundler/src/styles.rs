@@ -1,4 +1,4 @@
-//! The page's one style sheet.
+//! The app's one style sheet.
 
 use std::fs;
 use std::path::Path;

@@ -80,7 +80,7 @@ impl Progress {
         self.changed.notify_all();
     }
 
-    /// Gives the pages time to show a failure before the program exits. It returns at once if there is none, and none is expected.
+    /// Gives the pages time to show a failure before the program exits. Returns at once if no page is open or expected.
     pub(crate) fn wait_for_pages(&self, expects_page: bool) {
         self.wait_while(MAX_BROWSER_START, |state| expects_page && !state.is_watched);
         self.wait_while(WAIT_AFTER_FAILURE, |state| state.is_watched);

@@ -1,6 +1,6 @@
-//! The time that the page takes per animation frame, at normal speed.
+//! The time that the app takes per animation frame, at normal speed.
 //!
-//! The times come from the browser's trace, so the page needs no code for it, and microtasks
+//! The times come from the browser's trace, so the app needs no code for it, and microtasks
 //! count too, in which Yew renders. A frame lasts from one callback to the next.
 
 use crate::screenshots::HAS_LEADER;
@@ -38,7 +38,7 @@ const DRAWING: [&str; 5] = [
     "Layerize",
 ];
 
-/// An event of the trace, in microseconds.
+/// An event of the browser's trace, with its times in microseconds.
 #[derive(Clone, Debug, PartialEq)]
 struct Span {
     name: String,
@@ -48,7 +48,7 @@ struct Span {
     length: f64,
 }
 
-/// Milliseconds of each frame.
+/// The times of one frame, in milliseconds.
 #[derive(Debug, PartialEq)]
 struct Frame {
     script: f64,
@@ -126,7 +126,7 @@ fn spans(trace: &[Value]) -> Vec<Span> {
     trace.iter().filter_map(read).collect()
 }
 
-/// The complete frames of a trace, on the thread that runs the page.
+/// The complete frames of a trace, on the thread that runs the app.
 fn frames(spans: &[Span]) -> Vec<Frame> {
     let Some(thread) = spans
         .iter()

@@ -1,4 +1,4 @@
-//! axe-core, which searches the page for barriers. It comes from npm.
+//! axe-core, which searches the app for barriers. It comes from npm.
 
 use super::{Missing, cache::Cache, npm};
 use anyhow::Result;

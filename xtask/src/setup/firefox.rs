@@ -1,4 +1,4 @@
-//! A second browser, for the page in one file.
+//! A second browser, for the app in one file.
 
 use super::{Missing, by_system, cache::Cache, debian};
 use anyhow::Result;

@@ -1,4 +1,4 @@
-//! Fonts for Chinese and Japanese, with which the tests measure the page in these languages.
+//! Fonts for Chinese and Japanese, with which the tests measure the app in these languages.
 
 use super::{Missing, cache::Cache, debian};
 use crate::run::output;

@@ -1,4 +1,4 @@
-//! Other programs that read the videos and handouts of the page.
+//! Other programs that read the videos and handouts of the app.
 
 use super::{Missing, by_system, cache::Cache, debian};
 use crate::run::which;

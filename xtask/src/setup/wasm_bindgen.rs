@@ -19,7 +19,7 @@ pub(super) const BUILD_FAST: [(&str, &str); 4] = [
 pub(crate) fn find_or_install(cache: &Cache) -> Result<PathBuf> {
     let lock =
         fs::read_to_string(crate::root().join("Cargo.lock")).context("reading Cargo.lock")?;
-    // They must have the version that generated the tests' own code.
+    // The programs must have the version that generated the tests' own code.
     let version = locked_version(&lock, "wasm-bindgen").context("no wasm-bindgen in Cargo.lock")?;
     let tool = format!("wasm-bindgen-cli-{version}");
     if let Some(folder) = cache.get(&tool) {

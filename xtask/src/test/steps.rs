@@ -14,7 +14,6 @@ use std::cell::Cell;
 use std::process::Command;
 use std::{env, thread};
 
-/// A step of the test run.
 pub(super) struct Step {
     pub(super) name: &'static str,
     pub(super) what: &'static str,
@@ -329,7 +328,7 @@ fn wasm(input: &Input<'_>) -> Result<()> {
 
 fn browser(input: &Input<'_>) -> Result<()> {
     let app = page::build_for_tests(input.cases.purpose())?;
-    // Some tests open the page that these programs serve, and the second always serves the quick build.
+    // Some tests open the app that these programs serve, and the second always serves the quick build.
     programs::build(&["glassraft", "glassraft-launcher"])?;
     page::build_for_tests(Purpose::Run)?;
     let mut alone = tests(input, &["--test", "browser"])?;

@@ -151,7 +151,7 @@ impl Format {
             }
             _ => {
                 let text = match value {
-                    // It would otherwise print `5.0` as the integer `5`.
+                    // `to_string` would print `5.0` as the integer `5`.
                     Edn::Double(number) => format!("{:?}", number.0),
                     _ => value.to_string(),
                 };

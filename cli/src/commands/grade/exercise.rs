@@ -23,7 +23,7 @@ const CHALLENGE: &str = "challenge-";
 /// How often the memory of the programs is measured.
 const MEMORY_INTERVAL: Duration = Duration::from_millis(500);
 
-/// A scene for a program.
+/// A lesson that is played on a student's program.
 #[derive(Clone)]
 pub(super) struct Exercise {
     /// The name of the exercise, such as `3d` for a challenge.

@@ -114,7 +114,7 @@ fn play_all(
     jobs: usize,
     mut on_graded: impl FnMut(Graded) -> anyhow::Result<()>,
 ) -> anyhow::Result<()> {
-    // Those that need the whole computer follow each other.
+    // The exercises that need the whole computer come last, one after the other.
     let mut order: Vec<usize> = (0..exercises.len()).collect();
     order.sort_by_key(|place| exercises[*place].runs_alone);
     let tasks: Vec<(usize, usize)> = (0..programs.len())

@@ -65,7 +65,7 @@ pub(super) struct Ticket {
 
 impl Drop for Ticket {
     fn drop(&mut self) {
-        // If it has ended, the cluster ignores this.
+        // The cluster ignores this command if the call has already ended.
         self.cluster.send(Command::GiveUp {
             ticket: self.number,
         });
@@ -215,7 +215,7 @@ impl Cluster {
         let _late = timeout(LONGEST_BIND, served.wait_for(is_present)).await;
     }
 
-    /// Starts the command of a console line. The pages show its output.
+    /// Starts the command of a console line. The app shows its output.
     pub(super) fn start_line(&self, node: Option<NodeId>, line: String) {
         self.send(Command::Line {
             ticket: 0,
@@ -242,7 +242,7 @@ impl Cluster {
         let is_paused =
             |all: &Vec<Process>| matches!(all.get(node.index()), Some(Process::Paused(_)));
         let mut processes = self.processes.clone();
-        // It fails when the thread has ended. Then nothing is paused any more.
+        // The wait fails once the thread has ended, but then nothing is paused any more.
         let _stopped = processes.wait_for(|all| !is_paused(all)).await;
     }
 

@@ -4,7 +4,6 @@ use bytes::{Buf as _, BufMut as _, Bytes};
 use tonic::Status;
 use tonic::codec::{Codec, DecodeBuf, Decoder, EncodeBuf, Encoder};
 
-/// Passes encoded messages on.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct BytesCodec;
 

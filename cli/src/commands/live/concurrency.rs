@@ -1,6 +1,6 @@
 //! etcd's services for locks and elections (`etcdserver/api/v3lock`, `etcdserver/api/v3election`).
 //!
-//! The node serves them with requests to itself, as etcd does. So the page shows these requests.
+//! The node serves them with requests to itself, as etcd does. So the app shows these requests.
 
 use bytes::Bytes;
 use glassraft_base::etcd_api::{

@@ -32,7 +32,6 @@ pub(super) struct Lines {
     jobs: BTreeMap<EntryId, usize>,
     /// The commands that have not started yet, each with the node of its prompt, if it has one.
     pub(super) waiting: VecDeque<(Option<NodeId>, String)>,
-    /// The output so far.
     pub(super) result: LineResult,
     pub(super) reply: oneshot::Sender<LineResult>,
 }

@@ -20,7 +20,7 @@ use super::metrics::{Metrics, Observer};
 use super::record::Resumed;
 use crate::programs::{Heard, Programs};
 
-/// The longest pause of the thread, so that the pages know the time.
+/// The longest pause of the thread, so that the app knows the time.
 const MAX_PAUSE_US: Micros = 50_000;
 
 /// How many responses wait for a client that does not read them. Then its stream ends. One change can give
@@ -82,7 +82,6 @@ impl Refusal {
 #[derive(Clone, Debug)]
 pub(super) struct Caller {
     pub(super) node: NodeId,
-    /// The auth token.
     pub(super) token: Option<String>,
     pub(super) requires_leader: bool,
 }

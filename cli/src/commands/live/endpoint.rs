@@ -114,7 +114,7 @@ pub(super) async fn serve(
             Ok(listener) => listener,
             Err(error) => {
                 eprintln!("glassraft: {node} cannot listen on {address}: {error}");
-                // Callers need not wait for it.
+                // Callers need not wait for this node to accept connections.
                 serves(present);
                 let is_over = processes.wait_for(|all| start(all) != present);
                 let _still_up = timeout(PORT_RETRY, is_over).await;

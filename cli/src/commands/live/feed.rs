@@ -1,6 +1,6 @@
-//! What the pages receive: the run log or the reports of real members, and the lines of the console.
+//! What the app receives: the run log or the reports of real members, and the lines of the console.
 //!
-//! The thread of the cluster publishes them. Each page reads at its own pace, so a late or slow page
+//! The thread of the cluster publishes them. Each browser tab reads at its own pace, so a late or slow tab
 //! delays no other.
 
 use std::collections::BTreeMap;
@@ -27,13 +27,12 @@ const CHECKPOINT_INTERVAL_US: Micros = 1_000_000;
 /// The maximum number of lines typed at a real cluster that are kept.
 const MAX_ENTRIES: u64 = 200;
 
-/// About how much a page gets at once.
+/// The approximate number of bytes that a tab of the app gets at once.
 const MAX_READ_BYTES: usize = 1 << 20;
 
 #[derive(Debug, Default)]
 struct State {
     log: PackedLog,
-    /// The newest mark.
     mark: String,
     /// The entries that the console still has, each with the version at which it changed.
     entries: BTreeMap<EntryId, (u64, String)>,
@@ -71,14 +70,14 @@ fn start(lines: &str) -> (Arc<Mutex<State>>, watch::Sender<()>, Feed) {
     (state, sender, feed)
 }
 
-/// The texts for all pages.
+/// The texts for all tabs of the app.
 #[derive(Clone, Debug)]
 pub(super) struct Feed {
     state: Arc<Mutex<State>>,
     changes: watch::Receiver<()>,
 }
 
-/// How much a page has read.
+/// How much of the feed a tab of the app has read.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Position {
     /// The number of bytes of the log that were read.
@@ -93,12 +92,12 @@ impl Feed {
         self.changes.clone()
     }
 
-    /// Whether a page can read more of the log at once.
+    /// Whether a tab of the app can read more of the log at once.
     pub(super) fn has_more(&self, position: Position) -> bool {
         position.log < lock(&self.state).log.len()
     }
 
-    /// The next lines for a page; empty if there are none.
+    /// The next lines for a tab of the app; empty if there are none.
     pub(super) fn read(&self, position: &mut Position) -> String {
         let mut text = String::new();
         let mut state = lock(&self.state);
@@ -134,7 +133,7 @@ fn lock(state: &Mutex<State>) -> MutexGuard<'_, State> {
     state.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
-/// Replaces in a [`Feed`] what is new about a real cluster, which has no run log.
+/// Updates a [`Feed`] with the latest state of a real cluster, which has no run log.
 #[derive(Debug)]
 pub(super) struct Board {
     state: Arc<Mutex<State>>,
@@ -178,7 +177,7 @@ pub(super) struct Publisher {
     changes: watch::Sender<()>,
     /// The file that holds the run log, too.
     file: Option<File>,
-    /// Whether the log has lines of which the pages were not told.
+    /// Whether the log has lines of which the app has not been notified.
     has_new_lines: bool,
     marked_at: Micros,
     checked_at: Micros,
@@ -227,7 +226,7 @@ impl Publisher {
         }
     }
 
-    /// Adds new actions, the present time, and changed entries of the console, and tells the pages.
+    /// Adds new actions, the present time, and changed entries of the console, and notifies the app.
     pub(super) fn publish(&mut self, run: &mut Run, console: &Console) {
         self.add_actions(run);
         let now = run.now();

@@ -2,9 +2,9 @@
 //!
 //! [`driver`] owns the run, and [`cluster`] gives access to it. Each node has an address ([`endpoint`]) that
 //! speaks etcd's protocols: gRPC ([`grpc`], [`concurrency`]) and JSON ([`gateway`]). Another address serves
-//! the page ([`page`]), which repeats the run from what [`feed`] sends.
+//! the app ([`page`]), which repeats the run from what [`feed`] sends.
 //!
-//! [`saved_run`] serves the page of a finished run. With `--attach`, [`attached`] asks the members of a real cluster
+//! [`saved_run`] serves the app for a finished run. With `--attach`, [`attached`] asks the members of a real cluster
 //! instead.
 
 mod attached;
@@ -174,18 +174,18 @@ async fn serve(options: Options) -> anyhow::Result<()> {
     Ok(())
 }
 
-/// Chooses the addresses of the page and of all possible nodes, and checks that they are free. Also returns
-/// listeners for the page and the first nodes, so that no other program takes their ports.
+/// Chooses the addresses of the app and of all possible nodes, and checks that they are free. Also returns
+/// listeners for the app and the first nodes, so that no other program takes their ports.
 fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Addresses)> {
     let mut ports = Vec::new();
     // Open until all ports are chosen, so that they differ.
     let mut listeners = Vec::new();
     let (possible, first) = match options.program {
         None => (MAX_NODES, options.setup.nodes),
-        // Its nodes have no address for clients.
+        // The nodes of a program have no address for clients.
         Some(_) => (0, 0),
     };
-    // By default, the page has the port before that of the first node.
+    // By default, the app has the port before that of the first node.
     for place in 0..=u16::from(possible) {
         let chosen = options.app_port.filter(|_| place == 0);
         let port = match options.port {
@@ -201,7 +201,7 @@ fn reserve_ports(options: &Options) -> anyhow::Result<(Vec<TcpListener>, Address
                 ports.push(listener.local_addr()?.port());
                 listeners.push(listener);
             }
-            // Its node does not exist yet.
+            // The node for this port does not exist yet.
             Err(_) if place > u16::from(first) => ports.push(port),
             Err(error) if chosen.is_some() => {
                 bail!("{address}: {error}; choose another port with --app-port")

@@ -20,10 +20,10 @@ use crate::programs::ProgramCommand;
 use crate::token::random_token;
 use crate::{built_in, input};
 
-/// etcd's port for clients. The page has the port before it.
+/// etcd's port for clients. The app has the port before it.
 const DEFAULT_PORT: u16 = 2379;
 
-/// The largest quota that a setup can have. Clients write much more here than people do in the page.
+/// The largest quota that a setup can have. Clients write much more here than people do in the app.
 const DEFAULT_QUOTA_BYTES: u64 = 1 << 30;
 
 const DEFAULT_NODES: u8 = 3;
@@ -103,7 +103,7 @@ fn parse_token(text: &str) -> anyhow::Result<String> {
 /// Reads the saved run that the command line names.
 ///
 /// # Errors
-/// It is invalid, or the word is a part of the command of `--program`.
+/// The saved run is invalid, or the word is a part of the command of `--program`.
 pub(crate) fn read_start(matches: &ArgMatches) -> anyhow::Result<Option<Recording>> {
     let Some(word) = value::<OsString>(matches, "start") else {
         return Ok(None);
@@ -130,7 +130,7 @@ pub(super) struct Options {
     settings: Vec<Setting>,
     /// The port of the first node; 0 for any free ports.
     pub(super) port: u16,
-    /// The port of the page, unless that is the one before `port`.
+    /// The port of the app, unless that is the one before `port`.
     pub(super) app_port: Option<u16>,
     pub(super) listen: IpAddr,
     pub(super) tls: TlsOptions,

@@ -1,4 +1,4 @@
-//! The page, and the way in which it and test programs act on the cluster.
+//! Serves the app, and the routes through which the app and test programs act on the cluster.
 
 use std::fmt::Write as _;
 use std::net::SocketAddr;
@@ -26,7 +26,7 @@ use crate::server::{foreign, is_foreign};
 use super::cluster::{Cluster, LineResult};
 use super::feed::{Feed, Position};
 
-/// What a page follows.
+/// What the app follows.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum Followed<'a> {
     Cluster,
@@ -37,7 +37,7 @@ pub(super) enum Followed<'a> {
 }
 
 impl Followed<'_> {
-    /// The tag in the page's head that says what it follows.
+    /// The tag in the HTML head that tells the app what it follows.
     fn mark(self) -> Arc<str> {
         let (program, is_saved) = match self {
             Self::Cluster => ("live", ""),
@@ -49,10 +49,10 @@ impl Followed<'_> {
     }
 }
 
-/// The shortest time between two messages to a page.
+/// The shortest time between two messages to a tab of the app.
 const MESSAGE_INTERVAL: Duration = Duration::from_millis(40);
 
-/// The simulated cluster of the page.
+/// The simulated cluster that the app shows.
 #[derive(Clone, Debug)]
 pub(super) struct Page {
     pub(super) cluster: Cluster,
@@ -60,7 +60,7 @@ pub(super) struct Page {
     pub(super) token: Arc<str>,
 }
 
-/// The page, and the stream from which it learns of the cluster.
+/// The app, and the stream from which it learns of the cluster.
 pub(super) fn files(feed: Feed, token: &str, followed: Followed<'_>) -> Router {
     let token = token.to_owned();
     let mark = followed.mark();
@@ -92,7 +92,7 @@ pub(super) fn lab(page: Page) -> Router {
         .with_state(page)
 }
 
-/// The page, unless its address has a wrong token.
+/// Serves the app, unless its address has a wrong token.
 fn index(uri: &Uri, token: &str, mark: &str, wishes: &HeaderMap) -> Response {
     let shown = uri.query().and_then(|query| query.strip_prefix("token="));
     if shown.is_none_or(|shown| shown == token) {
@@ -103,7 +103,7 @@ fn index(uri: &Uri, token: &str, mark: &str, wishes: &HeaderMap) -> Response {
     (StatusCode::FORBIDDEN, text).into_response()
 }
 
-/// Sends the run to a page, for as long as the page is open.
+/// Sends the run to a tab of the app, for as long as the tab is open.
 async fn follow(
     State(feed): State<Feed>,
     headers: HeaderMap,
@@ -131,7 +131,7 @@ async fn send_run(feed: &Feed, socket: &mut WebSocket) {
                 Ok(()) => tokio::time::sleep(MESSAGE_INTERVAL).await,
                 Err(_) => return,
             },
-            // The page sends nothing, but closes the connection.
+            // The app sends nothing, but closes the connection.
             message = socket.recv() => if !matches!(message, Some(Ok(_))) {
                 return;
             },
@@ -166,7 +166,7 @@ fn parameters(uri: &Uri) -> impl Iterator<Item = (&str, &str)> {
 pub(super) enum Purpose {
     /// Runs a console line at the prompt of a node. The response has its output.
     Run(Option<NodeId>),
-    /// Starts a line that was typed in a page. The output goes to the page's stream, because a browser has few connections.
+    /// Starts a line that was typed in the app. The output goes to the app's stream, because a browser has few connections.
     Start(Option<NodeId>),
     /// Interrupts the command of this console entry.
     Stop(EntryId),
@@ -213,7 +213,7 @@ impl<S: Sync> FromRequest<S> for Posted {
     }
 }
 
-/// Runs a console line, or takes the actions of a page.
+/// Runs a console line, or takes the actions that the app has sent.
 async fn act(
     State(page): State<Page>,
     headers: HeaderMap,
@@ -289,7 +289,7 @@ async fn written<T: Send + 'static>(
     tokio::task::spawn_blocking(|| write(log)).await.ok()
 }
 
-/// The run so far as a link: the part of a page's address after `#`.
+/// The run so far as a link: the part of the app's address after `#`.
 async fn run_link(State(page): State<Page>) -> Response {
     match written(&page, |log| log.to_link()).await {
         Some(Ok(link)) => format!("{link}\n").into_response(),
@@ -341,7 +341,7 @@ async fn run_file(State(page): State<Page>) -> Response {
     }
 }
 
-/// Prints a text, and after it the addresses of the page.
+/// Prints a text, and after it the addresses of the app.
 pub(super) fn print_addresses(
     mut text: String,
     page: SocketAddr,

@@ -16,7 +16,7 @@ use super::cluster::Cluster;
 use super::page::{refusal, stopped};
 use crate::programs::{TRIES, Trials};
 
-/// The time limit for shortening a failing test line by line while a user waits at the page.
+/// The time limit for shortening a failing test line by line while a user waits in the app.
 const LINES_LIMIT: Duration = Duration::from_secs(10);
 
 /// The cluster of a program.
@@ -30,7 +30,7 @@ pub(super) struct ProgramPage {
     pub(super) interrupted: Arc<AtomicBool>,
 }
 
-/// `/test.md` is the run as a scene. `/repeat` plays it again, and looks for a shorter one.
+/// `/test.md` is the run as a lesson. `/repeat` plays it again, and looks for a shorter one.
 pub(super) fn routes(page: ProgramPage) -> Router {
     Router::new()
         .route("/test.md", get(test))

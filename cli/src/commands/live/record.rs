@@ -20,7 +20,7 @@ use crate::input;
 /// does.
 const MAX_START_US: Micros = 10_000_000;
 
-/// The size of the requests and responses that are kept as evidence of a broken promise. The pages have more.
+/// The size of the requests and responses that are kept as evidence of a broken promise. The app keeps more.
 const MAX_HISTORY_BYTES: u64 = 8 << 20;
 
 /// The log of a run, and the file that it is in.
@@ -222,7 +222,7 @@ pub(super) fn resume(log: &PackedLog) -> anyhow::Result<Resumed> {
         line.add_to(&mut follower);
         follower.advance(&mut run, Micros::MAX, || false)?;
         console.observe(&run)?;
-        // The log has them.
+        // The log already contains these actions.
         drop(run.take_actions());
     }
     // The last actions may all have the same time. No other follows then.

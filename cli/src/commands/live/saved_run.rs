@@ -1,4 +1,4 @@
-//! The page of a saved run that is too large for an address: the page gets it in pieces, as that of a running cluster.
+//! Shows a saved run that is too large for an address. The app gets it in pieces, like the run of a live cluster.
 
 use glassraft_base::Micros;
 use glassraft_run::Recording;
@@ -10,10 +10,10 @@ use super::record::log_of;
 use crate::interrupt;
 use crate::server::{self, accept};
 
-/// How long the run continues after its last action, so that the page shows what that action led to.
+/// How long the run continues after its last action, so that the app shows what that action led to.
 const AFTER_US: Micros = 1_000_000;
 
-/// Serves the page until the process is interrupted.
+/// Serves the app until the process is interrupted.
 ///
 /// # Errors
 /// The port is not free.
@@ -24,7 +24,7 @@ pub(crate) async fn show(run: &Recording, port: Option<u16>, opens: bool) -> any
         checkpoint: None,
     };
     let (_open, feed) = Board::new(&(log_of(run) + &run_log::mark_line(&end) + "\n"));
-    // The run has ended. What a user does in the page begins a branch there.
+    // The run has ended. What a user does in the app begins a branch there.
     let page = files(feed, "", Followed::SavedRun);
     let listener = server::start(port, "", opens)?;
     tokio::select! {

@@ -63,7 +63,6 @@ impl TlsOptions {
         *self != Self::default()
     }
 
-    /// The declarations of these options.
     pub(super) fn arguments() -> [Arg; 5] {
         [
             switch("tls").help(
@@ -96,7 +95,7 @@ impl TlsOptions {
     /// Checks that the options belong together.
     ///
     /// # Errors
-    /// One is missing, or there is one too many.
+    /// An option is missing, or there is one too many.
     pub(super) fn validate(&self) -> anyhow::Result<()> {
         let has_files = self.cert_file.is_some();
         ensure!(

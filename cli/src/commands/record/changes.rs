@@ -48,7 +48,7 @@ impl Changes {
     /// Reads a file of the folder.
     ///
     /// # Errors
-    /// It exists, but is too large or cannot be read.
+    /// The file exists, but is too large or cannot be read.
     pub(super) fn read(&self, name: &Path) -> anyhow::Result<Content> {
         let path = self.folder.join(name);
         if !path.exists() {

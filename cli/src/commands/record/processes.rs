@@ -36,7 +36,7 @@ pub(super) fn dispatch(network: &Source) -> Option<Vec<Addition>> {
     ])
 }
 
-/// The calls with which a test begins and ends. Its network stands for it, because every part of the tester knows that.
+/// The calls with which a test begins and ends. A test is identified by its network, which every part of the tester knows.
 pub(super) fn test(config: &Source) -> Option<Vec<Addition>> {
     hooks::network_path(config)?;
     config.method("*Config)AddService(")?;

@@ -69,7 +69,7 @@ pub(super) fn add(changes: &mut Changes, package: &Path) -> anyhow::Result<()> {
 /// Plans to remove the files from a package.
 ///
 /// # Errors
-/// One of them cannot be read.
+/// One of the files cannot be read.
 pub(super) fn remove(changes: &mut Changes, package: &Path) -> anyhow::Result<()> {
     for (name, _) in FILES {
         let path = package.join(name);

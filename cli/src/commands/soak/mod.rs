@@ -61,7 +61,7 @@ struct Finding {
     file: String,
     actions: usize,
     actions_before: usize,
-    /// The part of the page's address after `#`, or why there is none.
+    /// The part of the app's address after `#`, or why there is none.
     link: Result<String, String>,
 }
 

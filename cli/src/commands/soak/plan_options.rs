@@ -18,7 +18,7 @@ const LIN_KV: &str = "lin-kv";
 const MAX_CLIENTS: u32 = 100;
 const MAX_CLIENT_RATE: u32 = 1_000;
 
-/// The longest run. With its elections and final reads, it has to fit into the ten minutes of a scene.
+/// The longest run. With its elections and final reads, it has to fit into the ten minutes of a lesson.
 const MAX_SECONDS: u32 = 300;
 
 /// What the plans of all seeds have in common.
@@ -174,7 +174,6 @@ static OPTIONS: [PlanOption; 10] = [
     },
 ];
 
-/// The declarations of these options.
 pub(super) fn arguments() -> impl Iterator<Item = Arg> {
     OPTIONS.iter().map(|known| {
         // A value is valid if it can shape a plan.

@@ -50,7 +50,7 @@ pub(super) struct ProgramSoak {
 /// The options with their number of nodes: that of `--node-count`, of `--nodes`, or the default.
 ///
 /// # Errors
-/// It is out of bounds, or so is the number of clients.
+/// The number of nodes or of clients is out of bounds.
 pub(super) fn with_nodes(mut plans: Plans, nodes: Option<u8>) -> anyhow::Result<Plans> {
     let plan = &mut plans.options;
     if !plan.counts_from_zero {
@@ -156,7 +156,7 @@ impl Search {
         let mut failures = BTreeMap::<String, u64>::new();
         let (mut runs, mut faults, mut operations, mut doubts) = (0, 0, 0, 0);
         let on_run = |seed, run: RunReport| {
-            // Others may end before they hear of it.
+            // Other runs may end before they notice that the search has stopped.
             if stop.load(Ordering::Relaxed) {
                 return Ok(());
             }
@@ -198,7 +198,7 @@ impl Search {
             }
         }
         let mut plan = plan(seed);
-        // The promise broke in the last of these.
+        // The promise broke in the last of the faults that are kept.
         plan.faults.truncate(run.steps + 1);
         if let Some(broken) = run.broken {
             plan.title = format!("{} (seed {seed})", broken.what);

@@ -65,7 +65,6 @@ pub(super) struct Access {
 }
 
 impl AccessOptions {
-    /// The declarations of these options.
     pub(in crate::commands::live) fn arguments() -> [Arg; 25] {
         let file = |name| option(name, "FILE").value_hint(ValueHint::FilePath);
         [

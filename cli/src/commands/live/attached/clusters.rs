@@ -106,7 +106,7 @@ pub(super) fn group(endpoints: &[Endpoint]) -> Vec<Vec<usize>> {
     };
     let mut left =
         Vec::from_iter((0..endpoints.len()).filter(|place| endpoints[*place].report.id != 0));
-    // Strangers found their groups first, so that the others can choose the one that they resemble most.
+    // Endpoints that have strangers are grouped first, so that the others can choose the group that they resemble most.
     left.sort_by_key(|place| !(0..endpoints.len()).any(|other| are_strangers(*place, other)));
     let mut groups: Vec<Vec<usize>> = Vec::new();
     while !left.is_empty() {

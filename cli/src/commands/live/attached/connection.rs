@@ -118,7 +118,7 @@ impl Connection {
             let stream = self.route.clone().connect(b"http/1.1").await.ok()?;
             let (mut sender, connection) =
                 hyper::client::conn::http1::handshake(stream).await.ok()?;
-            // It ends when the sender is dropped.
+            // The connection's task ends when the sender is dropped.
             tokio::spawn(connection);
             let request =
                 http::Request::get("/metrics").header(header::HOST, self.route.address.authority());

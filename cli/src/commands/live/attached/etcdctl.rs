@@ -59,10 +59,10 @@ const COMMANDS: &[&str] = &[
     "watch",
 ];
 
-/// The commands that print values. All pages see what a command prints.
+/// The commands that print values. All tabs of the app see what a command prints.
 const WITH_VALUES: [&str; 6] = ["del", "elect", "get", "put", "txn", "watch"];
 
-/// Runs commands for all pages.
+/// Runs commands for all tabs of the app.
 pub(super) struct Etcdctl {
     access: Access,
     watcher: Arc<Watcher>,
@@ -183,7 +183,7 @@ impl Etcdctl {
                     .to_owned(),
             );
         }
-        // It runs the program that follows, here or in a line of its input.
+        // `watch` runs the program that follows `--`, here or in a line of its input.
         let runs_program = input.is_some() || arguments.iter().any(|word| word == "--");
         if command == "watch" && runs_program {
             return Err(
@@ -225,7 +225,7 @@ impl Etcdctl {
         self.board.show_entry(entry);
         let (lines, mut received) = mpsc::channel(MAX_LINES);
         if let Some(mut stdin) = child.stdin.take() {
-            // It fails if the command has ended before it has read all.
+            // The write fails if the command ends before it has read all of its input.
             tokio::spawn(async move { stdin.write_all(input.as_bytes()).await });
         }
         if let (Some(stdout), Some(stderr)) = (child.stdout.take(), child.stderr.take()) {

@@ -1,4 +1,4 @@
-//! `glassraft live --attach`: the page of a real cluster.
+//! `glassraft live --attach`: shows a real cluster in the app.
 //!
 //! [`poll`] asks each endpoint through a [`client`] for its status, its [`keys`] and its [`latencies`], and [`roster`]
 //! works out the members and [`clusters`] behind the endpoints. The flags of [`access`] describe each [`connection`], whose
@@ -57,7 +57,7 @@ pub(super) use access::AccessOptions;
 /// The exit status of a line that is no command here.
 const REFUSED: i32 = 127;
 
-/// Serves the page of the cluster until the process is interrupted.
+/// Serves the app for the cluster until the process is interrupted.
 pub(super) async fn serve(
     options: AccessOptions,
     address: SocketAddr,
@@ -179,7 +179,7 @@ async fn run_line(
     }
 }
 
-/// Starts the commands of a text, one after the other. They continue if the caller leaves, and any page can stop it.
+/// Starts the commands of a text, one after the other. They continue if the caller leaves, and any tab of the app can stop them.
 fn start(etcdctl: &Arc<Etcdctl>, node: Option<NodeId>, text: String) -> JoinHandle<LineResult> {
     let etcdctl = Arc::clone(etcdctl);
     tokio::spawn(async move {

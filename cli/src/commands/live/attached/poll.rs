@@ -1,4 +1,4 @@
-//! Asks the members of a real cluster again and again, and tells the pages.
+//! Asks the members of a real cluster periodically, and reports their answers to the app.
 
 use std::collections::BTreeSet;
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
@@ -43,17 +43,17 @@ struct State {
     answered: Vec<Instant>,
     /// The places of the clients that are waiting for a status.
     waiting: BTreeSet<usize>,
-    /// What the pages were told last, and the place of the client behind each of its polled members.
+    /// The last report to the app, and the place of the client behind each of its polled members.
     report: ClusterReport,
     shown: Vec<usize>,
-    /// Whether the pages have older catalogs.
+    /// Whether the catalogs have changed since they were last sent to the app.
     has_new_keys: bool,
     /// The last leader with its term, and when it was seen first.
     leader: Option<((u64, u64), Instant)>,
 }
 
 impl Watcher {
-    /// Waits for one status request to each member, so the first page has data. Background tasks then poll the members.
+    /// Waits for one status request to each member, so that the app starts with data. Background tasks then poll the members.
     pub(super) async fn start(
         clients: Vec<Client>,
         hides_values: bool,
@@ -96,7 +96,7 @@ impl Watcher {
         watcher
     }
 
-    /// The endpoint of the member that the pages show as a node.
+    /// The endpoint of the member that the app shows as a node.
     pub(super) fn url_of(&self, node: NodeId) -> Option<String> {
         let url = self.state().report.members.get(node.index())?.url.clone();
         (!url.is_empty()).then_some(url)

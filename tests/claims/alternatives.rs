@@ -14,7 +14,7 @@ use rand_pcg::Pcg64;
 use regex::Regex;
 
 use crate::session::{Store, View};
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::endings::{caption, whole_caption};
 use super::played::{Findings, check_shown};
@@ -181,7 +181,7 @@ fn only_redis_loses_an_acknowledged_write_and_its_ok_stays_in_sight() {
             let is_answered = match (system, question) {
                 (SystemKind::Redis, _) => {
                     caption(&store).contains("is lost, although Redis had told")
-                        && still::html(&store, SCREENS[0]).contains("✓ OK")
+                        && static_html::html(&store, SCREENS[0]).contains("✓ OK")
                 }
                 (_, WhatIf::BothSides) => told.contains("no promise was broken"),
                 _ => caption(&store).contains("had it when it was elected"),

@@ -6,14 +6,14 @@ use glassraft_lessons::scene::{Picture, SceneSource, built_in_scenes};
 use scraper::{ElementRef, Html};
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::marks::element::{attribute, has, inside, text, texts};
 
 fn cluster_view(store: &Store, pause: usize, screen: Screen) -> Html {
     store.show_still_pause(pause);
     store.show_as(Picture::Cluster);
-    Html::parse_fragment(&still::html(store, screen))
+    Html::parse_fragment(&static_html::html(store, screen))
 }
 
 /// The texts of some elements on the projector, at a pause that is counted from 1.

@@ -6,7 +6,7 @@ use scraper::Html;
 
 use crate::model::{Item, Topic, parsed};
 use crate::session::{LessonView, Store};
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::marks::element::texts;
 
@@ -74,7 +74,7 @@ fn panel_texts(lesson: &LessonView) -> Vec<&Text> {
 
 fn drawn(store: &Store, selector: &str) -> Vec<String> {
     texts(
-        Html::parse_fragment(&still::html(store, SCREENS[0])).root_element(),
+        Html::parse_fragment(&static_html::html(store, SCREENS[0])).root_element(),
         selector,
     )
 }

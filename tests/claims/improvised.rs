@@ -13,7 +13,7 @@ use rand_pcg::Pcg64;
 
 use crate::session::{Store, View};
 use crate::ui::cluster::views::meter_of;
-use crate::ui::cluster::views::still::SCREENS;
+use crate::ui::cluster::views::static_html::SCREENS;
 use crate::ui::current_caption;
 use crate::words::rules::{Rule, explain_stop};
 use crate::words::systems::first_key;

@@ -7,7 +7,7 @@ use glassraft_world::{Setup, SystemKind};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::marks::{self, element::texts};
 
@@ -35,7 +35,7 @@ fn entries_name_their_keys_and_rows_are_sorted() {
             let store = Store::still(run);
             store.show_time(end);
             for screen in &SCREENS[..2] {
-                let html = Html::parse_fragment(&still::html(&store, *screen));
+                let html = Html::parse_fragment(&static_html::html(&store, *screen));
                 assert_eq!(
                     texts(html.root_element(), ".key-name title").join(" "),
                     rows
@@ -50,7 +50,7 @@ fn entries_name_their_keys_and_rows_are_sorted() {
             for picture in [Picture::Cluster, Picture::Logs] {
                 store.show_as(picture);
                 for screen in SCREENS {
-                    let (drawn, view) = (still::html(&store, screen), store.view());
+                    let (drawn, view) = (static_html::html(&store, screen), store.view());
                     let wrong = store.query(|session| marks::check(&drawn, &view, session.run()));
                     assert!(
                         wrong.is_empty(),

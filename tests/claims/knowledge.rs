@@ -7,7 +7,7 @@ use glassraft_run::Run;
 use glassraft_world::{Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::endings::{SYSTEMS, caption};
 use super::{marks, seeds};
@@ -65,7 +65,7 @@ fn sights(store: &Store) -> Vec<String> {
             5..9 => store.show_time(start + (turn - 4) * 900_000),
             _ => store.step_still(turn == 11),
         }
-        let (view, drawn) = (store.view(), still::html(store, SCREENS[1]));
+        let (view, drawn) = (store.view(), static_html::html(store, SCREENS[1]));
         assert_eq!(
             store.query(|session| marks::check(&drawn, &view, session.run())),
             [""; 0]
@@ -123,7 +123,7 @@ fn the_three_silences_of_the_lesson_look_alike() {
     let store = Store::still_lesson(SceneSource::BuiltIn(lesson));
     let [first, second, third, revealed] = [0, 1, 2, 3].map(|pause| {
         store.show_still_pause(pause);
-        let drawn = still::html(&store, SCREENS[1]);
+        let drawn = static_html::html(&store, SCREENS[1]);
         (
             caption(&store),
             drawn[drawn.find("</header>").unwrap_or(0)..].to_owned(),

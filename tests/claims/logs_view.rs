@@ -10,7 +10,7 @@ use glassraft_run::{Frame, RaftStepTracker, Run};
 use glassraft_world::{Action, EventId, Setup, SystemKind};
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::marks;
 
@@ -67,7 +67,7 @@ fn moments(run: &Run) -> Vec<u64> {
 
 /// The Logs view of the shown moment, once it has passed all checks.
 fn checked(store: &Store, screen: Screen, at: &str) -> String {
-    let html = still::html(store, screen);
+    let html = static_html::html(store, screen);
     let wrong = store.query(|session| marks::check(&html, &store.view(), session.run()));
     assert!(html.contains("logs-view"), "{at}: another view is shown");
     assert!(wrong.is_empty(), "{at}, {}: {wrong:#?}", screen.name);

@@ -16,7 +16,7 @@ use glassraft_world::{Action, EventId, SystemKind, Workload};
 
 use crate::session::Store;
 use crate::texts::Voice;
-use crate::ui::cluster::views::still::{self, SCREENS, Screen};
+use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
 use crate::ui::current_caption;
 use crate::words;
 
@@ -312,7 +312,7 @@ fn check_text(store: &Store, text: &str, events: u64, at: &str, findings: &mut F
 }
 
 pub(super) fn check_picture(store: &Store, screen: Screen, at: &str, findings: &mut Findings) {
-    let html = still::html(store, screen);
+    let html = static_html::html(store, screen);
     let view = store.view();
     let wrong = store.query(|session| marks::check(&html, &view, session.run()));
     findings.pictures += 1;

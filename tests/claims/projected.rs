@@ -10,7 +10,7 @@ use scraper::Html;
 
 use crate::model::{TableDraft, TableTopic};
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 use crate::words::{log_table, rule_changes};
 
 use super::marks::element::texts;
@@ -22,7 +22,7 @@ fn projected(source: SceneSource, selector: &str) -> Vec<Vec<String>> {
     let at = |pause| {
         store.show_still_pause(pause);
         texts(
-            Html::parse_fragment(&still::html(&store, SCREENS[1])).root_element(),
+            Html::parse_fragment(&static_html::html(&store, SCREENS[1])).root_element(),
             selector,
         )
     };

@@ -12,7 +12,7 @@ use glassraft_world::{Event, EventId, EventKind, MessageKind, Setup};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::endings::SYSTEMS;
 use super::marks::element::texts;
@@ -89,7 +89,7 @@ fn reasons(run: &Run, name: &str) -> Vec<String> {
         }
         store.show_still(id.0 + 1);
         let (view, at) = (store.view(), format!("{name}, event {}", id.0));
-        let drawn = still::html(&store, SCREENS[found.len() % SCREENS.len()]);
+        let drawn = static_html::html(&store, SCREENS[found.len() % SCREENS.len()]);
         let reason = texts(
             Html::parse_fragment(&drawn).root_element(),
             ".transition[aria-current]",

@@ -12,7 +12,7 @@ use regex::Regex;
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS, Screen};
+use crate::ui::cluster::views::static_html::{self, SCREENS, Screen};
 use crate::ui::current_caption;
 use crate::words::rules::Group;
 
@@ -50,7 +50,7 @@ fn writes(node: &str, keys: &str) -> String {
 
 /// The texts of some elements, in a picture whose marks are all true.
 fn shown(store: &Store, screen: Screen, selector: &str) -> Vec<String> {
-    let (drawn, view) = (still::html(store, screen), store.view());
+    let (drawn, view) = (static_html::html(store, screen), store.view());
     assert_eq!(
         store.query(|session| marks::check(&drawn, &view, session.run())),
         [""; 0]

@@ -6,7 +6,7 @@ use glassraft_lessons::scene::{Picture, SceneSource};
 use regex::Regex;
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 /// A lesson with a write under way, and then with a partition and a crash.
 fn busy(system: &str, nodes: u8, write: &str) -> Store {
@@ -58,7 +58,7 @@ fn no_view_draws_a_negative_size() {
                 (820.0, 170.0),
             ] {
                 for screen in &SCREENS[..2] {
-                    let drawn = still::html(&store, screen.squeezed(width, height));
+                    let drawn = static_html::html(&store, screen.squeezed(width, height));
                     wrong.extend(invalid.find(&drawn).map(|found| {
                         format!(
                             "{system}, {nodes} nodes, {picture:?}, {} of {width}×{height}: {}",

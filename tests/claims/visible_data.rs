@@ -14,7 +14,7 @@ use regex::Regex;
 use scraper::{ElementRef, Html, Selector};
 
 use crate::session::{LessonView, Store};
-use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS};
+use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS};
 
 use super::marks;
 
@@ -192,7 +192,7 @@ fn shows(html: &Html, name: &Name) -> bool {
 fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) -> Vec<String> {
     let (view, mut wrong) = (store.view(), Vec::new());
     for (place, screen) in SCREENS.into_iter().chain(SMALL_SCREENS).enumerate() {
-        let drawn = still::html(store, screen);
+        let drawn = static_html::html(store, screen);
         let html = Html::parse_fragment(&drawn);
         let lacking = names.iter().filter(|name| !shows(&html, name));
         let mut errors: Vec<_> = lacking
@@ -280,7 +280,7 @@ fn wording_changes_the_picture_only_in_a_lesson_that_declares_nothing() {
         let source = format!(
             "---\ntitle: Empty\n---\n\n## Empty\n\n{text}\n\n```console\n{line}\nuntil leader and quiet\nexpect leader\n```\n"
         );
-        still::html(&Store::still_lesson(SceneSource::Text(source)), SCREENS[0])
+        static_html::html(&Store::still_lesson(SceneSource::Text(source)), SCREENS[0])
     };
     let (mention, silence) = ("Each catalog is empty.", "Nothing is stored.");
     let (with, without) = (drawn(mention, ""), drawn(silence, ""));

@@ -15,7 +15,7 @@ use tokio_rustls::TlsAcceptor;
 use crate::open_file_limit::report_if_exhausted;
 
 use super::authority::Corrected;
-use super::websites::refuse_websites;
+use super::cross_origin::refuse_websites;
 
 /// The maximum number of connections to a node. Further ones are closed at once.
 const MAX_CONNECTIONS: usize = 1_000;

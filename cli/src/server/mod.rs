@@ -2,9 +2,9 @@
 
 mod authority;
 mod connections;
+mod cross_origin;
 mod local;
-mod websites;
 
 pub(crate) use connections::{accept, accept_with};
+pub(crate) use cross_origin::{foreign, is_foreign};
 pub(crate) use local::{run, start};
-pub(crate) use websites::{foreign, is_foreign};

@@ -20,19 +20,20 @@
 //! - `question.rs`, `goal/`, `error.rs`, `outcome.rs`: what is asked, and the answer;
 //! - `rule_coverage.rs`: what a search can tell about each changed rule;
 //! - `start.rs`: the messages that are in flight at a table;
-//! - `past.rs`: the properties, and what they need to know about earlier states;
-//! - `symmetry.rs`, `model.rs`, `learner.rs`: the numbered values, the table of reactions, and how real nodes fill it;
+//! - `properties.rs`: the properties, and what they need to know about earlier states;
+//! - `symmetry.rs`, `model.rs`, `model_filling.rs`: the numbered values, the table of reactions, and how real nodes fill it;
 //! - `state.rs`, `steps.rs`: a state, and its successors;
 //! - `seen_states.rs`, `job.rs`, `search.rs`: the set of states, and the search;
-//! - `way.rs`: a finding as console lines.
+//! - `path_as_script.rs`: a finding as console lines.
 
 mod error;
 mod goal;
 mod job;
-mod learner;
 mod model;
+mod model_filling;
 mod outcome;
-mod past;
+mod path_as_script;
+mod properties;
 mod question;
 mod rule_coverage;
 mod search;
@@ -41,7 +42,6 @@ mod start;
 mod state;
 mod steps;
 mod symmetry;
-mod way;
 
 pub use error::ExploreError;
 pub use glassraft_raft::NodeState;

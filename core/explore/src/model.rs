@@ -6,7 +6,7 @@ use hashbrown::HashTable;
 
 use glassraft_raft::{Input, NodeState};
 
-use crate::past::{Evidence, Past};
+use crate::properties::{Evidence, Past};
 use crate::state::{Cluster, Delayed, MAX_NODES, State, hash};
 use crate::symmetry::{Id, NONE, Pool, Symmetry};
 

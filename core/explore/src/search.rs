@@ -9,14 +9,14 @@ use glassraft_raft::{NodeState, RuleChanges};
 
 use crate::error::ExploreError;
 use crate::job::{Found, Job, Successor, Target};
-use crate::learner::Learner;
+use crate::model_filling::Learner;
 use crate::outcome::{Ending, Outcome, Progress, Way};
+use crate::path_as_script;
 use crate::question::{Budget, SearchProblem};
 use crate::rule_coverage::{unseen, untimed};
 use crate::seen_states::Seen;
 use crate::state::{Cluster, Delayed, MAX_INPUTS, State};
 use crate::symmetry::{NONE, id};
-use crate::way;
 
 /// The most states in any search, so that 32 bits can number them.
 const MAX_STATES: u64 = 4_000_000_000;
@@ -249,7 +249,11 @@ impl Search {
             .map(|state| self.seen.state(state))
             .collect();
         path.reverse();
-        Box::new(way::through(&path, self.messages.into(), &mut self.learner))
+        Box::new(path_as_script::through(
+            &path,
+            self.messages.into(),
+            &mut self.learner,
+        ))
     }
 
     fn bytes(&self) -> u64 {

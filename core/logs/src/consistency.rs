@@ -2,10 +2,10 @@
 
 use glassraft_base::{NodeId, Wording, wording};
 
-use crate::details;
 use crate::future;
 use crate::invariants::{self, cell};
 use crate::membership::{is_member, is_quorum, least_quorum};
+use crate::node_state;
 use crate::rank::{before, length, rank, shared};
 use crate::state::State;
 use crate::table::{Table, node};
@@ -35,7 +35,7 @@ pub(crate) fn check(state: &State<'_>) -> Result<(), Violation> {
         vote,
         next_indexes,
         commit_index,
-        details::check,
+        node_state::check,
     ] {
         (0..state.size()).try_for_each(|row| rule(state, row))?;
     }

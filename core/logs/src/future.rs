@@ -5,7 +5,7 @@
 //! Every node that is at least as up-to-date as this *floor* can then win, too, and may bring an earlier fork with it.
 //! Once no node is added, no leader can cut a log below the floor, so no other node ever gets a majority.
 //!
-//! This holds only if all nodes are members. For other tables, see [`outlook`](crate::outlook).
+//! This holds only if all nodes are members. For other tables, see [`possible_leaders`](crate::possible_leaders).
 
 use crate::example::{Move, Round};
 use crate::membership::{Membership, is_quorum};

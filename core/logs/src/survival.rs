@@ -6,7 +6,7 @@ use crate::example::Example;
 use crate::future::{Electorate, Winner};
 use crate::history::sequel;
 use crate::membership::is_quorum;
-use crate::outlook;
+use crate::possible_leaders;
 use crate::rank::{length, rank};
 use crate::state::State;
 use crate::table::Table;
@@ -98,12 +98,12 @@ impl Survival {
                     }),
             );
             if table.has_membership() {
-                unsettled = outlook::conceivable(&electorate, logs);
-                outlook::witnesses(&electorate, logs, &unsettled, &mut leaders);
-                unsettled.retain(|log| outlook::is_news(&leaders, log));
+                unsettled = possible_leaders::conceivable(&electorate, logs);
+                possible_leaders::witnesses(&electorate, logs, &unsettled, &mut leaders);
+                unsettled.retain(|log| possible_leaders::is_news(&leaders, log));
             }
             let all = leaders.iter().map(|winner| &winner.log).chain(&unsettled);
-            outlook::common(all.map(Vec::as_slice))
+            possible_leaders::common(all.map(Vec::as_slice))
                 .to_vec()
                 .max(table.hidden_entries())
         } else {

@@ -17,7 +17,7 @@ use glassraft_world::{Action, EventId, EventKind, Setup, SystemKind, Workload};
 use scraper::Html;
 
 use crate::session::Store;
-use crate::ui::cluster::views::still::{self, SCREENS, SMALL_SCREENS, Screen};
+use crate::ui::cluster::views::static_html::{self, SCREENS, SMALL_SCREENS, Screen};
 
 use super::lectures::lecture;
 use super::{programs, tables};
@@ -28,7 +28,7 @@ const LOOKS: u64 = 7;
 
 /// Checks the shown moment, and returns the classes of all that is drawn.
 fn check(store: &Store, screen: Screen, name: &str) -> BTreeSet<String> {
-    let html = Html::parse_fragment(&still::html(store, screen));
+    let html = Html::parse_fragment(&static_html::html(store, screen));
     let view = store.view();
     store.query(|session| {
         let diagram = Diagram::read(&html, &view, session.run());
@@ -160,7 +160,7 @@ fn diagrams_of_lessons_show_what_they_are_about() {
             for screen in SCREENS.into_iter().chain(SMALL_SCREENS) {
                 let name = format!("{}, pause {}", lesson.name, place + 1);
                 check(&store, screen, &name);
-                let html = still::html(&store, screen);
+                let html = static_html::html(&store, screen);
                 let cut_off = requests(&store, since.events..pause.position.events)
                     .into_iter()
                     .filter(|id| {

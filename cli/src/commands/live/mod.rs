@@ -2,11 +2,12 @@
 //!
 //! [`driver`] owns the run, and [`cluster`] gives access to it. Each node has an address ([`endpoint`]) that
 //! speaks etcd's protocols: gRPC ([`grpc`], [`concurrency`]) and JSON ([`gateway`]). Another address serves
-//! the app ([`page`]), which repeats the run from what [`feed`] sends.
+//! the app ([`app_routes`]), which repeats the run from what [`feed`] sends.
 //!
 //! [`saved_run`] serves the app for a finished run. With `--attach`, [`attached`] asks the members of a real cluster
 //! instead.
 
+mod app_routes;
 mod attached;
 mod cluster;
 mod codec;
@@ -25,7 +26,6 @@ mod json;
 mod message_size;
 mod metrics;
 mod options;
-mod page;
 mod program_test;
 mod record;
 mod saved_run;
@@ -48,12 +48,12 @@ use tokio::sync::Mutex;
 
 use crate::interrupt;
 use crate::server::accept;
+use app_routes::{Followed, Page};
 use cluster::{Cluster, start_of};
 use endpoint::{Addresses, Node};
 use feed::Publisher;
 use options::Options;
 pub(crate) use options::{command, read_start};
-use page::{Followed, Page};
 use program_test::ProgramPage;
 use record::Record;
 pub(crate) use saved_run::show;
@@ -106,7 +106,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
     let (publisher, feed) = Publisher::new(&log, file);
     drop(log);
     let cluster = Cluster::start(publisher, options.command(), &options.setup)?;
-    let acting = page::lab(Page {
+    let acting = app_routes::lab(Page {
         cluster: cluster.clone(),
         token: options.token.as_str().into(),
     });
@@ -114,7 +114,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
         .program
         .as_deref()
         .map_or(Followed::Cluster, Followed::Program);
-    let mut page = page::files(feed, &options.token, followed).merge(acting);
+    let mut page = app_routes::files(feed, &options.token, followed).merge(acting);
     if let Some(program) = &options.program {
         page = page.merge(program_test::routes(ProgramPage {
             cluster: cluster.clone(),
@@ -165,7 +165,7 @@ async fn serve(options: Options) -> anyhow::Result<()> {
             addresses.url(FIRST)
         )?;
     }
-    page::print_addresses(text, page_address, &options.token)?;
+    app_routes::print_addresses(text, page_address, &options.token)?;
     tokio::select! {
         () = accept(&page_listener, |_| page.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,

@@ -12,8 +12,8 @@ use axum::routing::{get, post};
 use serde_json::json;
 use tokio::sync::Mutex;
 
+use super::app_routes::{refusal, stopped};
 use super::cluster::Cluster;
-use super::page::{refusal, stopped};
 use crate::programs::{TRIES, Trials};
 
 /// The time limit for shortening a failing test line by line while a user waits in the app.

@@ -4,8 +4,8 @@ use glassraft_base::Micros;
 use glassraft_run::Recording;
 use glassraft_share::run_log::{self, Mark};
 
+use super::app_routes::{Followed, files};
 use super::feed::Board;
-use super::page::{Followed, files};
 use super::record::log_of;
 use crate::interrupt;
 use crate::server::{self, accept};

@@ -2,8 +2,8 @@
 
 use serde_json::Value;
 
-use super::head::is_component;
 use super::json::object;
+use super::object_metadata::is_component;
 
 /// The command of kubectl that has written an object: `kubectl scale deployment web --replicas=5`. `previous` is the
 /// value that it has replaced. `None` if another program has written it.

@@ -1,6 +1,6 @@
 //! The keys that kube-apiserver uses.
 
-use super::head::{Head, Writer};
+use super::object_metadata::{Head, Writer};
 
 /// The prefix of all objects' keys, unless kube-apiserver was started with another `--etcd-prefix`.
 const PREFIX: &[u8] = b"/registry/";

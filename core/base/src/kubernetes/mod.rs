@@ -6,9 +6,9 @@
 mod command;
 mod envelope;
 mod fact;
-mod head;
 mod json;
 mod keys;
+mod object_metadata;
 mod outline;
 mod schema;
 mod wire;
@@ -16,8 +16,8 @@ mod write;
 
 pub use command::{command, is_by_controller, printed};
 pub use fact::fact;
-pub use head::{Head, Writer};
 pub use json::object;
 pub use keys::{DEFAULT_NAMESPACE, is_background, is_own_key, name_of};
+pub use object_metadata::{Head, Writer};
 pub use outline::outline;
 pub use write::{ObjectWrite, deleted_key};

@@ -6,8 +6,8 @@ use bytes::Bytes;
 
 use crate::etcd_api::{CompareTarget, RequestUnion, TargetUnion, TxnRequest};
 
-use super::head::Head;
 use super::keys::is_own_key;
+use super::object_metadata::Head;
 
 /// An object of Kubernetes that is written if it has not changed since it was read.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -7,16 +7,16 @@
 mod compaction;
 mod file;
 mod hash;
-mod mark;
 mod metadata;
+mod rollback;
 mod shared;
 mod snapshot;
 mod version_chain;
 
 pub use file::StoredCatalog;
 pub use hash::snapshot_hash;
-pub use mark::CatalogMark;
 pub use metadata::Lease;
+pub use rollback::CatalogMark;
 pub use shared::SharedVersions;
 
 pub(super) use shared::Draft;

@@ -12,7 +12,7 @@ use glassraft_base::{Change, NodeId};
 use glassraft_catalog::Catalog;
 use glassraft_world::{Action, MAX_NODES};
 
-use super::key::{Fact, Key};
+use super::memo_key::{Fact, Key};
 use super::path;
 use super::state::Machines;
 

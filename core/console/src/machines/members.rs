@@ -8,7 +8,7 @@ use glassraft_etcd::member::Member;
 use glassraft_run::Run;
 use glassraft_world::MAX_NODES;
 
-use super::key::{Fact, Key};
+use super::memo_key::{Fact, Key};
 use super::state::Machines;
 
 impl Machines<'_> {

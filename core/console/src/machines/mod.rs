@@ -3,15 +3,15 @@
 //! The simulation knows only nodes, each with one disk. What connects the two views is kept in the run's
 //! [memos](glassraft_run::Memo), so it follows links, branches and undo.
 //!
-//! - `state.rs`: [`Machines`], which every other file extends, and `key.rs`: what its memos are about;
+//! - `state.rs`: [`Machines`], which every other file extends, and `memo_key.rs`: what its memos are about;
 //! - `address.rs` and `naming.rs`: addresses, and the nodes that they stand for;
 //! - `members.rs`: what the running members know, and how they are presented;
 //! - `path.rs`, `directories.rs` and `tree.rs`: paths, data directories, and everything that a path can name.
 
 mod address;
 mod directories;
-mod key;
 mod members;
+mod memo_key;
 mod naming;
 pub(crate) mod path;
 mod state;
@@ -19,8 +19,8 @@ mod tree;
 
 pub(crate) use address::Address;
 pub(crate) use directories::Directory;
-pub(crate) use key::Fact;
 pub(crate) use members::{client_urls, presented};
+pub(crate) use memo_key::Fact;
 pub(crate) use naming::NamedMember;
 pub(crate) use state::{Machines, note};
 pub(crate) use tree::{Item, Kind, MANIFEST};

@@ -5,7 +5,7 @@ use glassraft_base::{Change, NodeId};
 use glassraft_world::MAX_NODES;
 
 use super::address::Address;
-use super::key::{Fact, Key};
+use super::memo_key::{Fact, Key};
 use super::state::Machines;
 
 /// One member of `--initial-cluster`.

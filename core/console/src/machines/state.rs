@@ -8,7 +8,7 @@ use glassraft_run::{Memo, Memos, NodeFrame, NodeState, Run};
 use glassraft_world::{Action, MAX_NODES};
 
 use super::address::Address;
-use super::key::{Fact, Key};
+use super::memo_key::{Fact, Key};
 use crate::context::CommandContext;
 
 /// The maximum size of a memo with its key, in bytes. It has to fit a link.

@@ -11,7 +11,7 @@ use glassraft_base::NodeId;
 use glassraft_world::MAX_NODES;
 
 use super::directories::USUAL;
-use super::key::{Fact, Key};
+use super::memo_key::{Fact, Key};
 use super::path::{self, below};
 use super::state::Machines;
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use super::acts::is_nearly_all;
+use super::evidence::is_nearly_all;
 use crate::entries::{Index, Term};
 use crate::trace::{Request, Test, What};
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeSet;
 
-use super::acts::{is_nearly_all, saves};
+use super::evidence::{is_nearly_all, saves};
 use crate::entries::{CommandId, EntryId, Index, NULL_COMMAND, Term};
 use crate::saved_state::{Item, ItemId, MAX_ITEM_NUMBERS, Save, Told, VotePlace};
 use crate::trace::Test;

@@ -3,7 +3,7 @@
 //! A short test often fits several readings: after one election, votedFor is as constant as an unused snapshot index.
 //! All of them are kept, because only what they agree on may be blamed.
 
-mod acts;
+mod evidence;
 mod last_index;
 mod log;
 mod term;
@@ -44,7 +44,7 @@ pub(crate) fn infer(tests: &mut [Test], givens: &Givens) {
 
 /// The readings that fit the saves of a trace. There is always at least one.
 fn readings_of_saves(tests: &[Test], givens: &Givens) -> Vec<Interpretation> {
-    let (acts, places) = (acts::acts(tests), givens.names.len());
+    let (acts, places) = (evidence::acts(tests), givens.names.len());
     let terms = match givens.term {
         Told::Nothing => term::term_places(tests, &acts, places),
         Told::Absent => Vec::new(),

@@ -2,7 +2,7 @@
 
 use std::cmp::Reverse;
 
-use super::acts::{Act, is_nearly_all, saves};
+use super::evidence::{Act, is_nearly_all, saves};
 use crate::trace::{Test, What};
 
 /// The places that most often hold the term in which a node acts, beginning with the best. A tie goes to the place whose

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-use super::acts::{Act, is_nearly_all, saves};
+use super::evidence::{Act, is_nearly_all, saves};
 use crate::entries::Term;
 use crate::saved_state::{OTHER_VALUES, Told, VotePlace};
 use crate::trace::{Test, What};

@@ -18,8 +18,8 @@ use glassraft_world::{
 };
 
 use super::acknowledgements::beginning_with;
-use super::alternatives::{is_repetition, is_told};
 use super::instant::{arrival, effects, is_boundary, node_event, produced, span};
+use super::other_systems::{is_repetition, is_told};
 use super::reads::ReadStep;
 use super::tampered_message::Tampered;
 use crate::fact::{Fact, milestones};

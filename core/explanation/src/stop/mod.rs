@@ -8,12 +8,12 @@
 //! phase selects the stop.
 
 mod acknowledgements;
-mod alternatives;
 mod change;
 mod failure;
 mod finder;
 mod highlight;
 mod instant;
+mod other_systems;
 mod precedence;
 mod read_result;
 mod reads;
@@ -25,12 +25,12 @@ mod votes;
 
 pub(crate) use acknowledgements::beginning_with;
 pub use acknowledgements::{Acknowledgement, acknowledged};
-pub(crate) use alternatives::is_told;
 pub use finder::{Finder, MAX_WAIT_US, has_own_stops, horizon, next_stop, previous_stop, stop_of};
 pub(crate) use finder::{backs_up, is_new_rejection};
 pub use highlight::{Count, Highlight, MemberFate, Verdict};
 pub use instant::arrival;
 pub(crate) use instant::produced;
+pub(crate) use other_systems::is_told;
 pub(crate) use precedence::catalog_lags;
 pub use read_result::ReadResult;
 pub use reads::ReadStep;

@@ -3,7 +3,6 @@
 //! [`Stories`] records the course of each from the events, so a later event never changes what was told of an earlier one.
 //! While the run plays, they are told in [`Phases`].
 
-mod ahead;
 mod election;
 mod focus;
 mod milestones;
@@ -12,15 +11,16 @@ mod phases;
 mod read;
 mod recorded_story;
 mod recovery;
+mod remaining_steps;
 mod stage;
 mod stories;
 mod story_event;
 mod write;
 
-pub use ahead::Ahead;
 pub use outline::OutlineItem;
 pub use phases::{Ballots, Content, Phase, Phases, Rank, Silence};
 pub use recorded_story::Story;
+pub use remaining_steps::Ahead;
 pub use stage::Stage;
 pub use stories::Stories;
 pub use story_event::{Line, StoryEvent, Topic};

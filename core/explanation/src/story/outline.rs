@@ -1,7 +1,7 @@
 //! A story as a short list with one item for each phase.
 
-use super::ahead::Ahead;
 use super::recorded_story::Story;
+use super::remaining_steps::Ahead;
 use super::stage::Stage;
 use super::story_event::Line;
 

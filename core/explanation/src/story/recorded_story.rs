@@ -7,7 +7,7 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::Subject;
 use glassraft_world::{EventId, SystemKind};
 
-use super::ahead::{Ahead, ahead};
+use super::remaining_steps::{Ahead, ahead};
 use super::story_event::{Line, StoryEvent, Topic};
 
 /// After this many events, a story records only its outcome, to which each node contributes at most a few.

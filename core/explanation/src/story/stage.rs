@@ -1,6 +1,6 @@
 //! The stages through which stories pass. They name the phases in the panel.
 
-use super::ahead::Ahead;
+use super::remaining_steps::Ahead;
 use super::story_event::{StoryEvent, Topic};
 use crate::stop::ReadStep;
 use glassraft_world::Milestone;

@@ -9,11 +9,11 @@ use glassraft_run::{Frame, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{Event, EventId, EventKind, Milestone, ProgramEvent, SystemKind};
 
-use super::ahead::is_called_off;
 use super::phases::Phases;
 use super::read::Read;
 use super::recorded_story::{RecordedStory, Story};
 use super::recovery::Recovery;
+use super::remaining_steps::is_called_off;
 use super::stage::Stage;
 use super::story_event::{StoryEvent, Topic};
 use super::write::Write;

@@ -5,10 +5,10 @@
 //!
 //! - `lineage.rs`: all logs of a run as one tree;
 //! - `risk.rs`: whether a log without an entry can still win;
-//! - `watch.rs`: reads from the events what that depends on, and records the points.
+//! - `tracking.rs`: reads from the events what that depends on, and records the points.
 
 mod lineage;
 mod risk;
-mod watch;
+mod tracking;
 
-pub use watch::{NoReturn, Survival};
+pub use tracking::{NoReturn, Survival};

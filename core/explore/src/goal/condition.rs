@@ -6,7 +6,7 @@ use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_raft::{Members, NodeState};
 use glassraft_world::promises::Promise;
 
-use crate::past::Past;
+use crate::properties::Past;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Condition {

@@ -10,7 +10,7 @@ use glassraft_base::{NodeId, Wording, wording};
 use glassraft_raft::NodeState;
 
 use crate::error::ExploreError;
-use crate::past::Past;
+use crate::properties::Past;
 use condition::{Condition, Entry, Field, highest, term_at};
 
 /// The most characters in a goal, and in the part of it that an error quotes.

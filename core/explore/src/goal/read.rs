@@ -6,7 +6,7 @@ use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_world::promises::Promise;
 
 use super::condition::{Comparison, Condition, Entry, Field, Place};
-use crate::past::PROPERTIES;
+use crate::properties::PROPERTIES;
 
 /// The words of a text. An operator needs no spaces around it, and a log in brackets is one word.
 pub(super) fn words(text: &str) -> Vec<String> {

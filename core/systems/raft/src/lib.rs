@@ -15,7 +15,7 @@
 //! - `store.rs`, `status.rs`: the state machine, and what a node shows beside it;
 //! - `client.rs`, `commands.rs`: the client program, and the clients of the workload;
 //! - `settings.rs`, `order.rs`, `order_words.rs`, `deferral.rs`, `operator.rs`: the variants, and the user's orders;
-//! - `row.rs`, `hand_made.rs`, `manual_mode.rs`: the rows of tables, hand-made messages, and what a node does only when told to;
+//! - `table_row.rs`, `hand_made.rs`, `manual_mode.rs`: the rows of tables, hand-made messages, and what a node does only when told to;
 //! - `changes/`: the rules that a user can break on purpose;
 //! - `stepper/`: single nodes, as an exhaustive search calls them;
 //! - `node.rs`, `system.rs`: a node and the whole system, as the world calls them.
@@ -46,7 +46,6 @@ mod order_words;
 mod queries;
 mod replication;
 mod reporting;
-mod row;
 mod rpc;
 mod server;
 mod settings;
@@ -55,6 +54,7 @@ mod status;
 mod stepper;
 mod store;
 mod system;
+mod table_row;
 mod timers;
 
 pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
@@ -63,7 +63,6 @@ pub use configuration::{configuration_of, has_majority};
 pub use deferral::Deferral;
 pub use node::inspect;
 pub use order::{Order, Request};
-pub use row::LoadedNode;
 pub use rpc::answers_snapshot;
 pub use settings::{Setting, Settings};
 pub use status::{PendingQuery, SnapshotInfo};
@@ -72,6 +71,7 @@ pub use stepper::{
     Stepper,
 };
 pub use store::{RaftContents, TABLE_KEYS};
+pub use table_row::LoadedNode;
 
 use glassraft_world::{Event, Setup, SetupError, Simulation, SystemInfo, World};
 

@@ -6,10 +6,10 @@ use glassraft_world::raft_log::Entries;
 
 use crate::adjusted::Adjusted;
 use crate::log::Shortening;
-use crate::row::LoadedNode;
 use crate::rpc::{Body, Rpc};
 use crate::server::{Host, Server};
 use crate::store::{Proposal, shown};
+use crate::table_row::LoadedNode;
 
 impl Server {
     /// Puts a node that has done nothing yet into the state of a table's row.

@@ -15,10 +15,10 @@ use crate::configuration::{configuration_of, of_members};
 use crate::log::{Log, durable_log, empty_log};
 use crate::machine::Machine;
 use crate::name::PaperRaft;
-use crate::row::LoadedNode;
 use crate::rpc::Rpc;
 use crate::server::{Host, Server};
 use crate::store::RaftContents;
+use crate::table_row::LoadedNode;
 
 /// A node. Exactly one of its two fields is set.
 #[derive(Clone)]

@@ -18,9 +18,9 @@ use crate::membership::MemberChange;
 use crate::name::PaperRaft;
 use crate::order::{Order, Request};
 use crate::replication::Occasion;
-use crate::row::LoadedNode;
 use crate::server::Server;
 use crate::settings::Setting;
+use crate::table_row::LoadedNode;
 
 /// The highest term or index in an order. The refusals below repeat these limits in words.
 const MAX_NUMBER: u64 = 1_000_000;

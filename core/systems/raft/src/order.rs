@@ -13,8 +13,8 @@ use glassraft_world::{Action, ActionClass, Fault, ORDER_PROGRAM, OutsideFault};
 
 use crate::deferral::Deferral;
 use crate::order_words::{list, number, read_list, read_optional};
-use crate::row::LoadedNode;
 use crate::settings::Setting;
+use crate::table_row::LoadedNode;
 
 /// An order to a cluster of the paper's Raft. The cluster refuses one that makes no sense.
 ///

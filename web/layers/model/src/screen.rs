@@ -13,8 +13,8 @@ use glassraft_share::{TableStart, link};
 use super::assignment::OpenAssignment;
 use super::exercise::{Exercise, PracticeLink};
 use super::experiment::WatchedTrial;
-use super::mistake::Mistake;
-use super::query::Query;
+use super::explore_query::Query;
+use super::rule_mistake::Mistake;
 use super::search::SearchRequest;
 
 /// One of the four places in the header.

@@ -40,9 +40,9 @@ use glassraft_world::{Setup, SystemKind};
 use tokio::net::TcpListener;
 use tokio::task::{JoinHandle, JoinSet};
 
+use super::app_routes::{self, Followed, Posted, Purpose};
 use super::console_lines::LineResult;
 use super::feed::Board;
-use super::page::{self, Followed, Posted, Purpose};
 use crate::interrupt;
 use crate::server::accept;
 use access::{Access, check_count};
@@ -93,8 +93,8 @@ pub(super) async fn serve(
         run_line(&etcdctl, &required, &headers, &uri, line).await
     };
     let lab = Router::new().route("/lab", post(run));
-    let service = page::files(feed, token, Followed::Cluster).merge(lab);
-    page::print_addresses(String::new(), listener.local_addr()?, token)?;
+    let service = app_routes::files(feed, token, Followed::Cluster).merge(lab);
+    app_routes::print_addresses(String::new(), listener.local_addr()?, token)?;
     tokio::select! {
         () = accept(&listener, |_| service.clone()) => {}
         interrupted = interrupt::interrupted() => interrupted?,
@@ -160,7 +160,7 @@ async fn run_line(
     uri: &Uri,
     line: String,
 ) -> Response {
-    if let Some(refusal) = page::refusal(headers, token) {
+    if let Some(refusal) = app_routes::refusal(headers, token) {
         return refusal;
     }
     match Purpose::of(uri) {
@@ -174,7 +174,10 @@ async fn run_line(
         }
         Purpose::Run(node) => {
             let result = start(etcdctl, node, line).await;
-            result.map_or_else(|_| page::stopped(), |result| page::printed(uri, result))
+            result.map_or_else(
+                |_| app_routes::stopped(),
+                |result| app_routes::printed(uri, result),
+            )
         }
     }
 }

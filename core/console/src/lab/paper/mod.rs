@@ -3,7 +3,7 @@
 //! Each becomes one or more [`Order`]s. The nodes decide everything else, and the console reports what they did.
 
 mod exchange;
-mod hand;
+mod handmade_rpcs;
 mod members;
 mod settings;
 mod snapshots;
@@ -11,7 +11,7 @@ mod state;
 mod story;
 mod timeouts;
 
-pub(crate) use hand::hand;
+pub(crate) use handmade_rpcs::hand;
 pub(crate) use members::{configuration_line, member, reconfigure};
 pub(crate) use settings::{is_setting, read_rules_of_both, read_setting, set};
 pub(crate) use snapshots::{BETWEEN_WRITES, kill_between_writes, snapshot};
@@ -34,7 +34,9 @@ pub(crate) fn execute(run: &mut Run, node: NodeId, orders: &[Order]) -> Result<S
     let exchange = Exchange::new(run, node, orders);
     give(run, orders.iter().map(|order| order.at(node)).collect())?;
     Ok(match orders {
-        [Order::Hand { from, request }] => Started::Ended(hand::outcome(run, node, *from, request)),
+        [Order::Hand { from, request }] => {
+            Started::Ended(handmade_rpcs::outcome(run, node, *from, request))
+        }
         _ => Started::waiting(exchange),
     })
 }

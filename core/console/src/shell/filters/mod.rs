@@ -1,8 +1,8 @@
 //! The programs that can follow a pipe. They print what GNU's programs and jq 1.7 print, and refuse what they lack.
 
-mod ends;
 mod filter;
 mod grep;
+mod head_and_tail;
 mod jq;
 mod jq_path;
 mod pattern;
@@ -30,7 +30,7 @@ pub(super) fn parse(command: &[String]) -> Parsed {
         "grep" => grep::parse(words, Dialect::Basic),
         "egrep" => grep::parse(words, Dialect::Extended),
         "fgrep" => grep::parse(words, Dialect::Fixed),
-        "head" | "tail" => ends::parse(words, name == "head"),
+        "head" | "tail" => head_and_tail::parse(words, name == "head"),
         "wc" => wc::parse(words),
         "jq" => jq::parse(words),
         _ if command.iter().any(|word| word.ends_with("etcdctl")) && name != "xargs" => {

@@ -12,7 +12,7 @@ use super::checker::{Linearizability, LinearizabilityChecker};
 use super::effect::Outcome;
 use super::keys::KeySpan;
 use super::requests;
-use super::window::{Operation, smallest_conflict};
+use super::smallest_conflict::{Operation, smallest_conflict};
 
 /// How many of the first operations on a key are shown if they contradict its having been missing.
 const MAX_FIRST_SHOWN: usize = 16;

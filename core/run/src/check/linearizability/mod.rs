@@ -44,11 +44,11 @@ mod effect;
 mod keys;
 mod requests;
 mod search;
+mod smallest_conflict;
 mod unanswered_puts;
-mod window;
 
 pub use checker::{Linearizability, LinearizabilityChecker};
 pub use clients::ClientChecker;
 pub use effect::{Effect, Outcome, Step};
 pub use keys::{KeySpan, Pair};
-pub use window::{Operation, smallest_conflict};
+pub use smallest_conflict::{Operation, smallest_conflict};

@@ -13,7 +13,7 @@ use glassraft_world::{
 
 use super::input::Stop;
 use super::parse;
-use super::reader::Reader;
+use super::standard_input::Reader;
 use super::state::{AgentRequest, ClientTimer, Process};
 use super::task::{Broken, CallResult, Purpose, Step, Steps, Task};
 

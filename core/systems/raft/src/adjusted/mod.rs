@@ -22,7 +22,7 @@
 //!
 //! It calls `Raft` without `RawNode`, because it changes fields of which `RawNode` keeps copies.
 //!
-//! Apart from `changes/levers.rs`, nothing outside this folder touches the fields of the raft crate, so check both when it is
+//! Apart from `changes/raft_crate.rs`, nothing outside this folder touches the fields of the raft crate, so check both when it is
 //! updated.
 
 mod compaction;
@@ -40,9 +40,9 @@ use glassraft_world::{PeerProgress, ProgressState};
 use crate::changes::{Leftovers, RuleChanges};
 use crate::log::{Configurations, Log, Snapshot, all_voters, configurations_in};
 use crate::machine::Machine;
-use crate::row::LoadedNode;
 use crate::rpc::{Body, Conflict, Rpc};
 use crate::settings::Settings;
+use crate::table_row::LoadedNode;
 
 /// The maximum size of the entries in one AppendEntries.
 const MAX_APPEND_BYTES: u64 = 64 * 1_024;

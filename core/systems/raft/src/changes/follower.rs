@@ -12,7 +12,7 @@ use super::RuleChange::{
     MatchFromRejection, SkipHeartbeatCheck, SkipLogCheck, SkipPrevLogTerm, TakeLeaderCommit,
     TruncateAlways, TruncateNever,
 };
-use super::levers::renumber;
+use super::raft_crate::renumber;
 use crate::adjusted::{Adjusted, Decision};
 use crate::log::Log;
 use crate::rpc::{Body, Conflict, Rpc};

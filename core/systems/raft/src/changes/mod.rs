@@ -5,7 +5,7 @@
 //! one condition of sections 6 to 8, it is named beside that condition.
 //!
 //! - `list.rs`, `set.rs`: the changes with their names, and sets of them;
-//! - `reports.rs`: the projects that have made these mistakes;
+//! - `real_bugs.rs`: the projects that have made these mistakes;
 //! - `messages.rs`: the way of a message through a changed node, and the changes of terms;
 //! - `follower.rs`, `election.rs`, `leader.rs`: the changes of each part of Figure 2;
 //! - `disk.rs`: what a node forgets or keeps when it crashes;
@@ -13,7 +13,7 @@
 //! - `members.rs`, `snapshots.rs`: the changes of sections 6 and 7;
 //! - `notes.rs`: how a node reports the changes that it comes to;
 //! - `leftovers.rs`: the votes and indexes that a node keeps for too long;
-//! - `levers.rs`: what the changes do to the fields of the raft crate.
+//! - `raft_crate.rs`: what the changes do to the fields of the raft crate.
 
 mod clients;
 mod disk;
@@ -21,12 +21,12 @@ mod election;
 mod follower;
 mod leader;
 mod leftovers;
-mod levers;
 mod list;
 mod members;
 mod messages;
 mod notes;
-mod reports;
+mod raft_crate;
+mod real_bugs;
 mod set;
 mod snapshots;
 
@@ -39,7 +39,7 @@ pub(crate) use leader::{commit, on_commit, on_synced, sending};
 pub use leftovers::Leftovers;
 pub use list::{PaperRule, RuleChange};
 pub(crate) use messages::passes_for_current;
-pub use reports::Report;
+pub use real_bugs::Report;
 pub use set::RuleChanges;
 
 use std::collections::BTreeMap;

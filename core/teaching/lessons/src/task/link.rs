@@ -5,7 +5,7 @@ use glassraft_base::stdio::displayed;
 use glassraft_share::link;
 
 use super::built_in::{BuiltInTask, built_in_tasks};
-use super::secret::without_solution;
+use super::without_solution::without_solution;
 
 const TASK: &str = "task=";
 const VARIANT: &str = "variant=";

@@ -18,9 +18,9 @@ mod link;
 mod parse;
 mod prepare;
 mod rules;
-mod secret;
 mod variant;
 mod vary;
+mod without_solution;
 
 pub use attempt::{AFTERMATH_US, Attempt};
 pub use built_in::{BuiltInTask, built_in_tasks};
@@ -30,4 +30,4 @@ pub use judge::{GoalState, Judge, Solved};
 pub use link::TaskSource;
 pub use parse::{Task, is_task};
 pub use prepare::PreparedTask;
-pub use secret::without_solution;
+pub use without_solution::without_solution;

@@ -10,6 +10,7 @@ mod frames;
 mod handlers;
 mod hooks;
 mod initial_state;
+mod lab_trace;
 mod language;
 mod learning;
 mod lecture;
@@ -17,19 +18,18 @@ mod live;
 mod navigation;
 mod opening;
 mod plan;
+mod previous_runs;
 mod progress;
+mod run_copies;
 mod saving;
 mod setting_aside;
 // Natively, this crate is only compiled for its own tests and for those of the components.
-mod lab_trace;
-mod previous_runs;
 #[cfg(not(target_family = "wasm"))]
-mod still;
-mod studio;
+mod without_browser;
 
 pub use hooks::{use_branches, use_store, use_view};
 pub use language::{load_language, take_wanted_language};
-pub use studio::Studio;
+pub use run_copies::Studio;
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};

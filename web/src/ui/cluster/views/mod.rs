@@ -27,7 +27,7 @@ mod seen_by_node;
 mod seen_messages;
 mod sequence;
 #[cfg(all(test, not(target_family = "wasm")))]
-pub(crate) mod still;
+pub(crate) mod static_html;
 mod switch;
 mod text_width;
 mod timer;

@@ -11,8 +11,8 @@ use super::choices::{Choice, choices};
 use super::drawing::{Order, use_drawing};
 use super::picture::Look;
 use super::print_form::PrintForm;
+use super::run_copies::{StudioProps, use_studio, video_of};
 use super::sheet::Sheet;
-use super::studio::{StudioProps, use_studio, video_of};
 
 /// The subjects of a handout, in the order in which they are offered.
 const SUBJECTS: [VideoSubject; 2] = [VideoSubject::Lesson, VideoSubject::Write];

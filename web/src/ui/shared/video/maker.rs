@@ -15,7 +15,7 @@ use super::choices::{Choice, choices};
 use super::drawing::{Drawing, Order, use_drawing};
 use super::picture::{Look, video_size};
 use super::preview::{Preview, seconds};
-use super::studio::{StudioProps, title, use_studio, video_of};
+use super::run_copies::{StudioProps, title, use_studio, video_of};
 
 const WIDTHS: [u16; 3] = [960, 1_280, 1_920];
 

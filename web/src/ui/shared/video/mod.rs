@@ -9,8 +9,8 @@ mod maker;
 mod picture;
 mod preview;
 mod print_form;
+mod run_copies;
 mod sheet;
-mod studio;
 
 pub(crate) use booklet::LectureHandout;
 pub(crate) use handout::Handout;

@@ -15,7 +15,7 @@ use crate::words::{self, video::phrase};
 
 use super::drawing::Drawing;
 use super::preview::Image;
-use super::studio::title;
+use super::run_copies::title;
 
 /// The handout prints addresses up to this length as text. Students scan longer ones.
 const MAX_TYPED_CHARS: usize = 120;

@@ -4,7 +4,7 @@
 //! As a portal, it loads no program, so it needs no server and cannot disagree with the main window.
 
 mod answers;
-mod desk;
+mod layout;
 mod notes;
 mod plan;
 mod systems;

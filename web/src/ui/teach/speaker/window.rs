@@ -12,7 +12,7 @@ use crate::texts;
 use crate::ui::shared::language::InLanguage;
 
 use super::answers::UNCOVER;
-use super::desk::{CLOCK, Desk, DeskState};
+use super::layout::{CLOCK, Desk, DeskState};
 use super::plan::JUMP;
 
 /// How long the main window says that the window was blocked, in ms.

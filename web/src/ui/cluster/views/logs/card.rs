@@ -13,7 +13,7 @@ use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::heights::Cards;
 use super::labels::BOLD;
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The space on each side of a card's content and between its fields, in em of a field's name.
 const PADDING_EM: f64 = 0.9;

@@ -16,7 +16,7 @@ use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
 use super::labels::{PADDING_EM, is_bold, is_stressed, label, value_start_em};
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The log of a node, around the middle of its row.
 pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {

@@ -11,7 +11,7 @@ use crate::words::legend::Mark;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::cells::{body, dot, flag, rect, triangle};
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The width of a sign with the space after it, and the space between two items, in em.
 const SIGN_EM: f64 = 1.55;

@@ -10,7 +10,7 @@ use crate::texts::{self, Phrase, phrase, whole_paper};
 use crate::ui::shared::widgets::{MeterShape, px};
 
 use super::super::text_width::text_em;
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The width of a box with a node's name, and the space after each part of the line, in em.
 const BOX_EM: f64 = 2.3;

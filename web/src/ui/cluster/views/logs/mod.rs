@@ -12,10 +12,10 @@ mod focus;
 mod heights;
 mod labels;
 mod lane;
+mod layout;
 mod legend;
 mod majorities;
 mod network;
-mod sheet;
 mod spoken_row;
 mod table;
 
@@ -44,8 +44,8 @@ pub(super) use cells::{body as cell_body, rect as cell_rect};
 pub(crate) use legend::marks_of_logs;
 
 use badge::{Badge, BadgeTimer};
+use layout::Sheet;
 use network::Flights;
-use sheet::Sheet;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LogsPictureProps {

@@ -16,7 +16,7 @@ use super::super::geometry::Point;
 use super::super::message_marks::{Mark, MovingMessage, moving};
 use super::super::node_and_message_shapes::cut_mark;
 use super::lane::Lane;
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The maximum number of cut links that are drawn. Those between the sides of a partition never are.
 const MAX_CUTS: usize = 12;

@@ -12,8 +12,8 @@ use crate::words;
 
 use super::fields::Field;
 use super::labels::label;
+use super::layout::Sheet;
 use super::network::{cut_links, cut_text, side_of};
-use super::sheet::Sheet;
 
 /// How many of the newest terms in a log are told.
 const MAX_TERMS: usize = 6;

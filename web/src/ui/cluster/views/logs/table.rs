@@ -20,7 +20,7 @@ use super::super::data::{Freshness, ShownValue, more_keys};
 use super::super::text_width::{letters, text_em};
 use super::fields::Field;
 use super::labels::BOLD;
-use super::sheet::{Placed, Sheet};
+use super::layout::{Placed, Sheet};
 use super::{cells, spoken_row};
 
 /// The size of the index above a column, as a part of the letters in it.

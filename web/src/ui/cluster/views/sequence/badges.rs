@@ -17,7 +17,7 @@ use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
 use super::layers::chip;
-use super::sheet::{Sheet, VALUE_EM};
+use super::layout::{Sheet, VALUE_EM};
 use super::wording;
 
 /// The longest value below a badge, and the longest key.

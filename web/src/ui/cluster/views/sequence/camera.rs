@@ -7,7 +7,7 @@ use glassraft_explanation::sequence::{Chart, Extent, Scale};
 
 use crate::session::LessonView;
 
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// The room left of the first moment and right of the last, in em.
 const MARGINS_EM: (f64, f64) = (1.6, 3.4);

@@ -18,8 +18,8 @@ use super::figures::{
 };
 use super::in_flight::WAITS_BETWEEN;
 use super::label_placement::{LabelRequest, Room, Side};
+use super::layout::Sheet;
 use super::named_values::{Mention, has_value};
-use super::sheet::Sheet;
 use super::wording::{self, Tone};
 
 /// The maximum number of arrows. The oldest are left out, and the legend says how many.

@@ -13,7 +13,7 @@ use crate::ui::shared::widgets::{PtrEq, px};
 
 use super::arrows::{ArrowFigure, Told, Usable};
 use super::figures::{Band, Drawing, Label, Sign, SignKind, Stretch, chip_width};
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LayerProps {

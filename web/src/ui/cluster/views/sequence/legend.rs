@@ -17,7 +17,7 @@ use crate::words::legend::Mark;
 use super::arrows::shape;
 use super::figures::{Drawing, End, SignKind};
 use super::layers::{LayerProps, chip};
-use super::sheet::Sheet;
+use super::layout::Sheet;
 use super::wording::Tone;
 
 /// The letters of the legend, as a part of the others.

@@ -14,11 +14,11 @@ mod in_flight;
 mod lab_trace;
 mod label_placement;
 mod layers;
+mod layout;
 mod legend;
 mod named_values;
 mod overview;
 mod picture;
-mod sheet;
 mod viewport;
 mod wording;
 

@@ -6,7 +6,7 @@ use glassraft_run::Frame;
 
 use crate::ui::cluster::views::lesson_focus::Named;
 
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 /// How many of the newest notes are searched.
 const MAX_SEARCHED: usize = 512;

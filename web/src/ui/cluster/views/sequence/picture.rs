@@ -24,9 +24,9 @@ use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
 use super::in_flight::flying;
+use super::layout::Sheet;
 use super::legend::Legend;
 use super::named_values::{Mention, mentions};
-use super::sheet::Sheet;
 use super::viewport::Flow;
 
 /// While the run plays, the drawing is renewed each time that the diagram has moved this far, in px.

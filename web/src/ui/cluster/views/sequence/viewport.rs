@@ -12,7 +12,7 @@ use super::camera::Camera;
 use super::controls::Controls;
 use super::figures::{Drawing, Line};
 use super::layers::{Events, Ground, Signs, band, stretch};
-use super::sheet::Sheet;
+use super::layout::Sheet;
 
 pub(super) struct Flow<'a> {
     pub(super) drawing: &'a PtrEq<Drawing>,

@@ -10,7 +10,7 @@
 //! each timeout to a function of (seed, node, term), and sorts its messages.
 //!
 //! Outside this crate, an update also concerns `core/systems/consul/src/server/raft_node.rs`,
-//! `core/systems/raft/src/adjusted/`, `core/systems/raft/src/changes/levers.rs`, and
+//! `core/systems/raft/src/adjusted/`, `core/systems/raft/src/changes/raft_crate.rs`, and
 //! `election.rs` and `copy.rs` in `core/world/src/raft_log/`.
 
 mod reads;

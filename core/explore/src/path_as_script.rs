@@ -4,8 +4,8 @@ use glassraft_base::NodeId;
 use glassraft_raft::{Envelope, Input, NodeState, Request};
 use glassraft_world::{Setup, SystemKind};
 
-use crate::learner::Learner;
 use crate::model::{Gap, Model};
+use crate::model_filling::Learner;
 use crate::outcome::Way;
 use crate::state::{Delayed, State};
 use crate::steps::{Part, Steps, Visitor};

@@ -3,7 +3,7 @@
 use glassraft_base::{NodeId, Role};
 
 use super::entries::{EntryId, Members, NodeSet};
-use super::real::Stepper;
+use super::timeless_node::Stepper;
 use super::values::{Envelope, Input, NodeState};
 use crate::changes::{self, RuleChange};
 use crate::rpc::Body;

@@ -14,9 +14,9 @@ use crate::membership::MemberChange;
 use crate::name::PaperRaft;
 use crate::node::RaftNode;
 use crate::replication::Occasion;
-use crate::row::LoadedNode;
 use crate::server::{Host, Server};
 use crate::settings::{Setting, Settings};
+use crate::table_row::LoadedNode;
 
 /// Starts the nodes of a table, and gives them inputs.
 pub struct Stepper {

@@ -9,7 +9,7 @@ use glassraft_raft::{Envelope, Input, NodeState, Reaction, SteppedNode, Stepper}
 use crate::error::ExploreError;
 use crate::goal::Goal;
 use crate::model::{Address, Gap, Model, Outlook, Transition};
-use crate::past::{Evidence, Past};
+use crate::properties::{Evidence, Past};
 use crate::question::{Bounds, SearchProblem};
 use crate::start::earlier_messages;
 use crate::state::{Cluster, cluster_of};

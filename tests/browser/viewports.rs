@@ -2,7 +2,7 @@
 
 use anyhow::{Result, ensure};
 use glassraft_lessons::scene::{Scene, built_in_scenes};
-use glassraft_sample::sample;
+use glassraft_sample::{report, sample};
 use glassraft_webdriver::View;
 use serde_json::json;
 
@@ -169,7 +169,10 @@ fn check_scenes(first: usize) -> Result<()> {
             parsed.filter(|(_, lesson)| lesson.system_kinds().len() == 1),
         ) {
             open_at_first_pause(page, name, lesson.title())?;
-            found.extend(faults_of_scene(page, name)?);
+            let faults = faults_of_scene(page, name)?;
+            // A full run takes so long that it should not keep its findings until the end.
+            report(&format!("has checked {name}, with the faults {faults:?}"));
+            found.extend(faults);
         }
         ensure!(found.is_empty(), "{found:#?}");
         Ok(())

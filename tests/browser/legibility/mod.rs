@@ -123,6 +123,12 @@ fn values_in_low_rows_can_be_read_on_a_phone() -> Result<()> {
     check_lesson("a-watch-survives-a-crash", PHONE, false)
 }
 
+/// In this window the table is scaled down to fit, which must not make its running text smaller.
+#[test]
+fn a_scaled_table_of_systems_can_be_read_on_a_projector() -> Result<()> {
+    check_lesson("which-system", WINDOWS[0], true)
+}
+
 /// The sample deals the lessons out to the windows, so that each window gets different ones.
 #[test]
 fn sweep_every_text_of_a_lesson_can_be_read() -> Result<()> {

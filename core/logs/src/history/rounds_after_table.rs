@@ -16,8 +16,8 @@ struct Sequel {
     history_steps: Vec<HistoryStep>,
 }
 
-/// The example in which these rounds follow a table. When they are told step by step, a last leader that appends an entry
-/// goes on until its whole log is committed and its configuration is not joint.
+/// Builds an example that plays `rounds` from the table `start`. If the table has configurations or snapshots and the last leader
+/// appends an entry, that leader keeps replicating until it has committed its whole log and left any joint configuration.
 pub(crate) fn sequel(start: Table, rounds: Vec<Round>) -> Option<Example> {
     let mut passages = Vec::new();
     if start.has_membership() || start.has_snapshots() {

@@ -1,4 +1,4 @@
-//! Random faults for a student's program, written as a lesson so that anybody can read, change and repeat them.
+//! Random faults for a student's program, written as a lesson that the student can read, edit and replay.
 //!
 //! Some faults are random. Others are planned: they lead to the moments at which typical mistakes in an implementation
 //! of Raft show, such as two candidates at once, or a late message.

@@ -57,7 +57,7 @@ fn send_service_message(
 /// The fact that a service has executed a request, perhaps on an old state.
 struct Served(Option<Staleness>);
 
-/// Delivers the message that the event `sent` has sent to or from a service.
+/// Delivers a message to or from a service. `sent` is the event that sent it.
 pub(super) fn on_service_arrival(world: &mut World<Maelstrom>, sent: EventId) {
     let environment = &mut world.environment;
     let Some((node, message)) = environment.clients.under_way.remove(&sent) else {

@@ -15,7 +15,7 @@ use crate::{browser, texts};
 #[derive(PartialEq, Properties)]
 pub(crate) struct LanguageFieldProps {
     pub(crate) test_id: &'static str,
-    /// What gets the focus when the app is drawn anew, by its name for tests.
+    /// The test id of the element that gets the focus after a change of language has re-rendered the app.
     pub(crate) focused: &'static str,
 }
 

@@ -23,8 +23,7 @@ pub(super) enum Dialect {
 #[derive(Debug)]
 pub(super) struct Pattern {
     regex: Regex,
-    /// The same pattern, matching only whole texts. It is needed because POSIX chooses the longest alternative, whereas `regex` stops at
-    /// the first.
+    /// A copy of the pattern that matches only whole texts. POSIX chooses the longest alternative, whereas `regex` stops at the first.
     whole: Option<Regex>,
 }
 

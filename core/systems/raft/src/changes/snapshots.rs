@@ -164,8 +164,8 @@ impl Server {
 }
 
 impl Memory {
-    /// Reports the whole log anew after a crash if a snapshot has taken it backwards, because an ordinary rollback describes only a log
-    /// that has moved forwards.
+    /// After a crash, emits `LogReset` and returns a rollback with the whole log if a snapshot has rewound that log. An ordinary
+    /// rollback can describe only a log that has moved forwards.
     pub(crate) fn whole_rollback(&self, log: &Log, host: &mut Host<'_>) -> Option<CrashRollback> {
         self.has_rewound.then(|| {
             let from = log.first();

@@ -166,7 +166,7 @@ impl Sentinel {
         primary.is_some_and(|server| server.health.is_down())
     }
 
-    /// The smallest number of sentinels that is a majority.
+    /// The smallest number of sentinels that form a majority.
     pub(super) fn majority(&self) -> usize {
         let sentinels = self.peers.len() + 1;
         sentinels / 2 + 1

@@ -172,7 +172,7 @@ impl ScenePlayer {
         (runs.swap_remove(0), scene)
     }
 
-    /// All runs, and the lesson as far as it was played. There is more than one if a step began the run anew.
+    /// Returns all runs and the part of the lesson that has been played. There are several runs if a step has started a new one.
     #[must_use]
     pub fn into_runs(mut self) -> (Vec<Run>, PlayedScene) {
         let scene = PlayedScene {

@@ -10,8 +10,10 @@ use crate::ui::shared::widgets::px;
 /// The space before a value and after its mark.
 const PADDING_PX: f64 = 6.0;
 
-/// The thickness of the stripe below a value, which shows the term of its entry where the index has no room. It is thinner in a low row.
+/// The usual thickness of the stripe below a value, which shows the term of its entry where the index has no room.
 const MAX_STRIPE_PX: f64 = 3.0;
+
+/// The thickness to which the stripe below a value may shrink in a low row.
 const MIN_STRIPE_PX: f64 = 1.0;
 
 /// The space between the stripe and the bottom of the row.

@@ -131,7 +131,7 @@ impl OpenRequests {
         id
     }
 
-    /// Checks that there is room for another request.
+    /// Checks that the node has not reached its limit of waiting requests.
     ///
     /// # Errors
     /// Too many requests wait already.

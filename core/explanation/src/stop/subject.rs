@@ -168,8 +168,8 @@ fn narrate<'a>(
     (frame, facts, sentences)
 }
 
-/// The step that has appended the entry which a disk write stores, or has made the refusal which it releases. One write can
-/// serve several steps, so the cause of the write does not tell.
+/// The step that has appended the entry which a disk write stores, or has made the vote or the refusal which it releases. One write
+/// can serve several steps, so the cause of the write does not tell.
 fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<RaftStep> {
     let (trace, is) = (run.trace(), change.is);
     let mut own = earlier(trace, change.events[0].0).filter(|(_, event)| event.node() == is.node);
@@ -182,7 +182,12 @@ fn waiting_step(run: &Run, change: &Change<'_>, told: &Highlight) -> Option<Raft
             })
         }
         Highlight::SentVote(_) => {
-            own.find(|(_, event)| matches!(node_event(event), Some(NodeEvent::Voted { .. })))
+            let vote = change.granted_vote()?;
+            own.find(|(_, event)| {
+                event
+                    .waiting_messages()
+                    .any(|waiting| waiting.packet == vote)
+            })
         }
         Highlight::StoredSnapshot(_) => own.find(|(_, event)| {
             matches!(

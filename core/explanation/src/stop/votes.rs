@@ -99,10 +99,15 @@ impl Change<'_> {
 
     /// The node sends a vote that it has granted.
     fn sent_vote(&self) -> Option<Highlight> {
-        let vote = self.sent().find(|packet| {
-            packet.kind == MessageKind::VoteResponse && packet.label == 0 && !packet.reject
-        })?;
+        let vote = self.granted_vote()?;
         (!matches!(self.facts[0], Fact::Acted(_))).then_some(Highlight::SentVote(vote.to))
+    }
+
+    /// The first message of the stop that grants a vote.
+    pub(super) fn granted_vote(&self) -> Option<Packet> {
+        self.sent().find(|packet| {
+            packet.kind == MessageKind::VoteResponse && packet.label == 0 && !packet.reject
+        })
     }
 
     /// A vote arrives at a candidate, which counts it, or at a leader, which no longer needs it.

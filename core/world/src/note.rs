@@ -22,6 +22,9 @@ pub enum Note {
     Rejected(NodeId),
     /// TCP has discarded the message of this event at its receiver, because another copy had arrived before.
     Discarded,
+    /// A member of etcd has restarted its election timer for a new term. The new timeout happens to end when the old one would have, so
+    /// no event reports it.
+    TimerRestarted(NodeId),
     /// A leader's progress has changed.
     Progress {
         leader: NodeId,

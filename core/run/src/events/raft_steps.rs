@@ -69,6 +69,7 @@ pub(crate) fn is_notable<'a>(node: NodeId, mut events: impl Iterator<Item = &'a 
             | Note::Kept(..)
             | Note::Message(_)
             | Note::Discarded
+            | Note::TimerRestarted(_)
             | Note::Reached(_)
             | Note::Confirmed { .. } => false,
             Note::Waiting(message) => is_refusal(&message.packet),

@@ -36,6 +36,12 @@ impl Frame {
                 (Note::Progress { leader, peers, .. }, _) => {
                     Rc::make_mut(&mut self.progress).insert(*leader, Rc::clone(peers));
                 }
+                (Note::TimerRestarted(node), _) => {
+                    let own = self.node_mut(*node);
+                    if let Some(timer) = own.and_then(|own| own.election_timer.as_mut()) {
+                        timer.reset_at = event.at;
+                    }
+                }
                 (Note::Deadline(node, wait), _) => self.noted.set_deadline(*node, *wait),
                 (Note::AboutEntry(packet, index), _) => self.noted.add_index(*packet, *index),
                 (Note::Kept(node, contents), _) => {

@@ -228,6 +228,32 @@ fn an_election_timer_expires_when_the_frame_says() {
     }
 }
 
+/// The timeout of the new term can end at the same time as that of the old one, and then no event reports the reset.
+#[test]
+fn a_new_term_resets_the_election_timer_in_the_frame() {
+    let mut has_seen_same_expiry = false;
+    for seed in 0..60 {
+        let mut lab = Lab::with_leader(3, seed);
+        let old = lab.leader();
+        let rest = others(&lab, &[old]);
+        lab.crash(old);
+        partition(&mut lab, &[&rest]);
+        lab.until("another leader", |frame| frame.leader().is_some());
+        lab.restart(old);
+        lab.run_for(150_000);
+        let was = lab.run.frame().node(old).unwrap().clone();
+        lab.act(Action::Heal);
+        lab.until("the new term", |frame| {
+            frame.node(old).unwrap().term > was.term
+        });
+        let is = lab.run.frame().node(old).unwrap();
+        let [before, after] = [&was, is].map(|node| node.election_timer.unwrap());
+        assert!(after.reset_at > before.reset_at + 150_000, "seed {seed}");
+        has_seen_same_expiry |= after.expires_at == before.expires_at;
+    }
+    assert!(has_seen_same_expiry);
+}
+
 #[test]
 fn a_clock_jump_beyond_the_election_timeout_starts_an_election() {
     let mut lab = Lab::with_leader(3, 16);

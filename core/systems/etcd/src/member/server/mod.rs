@@ -28,7 +28,7 @@ use crate::member::database::{DataDir, Database, Stored, before_last_write};
 use glassraft_base::etcd_api::{Error, HashKvResponse, MemberInfo, Response, ResponseHeader};
 use glassraft_base::{BrokenRule, Change, Clock, Configuration, HaltReason, Micros, NodeId, Role};
 use glassraft_catalog::Catalog;
-use glassraft_world::{DurationRange, NodeEvent, PeerProgress};
+use glassraft_world::{DurationRange, NodeEvent, Note, PeerProgress};
 
 use super::MemberView;
 use super::identity::Identity;
@@ -92,6 +92,8 @@ struct ReportedState {
     commit: u64,
     /// When the election timer expires; `None` while it does not run.
     election_timeout_at: Option<Micros>,
+    /// The term for which that timeout was drawn.
+    election_timeout_term: u64,
 }
 
 /// Starting and waking.
@@ -149,6 +151,7 @@ impl Server {
                 vote,
                 commit: hard_state.commit,
                 election_timeout_at: None,
+                election_timeout_term: hard_state.term,
             },
             clock,
             wake_at: None,
@@ -253,7 +256,12 @@ impl Server {
             Some(_) => self.clock.tick_at(0),
             None => self.clock.tick_at(self.raft.ticks_before_election()),
         });
+        let is_new_term = self.raft.term() != self.reported.election_timeout_term;
+        self.reported.election_timeout_term = self.raft.term();
         if expires_at == self.reported.election_timeout_at {
+            if is_running && is_new_term {
+                host.note(Note::TimerRestarted(host.node()));
+            }
             return;
         }
         self.reported.election_timeout_at = expires_at;

@@ -6,6 +6,7 @@ use glassraft_base::etcd_api::{
 };
 use glassraft_base::kubernetes::ObjectWrite;
 use glassraft_explanation::narration::Subject;
+use glassraft_raft::configuration_of;
 use glassraft_world::raft_log::LogEntry;
 
 /// So many characters of a value are shown.
@@ -19,6 +20,11 @@ pub(super) fn is_entry(said: &str, entry: &LogEntry) -> bool {
         // The value of an entry from a table only repeats its place.
         if command.starts_with("put ") && command.ends_with(&format!(" {index}.{term}")) {
             return text.eq_ignore_ascii_case(&format!("entry {index} of term {term}"));
+        }
+        // An outcome names a configuration with its members.
+        if let Some(((name, _), real)) = text.split_once(" {").zip(configuration_of(entry)) {
+            return is_command(name, command, term)
+                && is_configuration(text[name.len()..].trim_start(), &real);
         }
         return is_command(text, command, term);
     }

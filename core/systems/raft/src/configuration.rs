@@ -24,8 +24,9 @@ pub(crate) fn encode(configuration: &Configuration) -> Vec<u8> {
     format!("{PREFIX}{}", words.join(" ")).into_bytes()
 }
 
-/// Reads what [`encode`] has written.
-pub(crate) fn decode(command: &[u8]) -> Option<Configuration> {
+/// The configuration in the command of an entry, such as `members n1 n2`, if it holds one.
+#[must_use]
+pub fn decode_configuration(command: &[u8]) -> Option<Configuration> {
     let names = str::from_utf8(command.strip_prefix(PREFIX.as_bytes())?).ok()?;
     let mut configuration = Configuration::default();
     for word in names.split(' ') {
@@ -40,7 +41,7 @@ pub(crate) fn decode(command: &[u8]) -> Option<Configuration> {
 /// The configuration in an entry of the paper's Raft, if it holds one.
 #[must_use]
 pub fn configuration_of(entry: &LogEntry) -> Option<Configuration> {
-    decode(entry.data())
+    decode_configuration(entry.data())
 }
 
 pub(crate) fn is_joint(configuration: &Configuration) -> bool {

@@ -59,7 +59,7 @@ mod timers;
 
 pub use changes::{Leftovers, PaperRule, Report, RuleChange, RuleChanges};
 pub use commands::{command_in, is_local_read, is_request_name, redirection_in};
-pub use configuration::{configuration_of, has_majority};
+pub use configuration::{configuration_of, decode_configuration, has_majority};
 pub use deferral::Deferral;
 pub use node::inspect;
 pub use order::{Order, Request};

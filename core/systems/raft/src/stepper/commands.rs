@@ -6,7 +6,7 @@ use raft::eraftpb::Entry;
 
 use super::entries::{Content, EntryId, Members, SnapshotId};
 use super::values::Envelope;
-use crate::configuration::{decode, encode};
+use crate::configuration::{decode_configuration, encode};
 use crate::log::Snapshot;
 use crate::rpc::Rpc;
 use crate::store::RaftContents;
@@ -20,7 +20,7 @@ impl Commands {
         let content = match (0..).zip(&self.0).find(|(_, command)| *command == data) {
             Some((number, _)) => Content::Command(number),
             None => {
-                let Some(configuration) = decode(data) else {
+                let Some(configuration) = decode_configuration(data) else {
                     self.0.push(data.to_vec());
                     return self.id(term, data);
                 };

@@ -3,11 +3,13 @@
 use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_explanation::outcome::{Cause, Fate, Finding, Outcome, RedisFate};
+use glassraft_raft::decode_configuration;
 use glassraft_world::SystemKind;
 
 use crate::cluster::captions::narrated::sentence;
 use crate::cluster::captions::tampering::{kind_of, tampered};
 use crate::cluster::captions::{keyed_writes, stops};
+use crate::model::members_label;
 use crate::shared::names;
 use crate::texts::{Phrase, Piece, Voice, duration, list, outcomes, phrase, redis, zookeeper};
 
@@ -139,7 +141,7 @@ fn cause(of: &Cause) -> Phrase {
 pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
     let named = |subject: &Subject| {
         keyed_writes::writes(
-            names::named(subject),
+            names::named(subject).and(members_of(subject)),
             names_keys.then(|| subject.clone()).as_slice(),
         )
     };
@@ -265,6 +267,17 @@ fn followed(first: Phrase, has_second: bool, second: impl Into<Phrase>) -> Phras
 
 fn names(nodes: &[NodeId]) -> Phrase {
     list(nodes.iter().copied())
+}
+
+/// The label of a configuration, to follow its name. Logs can hold several configurations at once, and each has a fate of its own.
+fn members_of(subject: &Subject) -> Phrase {
+    let configuration = match subject {
+        Subject::Command(command) => decode_configuration(command.as_bytes()),
+        _ => None,
+    };
+    configuration.map_or_else(Phrase::default, |own| {
+        Phrase(vec![" ".into(), Piece::Strong(members_label(&own))])
+    })
 }
 
 /// One or more writes as the singular subject of a sentence.

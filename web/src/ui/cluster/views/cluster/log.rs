@@ -51,8 +51,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
         use_store().view().setup.system_kind(),
     );
     let (first, index) = (*row.indexes.start(), *row.indexes.end());
-    let gap = (row.height * 0.12).max(1.5);
-    let (y, height) = (row.y + gap / 2.0, (row.height - gap).max(0.0));
+    let (y, height) = row.boxes();
     let part = |class: &'static str, x: f64| {
         html! { <rect {class} x={px(x)} y={px(y)} width={px(width - x)} height={px(height)} rx={px(height.min(25.0) / 5.0)} /> }
     };

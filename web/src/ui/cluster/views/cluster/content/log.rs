@@ -93,5 +93,6 @@ pub(super) fn applied(node: &NodeFrame, rows: &[LogRow]) -> Option<f64> {
     let index = node.applied_index().min(node.last_index());
     let row = rows.iter().find(|row| row.indexes.contains(&index))?;
     let (first, last) = (row.indexes.start(), row.indexes.end());
-    Some(row.y + row.height * ((index - first) as f64 + 1.0) / ((last - first) as f64 + 2.0))
+    let (top, height) = row.boxes();
+    Some(top + height * ((index - first) as f64 + 1.0) / ((last - first) as f64 + 2.0))
 }

@@ -28,6 +28,14 @@ pub(in crate::ui::cluster::views) struct LogRow {
     pub(in crate::ui::cluster::views) font: Option<f64>,
 }
 
+impl LogRow {
+    /// The top and the height of the row's boxes, which leave a gap to those of the next row.
+    pub(in crate::ui::cluster::views) fn boxes(&self) -> (f64, f64) {
+        let gap = (self.height * 0.12).max(1.5);
+        (self.y + gap / 2.0, (self.height - gap).max(0.0))
+    }
+}
+
 /// The indexes that ask for rows of their own, the most important first.
 pub(super) struct WantedRows<'a> {
     frame: &'a Frame,

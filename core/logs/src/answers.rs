@@ -8,7 +8,7 @@ use crate::consistency;
 use crate::example::Example;
 use crate::history::{self, Effort, Possibility};
 use crate::history_step::{Held, HistoryStep};
-use crate::origins;
+use crate::plausibility;
 use crate::rank::before;
 use crate::row::Row;
 use crate::state::{Rules, State};
@@ -106,7 +106,7 @@ impl Answers {
         let open = Possibility::Undecided {
             is_out_of_budget: false,
         };
-        let obstacle = origins::check(&state, Rules::Figure2).err();
+        let obstacle = plausibility::check(&state, Rules::Figure2).err();
         let found = if obstacle.is_some() {
             open.clone()
         } else {
@@ -265,7 +265,7 @@ fn checked(table: &Table) -> Result<State<'_>, Violation> {
     let mut state = consistency::resolve(table)?;
     // That a node has not voted says something only about a certain term.
     state.is_dated |= table.rows.iter().any(|row| row.vote.is_some());
-    origins::check(&state, Rules::Lenient)?;
+    plausibility::check(&state, Rules::Lenient)?;
     Ok(state)
 }
 

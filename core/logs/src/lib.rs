@@ -21,7 +21,7 @@ mod invariants;
 mod membership;
 mod names;
 mod node_state;
-mod origins;
+mod plausibility;
 mod possible_leaders;
 mod rank;
 mod ranking;

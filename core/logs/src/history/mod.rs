@@ -3,7 +3,7 @@
 //! A node ignores a leader once it has seen a later term, so every run can be reordered into one round for each term.
 //! The [`search`] for such rounds widens in tiers: only the terms that the table shows; leaders in the gaps between
 //! them, which append nothing; such leaders after the highest term; and one entry that has vanished from all logs. If
-//! it fails, the answer stays open: only [`consistency`] and [`origins`](crate::origins) say no, because they can name
+//! it fails, the answer stays open: only [`consistency`] and [`plausibility`](crate::plausibility) say no, because they can name
 //! the reason.
 //!
 //! A table with settings needs more than rounds, so [`plan`] searches the same tiers for it. Either way, a history counts

@@ -22,7 +22,7 @@ mod previous_runs;
 mod progress;
 mod run_copies;
 mod saving;
-mod setting_aside;
+mod switching_runs;
 // Natively, this crate is only compiled for its own tests and for those of the components.
 #[cfg(not(target_family = "wasm"))]
 mod without_browser;

@@ -73,7 +73,7 @@ fn the_speaker_leads_a_lesson_from_a_file() -> Result<()> {
         page.wait_for_text("speaker-after", "The majority moves on")?;
         page.wait_for(
             "the styles",
-            "getComputedStyle(document.querySelector('.desk')).display === 'grid'",
+            "getComputedStyle(document.querySelector('.speaker-window')).display === 'grid'",
         )?;
         page.check_accessibility()?;
 

@@ -58,7 +58,7 @@ pub use learn::task_progress::{EarlierAttempt, TaskView};
 pub use shared::video::{Shot, Video};
 pub use state::Session;
 pub use store::{
-    Store, Studio, load_language, take_wanted_language, use_branches, use_store, use_view,
+    RunCopies, Store, load_language, take_wanted_language, use_branches, use_store, use_view,
 };
 pub use teach::class::ClassCommand;
 pub use teach::lecture::{LectureCommand, PlanCommand, Turn};

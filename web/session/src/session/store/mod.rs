@@ -29,7 +29,7 @@ mod without_browser;
 
 pub use hooks::{use_branches, use_store, use_view};
 pub use language::{load_language, take_wanted_language};
-pub use run_copies::Studio;
+pub use run_copies::RunCopies;
 
 use std::cell::{Cell, RefCell};
 use std::rc::{Rc, Weak};

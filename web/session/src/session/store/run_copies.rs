@@ -21,13 +21,13 @@ use super::{Store, update};
 const BUDGET_MS: f64 = 20.0;
 
 /// The videos about the shown moment, and the stores that show their pictures.
-pub struct Studio {
+pub struct RunCopies {
     pub videos: Vec<Rc<Video>>,
     run: Store,
     lesson: Option<Store>,
 }
 
-impl Studio {
+impl RunCopies {
     /// Repeats the run to some seconds after the shown moment, so that a write or an election that is under way ends.
     /// `None` if `is_wanted` became false meanwhile.
     pub async fn open(page: &Store, is_wanted: &Cell<bool>) -> Result<Option<Self>, CommandError> {

@@ -46,7 +46,7 @@ pub(crate) use log_table::{badge, entry_classes, fate_class, figure_svg, verdict
 pub(crate) use logs::marks_of_logs;
 pub(crate) use node_and_message_shapes::{hatch, node_shape};
 pub(crate) use practice_question::question_svg;
-pub(crate) use sequence::{OverviewSheet, marks_of_sequence, trace_columns, trace_diagram};
+pub(crate) use sequence::{OverviewLayout, marks_of_sequence, trace_columns, trace_diagram};
 pub(crate) use text_width::text_em;
 
 use glassraft_base::etcd_api::Key;

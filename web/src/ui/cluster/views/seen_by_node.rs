@@ -45,7 +45,7 @@ pub(super) struct KnownPictureProps {
 }
 
 /// What is drawn, and the measures of the picture.
-struct Sheet<'a> {
+struct Layout<'a> {
     known: &'a Knowledge,
     /// A frame with only the node itself.
     alone: Frame,
@@ -74,14 +74,14 @@ pub(super) fn KnownPicture(props: &KnownPictureProps) -> Html {
     let Some(known) = found else {
         return html! { <svg /> };
     };
-    let sheet = Sheet::new(&known, size, least_font(props.kind, size));
-    let (font, others) = (sheet.font, known.peers.len() as f64);
+    let layout = Layout::new(&known, size, least_font(props.kind, size));
+    let (font, others) = (layout.font, known.peers.len() as f64);
     let margin = if size.width > 40.0 * font {
         1.6 * font
     } else {
         0.0
     };
-    let left = margin + (text_em(&sheet.indexes.end().to_string()) + 1.0) * font;
+    let left = margin + (text_em(&layout.indexes.end().to_string()) + 1.0) * font;
     let room = size.width - left - 0.3 * font;
     let own = (room / (others + 1.0)).clamp(OWN_EM * font, 3.0 * OWN_EM * font);
     let (other, before) = (
@@ -100,27 +100,27 @@ pub(super) fn KnownPicture(props: &KnownPictureProps) -> Html {
     }));
     let peers = placed
         .iter()
-        .map(|(peer, x)| sheet.peer(&store, peer, *x, other - gap));
-    let top = |node, x| Point::new(x, sheet.height_of(node) - sheet.radius);
+        .map(|(peer, x)| layout.peer(&store, peer, *x, other - gap));
+    let top = |node, x| Point::new(x, layout.height_of(node) - layout.radius);
     let senders = Vec::from_iter(placed.iter().map(|(peer, x)| (*peer, top(peer.node, *x))));
     let controls = NodeControls::new(
         &store,
         known.own.node,
-        (middle + sheet.radius, sheet.level),
+        (middle + layout.radius, layout.level),
         &props.open_menu,
     );
-    let indexes = sheet.indexes.clone().map(|index| {
+    let indexes = layout.indexes.clone().map(|index| {
         line(
             "remark",
             &index.to_string(),
-            (f64::midpoint(margin, left), sheet.row(index)),
+            (f64::midpoint(margin, left), layout.row(index)),
             font,
             left,
         )
     });
     let parts = [
-        (texts::views::log(), sheet.log, sheet.catalog),
-        (texts::views::catalog(), sheet.catalog, sheet.bottom),
+        (texts::views::log(), layout.log, layout.catalog),
+        (texts::views::catalog(), layout.catalog, layout.bottom),
     ];
     let headings = parts
         .into_iter()
@@ -138,14 +138,14 @@ pub(super) fn KnownPicture(props: &KnownPictureProps) -> Html {
         <svg class="known" width={px(size.width)} height={px(size.height)} viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
             role="group" aria-label={knowledge::noticed(known.own.node).text()}>
             <g class="index" aria-hidden="true">{ for indexes }<g transform="rotate(-90)">{ for headings }</g></g>
-            <g transform={format!("translate({middle:.1} 0)")}>{ sheet.own(own - gap, timer, controls) }</g>
+            <g transform={format!("translate({middle:.1} 0)")}>{ layout.own(own - gap, timer, controls) }</g>
             <g>{ for peers }</g>
-            { arrivals(&senders, top(known.own.node, middle), sheet.radius, sheet.least.max(0.85 * font)) }
+            { arrivals(&senders, top(known.own.node, middle), layout.radius, layout.least.max(0.85 * font)) }
         </svg>
     }
 }
 
-impl<'a> Sheet<'a> {
+impl<'a> Layout<'a> {
     fn new(known: &'a Knowledge, size: Size, least: f64) -> Self {
         let font = (size.height / 23.0)
             .min(size.width / (5.0 * (known.peers.len() + 2) as f64))

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::session::{Store, TraceCommand};
 use crate::texts::{duration, nodes, sequence, trace};
-use crate::ui::cluster::views::OverviewSheet;
+use crate::ui::cluster::views::OverviewLayout;
 
 use super::legend::{Meaning, roles, with_legend};
 
@@ -24,7 +24,7 @@ pub(super) fn overview(
     let onclick = going_to(store, move |event: MouseEvent| {
         line_of_click(
             &event,
-            OverviewSheet {
+            OverviewLayout {
                 overview: &clicked,
                 width,
             },
@@ -44,7 +44,7 @@ pub(super) fn overview(
         event.prevent_default();
         Some(wanted)
     });
-    let sheet = OverviewSheet {
+    let layout = OverviewLayout {
         overview: whole,
         width,
     };
@@ -56,7 +56,7 @@ pub(super) fn overview(
     let slider = html! {
         <div class="trace-overview" data-testid="trace-overview" role="slider" tabindex="0" aria-label={trace::overview()}
             title={trace::overview_hint()} aria-valuemin={first.to_string()} aria-valuemax={last.to_string()}
-            aria-valuenow={line.to_string()} aria-valuetext={spoken} {onclick} {onkeydown}>{ sheet.draw(&moment.findings, line) }</div>
+            aria-valuenow={line.to_string()} aria-valuetext={spoken} {onclick} {onkeydown}>{ layout.draw(&moment.findings, line) }</div>
     };
     with_legend(slider, &legend(whole))
 }
@@ -71,14 +71,14 @@ fn going_to<E: 'static>(store: &Store, wanted: impl Fn(E) -> Option<u32> + 'stat
     })
 }
 
-fn line_of_click(event: &MouseEvent, sheet: OverviewSheet<'_>) -> Option<u32> {
+fn line_of_click(event: &MouseEvent, layout: OverviewLayout<'_>) -> Option<u32> {
     let target = event.target_dyn_into::<Element>()?;
     let hit = target.closest("[data-line], .trace-overview").ok()??;
     if let Some(line) = hit.get_attribute("data-line") {
         return line.parse().ok();
     }
     let area = hit.get_bounding_client_rect();
-    sheet.line_at(
+    layout.line_at(
         f64::from(event.client_x()) - area.left(),
         f64::from(event.client_y()) - area.top(),
     )

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use crate::browser::{TraceError, use_size};
 use crate::session::{OpenTrace, Store, TraceState, use_store, use_view};
 use crate::texts::{notice, teach, trace};
-use crate::ui::cluster::views::{OverviewSheet, trace_columns, trace_indexes};
+use crate::ui::cluster::views::{OverviewLayout, trace_columns, trace_indexes};
 use crate::ui::shared::widgets::{FileButton, OnFile, phrase_html, use_lost_focus};
 
 use super::findings::{english, findings, paragraph};
@@ -31,7 +31,7 @@ pub(crate) fn TracePage() -> Html {
     let test = current
         .as_ref()
         .map(|(viewer, moment, _)| (Rc::clone(viewer), moment.lines.0));
-    let whole = use_memo((test, OverviewSheet::slices(width)), |(of, slices)| {
+    let whole = use_memo((test, OverviewLayout::slices(width)), |(of, slices)| {
         let (viewer, line) = of.as_ref()?;
         viewer.overview(*line, *slices).map(Rc::new)
     });

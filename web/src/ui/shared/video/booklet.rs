@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::model::{CommandError, Item, Notice, Plan};
-use crate::session::{Store, Studio, use_store};
+use crate::session::{RunCopies, Store, use_store};
 use crate::ui::learn::lessons::{paragraphs, text_html};
 use crate::ui::shared::dates;
 use crate::ui::shared::widgets::{PtrEq, phrase_html};
@@ -80,10 +80,10 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
     let Some(staging) = staged else {
         return Ok(Callback::from(|_| Html::default()));
     };
-    let studio = PtrEq(Rc::new(Studio::of_part(store, staging).map_err(told)?));
-    let video = PtrEq(Rc::clone(&studio.videos[0]));
+    let copies = PtrEq(Rc::new(RunCopies::of_part(store, staging).map_err(told)?));
+    let video = PtrEq(Rc::clone(&copies.videos[0]));
     let order = Order {
-        studio: studio.clone(),
+        copies: copies.clone(),
         video: video.clone(),
         look: Look::Paper,
         file: None,
@@ -93,7 +93,7 @@ async fn print_lesson(store: &Store, part: &Part) -> Result<Printed, String> {
     let has_link = matches!(part.content, Content::Lesson(_) | Content::Experiment(_));
     Ok(Callback::from(move |page: Option<String>| {
         html! {
-            <Sheet studio={studio.clone()} video={video.clone()} drawing={drawing.clone()} drawn={drawing.total}
+            <Sheet copies={copies.clone()} video={video.clone()} drawing={drawing.clone()} drawn={drawing.total}
                 page={page.filter(|_| has_link)} />
         }
     }))

@@ -11,7 +11,7 @@ use yew::prelude::*;
 use crate::browser::{self, Canvas, Encoder};
 use crate::formats::{Gif, archive};
 use crate::model::VideoFormat;
-use crate::session::{Shot, Studio, Video};
+use crate::session::{RunCopies, Shot, Video};
 use crate::ui::learn::experiment::finish_trials;
 use crate::ui::shared::widgets::PtrEq;
 
@@ -20,7 +20,7 @@ use super::picture::{Look, Picture, video_size};
 /// What is drawn, and how.
 #[derive(Clone, PartialEq)]
 pub(super) struct Order {
-    pub(super) studio: PtrEq<Studio>,
+    pub(super) copies: PtrEq<RunCopies>,
     pub(super) video: PtrEq<Video>,
     pub(super) look: Look,
     /// The format and the width of the file; `None` if only the pictures of the steps are needed.
@@ -130,14 +130,14 @@ async fn draw(
         browser::next_task().await;
         if let Some(chart) = shot
             .pause
-            .and_then(|pause| order.studio.lesson()?.charts[pause].clone())
+            .and_then(|pause| order.copies.lesson()?.charts[pause].clone())
         {
             finish_trials(chart, || wanted().is_some()).await;
         }
         if wanted().is_none() {
             return Ok(None);
         }
-        let picture = Picture::draw(&order.studio, shot, order.look).await?;
+        let picture = Picture::draw(&order.copies, shot, order.look).await?;
         if let Some(writer) = &mut writer {
             writer.add(&picture, shot.ms).await?;
         }

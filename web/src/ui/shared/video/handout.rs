@@ -11,7 +11,7 @@ use super::choices::{Choice, choices};
 use super::drawing::{Order, use_drawing};
 use super::picture::Look;
 use super::print_form::PrintForm;
-use super::run_copies::{StudioProps, use_studio, video_of};
+use super::run_copies::{RunCopiesProps, use_run_copies, video_of};
 use super::sheet::Sheet;
 
 /// The subjects of a handout, in the order in which they are offered.
@@ -19,26 +19,26 @@ const SUBJECTS: [VideoSubject; 2] = [VideoSubject::Lesson, VideoSubject::Write];
 
 #[component]
 pub(crate) fn Handout() -> Html {
-    let studio = match use_studio() {
-        Ok(studio) => studio,
+    let copies = match use_run_copies() {
+        Ok(copies) => copies,
         Err(status) => return html! { <p role="status">{ status }</p> },
     };
-    let first = SUBJECTS.into_iter().find_map(|of| video_of(&studio, of));
+    let first = SUBJECTS.into_iter().find_map(|of| video_of(&copies, of));
     match first.cloned().map(PtrEq) {
-        Some(first) => html! { <Printer {studio} {first} /> },
+        Some(first) => html! { <Printer {copies} {first} /> },
         None => html! { <p data-testid="no-handout">{ handout::nothing_yet() }</p> },
     }
 }
 
 #[component]
-fn Printer(props: &StudioProps) -> Html {
-    let StudioProps { studio, first } = props;
+fn Printer(props: &RunCopiesProps) -> Html {
+    let RunCopiesProps { copies, first } = props;
     let subject = use_state_eq(|| first.subject);
-    let chosen = video_of(studio, *subject)
+    let chosen = video_of(copies, *subject)
         .cloned()
         .map_or(first.clone(), PtrEq);
     let order = Order {
-        studio: studio.clone(),
+        copies: copies.clone(),
         video: chosen.clone(),
         look: Look::Paper,
         file: None,
@@ -48,7 +48,7 @@ fn Printer(props: &StudioProps) -> Html {
     let failure = drawing.result.borrow().clone().and_then(Result::err);
     let is_ready = drawn == drawing.total;
     let subjects = SUBJECTS.map(|each| {
-        let is_possible = video_of(studio, each).is_some();
+        let is_possible = video_of(copies, each).is_some();
         let missing = if is_possible {
             ""
         } else {
@@ -60,9 +60,9 @@ fn Printer(props: &StudioProps) -> Html {
             ..Choice::new(each, each.name(), words::video::subject(each))
         }
     });
-    let source = studio.clone();
+    let source = copies.clone();
     let paper = Callback::from(move |page: Option<String>| {
-        html! { <Sheet studio={source.clone()} video={chosen.clone()} drawing={drawing.clone()} {drawn} {page} /> }
+        html! { <Sheet copies={source.clone()} video={chosen.clone()} drawing={drawing.clone()} {drawn} {page} /> }
     });
     html! {
         <PrintForm {paper} {is_ready} {failure}>

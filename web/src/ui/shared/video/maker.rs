@@ -6,7 +6,7 @@ use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use crate::model::{VideoFormat, VideoSubject};
-use crate::session::{Studio, Video, use_store};
+use crate::session::{RunCopies, Video, use_store};
 use crate::texts::{self, phrase, video};
 use crate::ui::shared::widgets::{Button, PtrEq, phrase_html};
 use crate::{browser, words};
@@ -15,31 +15,31 @@ use super::choices::{Choice, choices};
 use super::drawing::{Drawing, Order, use_drawing};
 use super::picture::{Look, video_size};
 use super::preview::{Preview, seconds};
-use super::run_copies::{StudioProps, title, use_studio, video_of};
+use super::run_copies::{RunCopiesProps, title, use_run_copies, video_of};
 
 const WIDTHS: [u16; 3] = [960, 1_280, 1_920];
 
 #[component]
 pub(crate) fn VideoMaker() -> Html {
-    let studio = match use_studio() {
-        Ok(studio) => studio,
+    let copies = match use_run_copies() {
+        Ok(copies) => copies,
         Err(status) => return html! { <p role="status">{ status }</p> },
     };
-    match default_video(&studio).cloned().map(PtrEq) {
-        Some(first) => html! { <Maker {studio} {first} /> },
+    match default_video(&copies).cloned().map(PtrEq) {
+        Some(first) => html! { <Maker {copies} {first} /> },
         None => html! { <p data-testid="no-film">{ video::nothing_yet() }</p> },
     }
 }
 
 /// The write or the election, whichever began later. A lesson with charts is about neither.
-fn default_video(studio: &Studio) -> Option<&Rc<Video>> {
-    let short = [VideoSubject::Write, VideoSubject::Election].map(|of| video_of(studio, of));
+fn default_video(copies: &RunCopies) -> Option<&Rc<Video>> {
+    let short = [VideoSubject::Write, VideoSubject::Election].map(|of| video_of(copies, of));
     let all = short.into_iter().flatten();
     let newest = all.max_by_key(|video| video.shots[0].moment().events);
-    let has_charts = studio
+    let has_charts = copies
         .lesson()
         .is_some_and(|it| it.charts.iter().any(Option::is_some));
-    newest.filter(|_| !has_charts).or(studio.videos.last())
+    newest.filter(|_| !has_charts).or(copies.videos.last())
 }
 
 /// The formats that this browser can write.
@@ -61,8 +61,8 @@ fn use_formats(width: u16) -> Vec<VideoFormat> {
 }
 
 #[component]
-fn Maker(props: &StudioProps) -> Html {
-    let StudioProps { studio, first } = props;
+fn Maker(props: &RunCopiesProps) -> Html {
+    let RunCopiesProps { copies, first } = props;
     let view = use_store().view();
     let subject = use_state_eq(|| first.subject);
     let width = use_state_eq(|| WIDTHS[1]);
@@ -78,11 +78,11 @@ fn Maker(props: &StudioProps) -> Html {
     let formats = use_formats(*width);
     let offered = formats.iter().copied().find(|format| *format == *wanted);
     let format = offered.unwrap_or(VideoFormat::Gif);
-    let chosen = video_of(studio, *subject)
+    let chosen = video_of(copies, *subject)
         .cloned()
         .map_or(first.clone(), PtrEq);
     let order = Order {
-        studio: studio.clone(),
+        copies: copies.clone(),
         video: chosen.clone(),
         look: *look,
         file: Some((format, *width)),
@@ -93,7 +93,7 @@ fn Maker(props: &StudioProps) -> Html {
 
     let subjects = VideoSubject::ALL.map(|each| {
         let length =
-            video_of(studio, each).map(|it| video::length(seconds(it.duration_ms())).text());
+            video_of(copies, each).map(|it| video::length(seconds(it.duration_ms())).text());
         Choice {
             is_possible: length.is_some(),
             detail: length.or_else(|| Some(words::video::missing(each).to_owned())),
@@ -114,7 +114,7 @@ fn Maker(props: &StudioProps) -> Html {
     };
     html! {
         <div class="video-maker" data-testid="film">
-            <h3>{ phrase_html(&title(studio, &chosen)) }</h3>
+            <h3>{ phrase_html(&title(copies, &chosen)) }</h3>
             <Preview key={Rc::as_ptr(&drawing.0) as usize} video={chosen.clone()} system={view.setup.system_kind()}
                 drawing={drawing.clone()} {drawn} />
             <div class="video-choices">

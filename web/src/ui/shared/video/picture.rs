@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size};
 use crate::model::Notice;
-use crate::session::{Shot, Store, Studio, View};
+use crate::session::{RunCopies, Shot, Store, View};
 use crate::texts;
 use crate::texts::Phrase;
 use crate::ui::cluster::caption::current_caption;
@@ -67,8 +67,8 @@ pub(super) fn video_size(width: u16) -> (u16, u16) {
 }
 
 impl Picture {
-    pub(super) async fn draw(studio: &Studio, shot: &Shot, look: Look) -> Result<Self, JsValue> {
-        let store = studio.show(shot, look != Look::Paper).map_err(|error| {
+    pub(super) async fn draw(copies: &RunCopies, shot: &Shot, look: Look) -> Result<Self, JsValue> {
+        let store = copies.show(shot, look != Look::Paper).map_err(|error| {
             let notice = dates::notice(&Notice::CommandFailed(error));
             JsValue::from(notice.text())
         })?;

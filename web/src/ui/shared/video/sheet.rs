@@ -7,7 +7,7 @@ use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::model::StepName;
-use crate::session::{LessonView, Studio, Video, View, use_store};
+use crate::session::{LessonView, RunCopies, Video, View, use_store};
 use crate::texts::{Phrase, handout, phrase};
 use crate::ui::learn::lessons::{paragraphs, text_html};
 use crate::ui::shared::widgets::{PtrEq, QrCode, fits_qr_code, phrase_html};
@@ -175,7 +175,7 @@ fn write(video: &Video, drawing: &Drawing, view: &View) -> Content {
 
 #[derive(PartialEq, Properties)]
 pub(super) struct SheetProps {
-    pub(super) studio: PtrEq<Studio>,
+    pub(super) copies: PtrEq<RunCopies>,
     pub(super) video: PtrEq<Video>,
     pub(super) drawing: PtrEq<Drawing>,
     /// The number of the handout's pictures that have been drawn so far.
@@ -184,23 +184,23 @@ pub(super) struct SheetProps {
     pub(super) page: Option<String>,
 }
 
-/// The sheet of a handout. A lesson's sheet depends only on its studio, so several lessons can be printed one after the other.
+/// The sheet of a handout. A lesson's sheet depends only on its copies of the run, so several lessons can be printed one after the other.
 #[component]
 pub(super) fn Sheet(props: &SheetProps) -> Html {
     let SheetProps {
-        studio,
+        copies,
         video,
         drawing,
         page,
         ..
     } = props;
     let view = use_store().view();
-    let content = match studio.lesson().filter(|_| video.written.is_none()) {
+    let content = match copies.lesson().filter(|_| video.written.is_none()) {
         Some(scene) => lesson(video, drawing, &scene),
         None => write(video, drawing, &view),
     };
     let (opened, picture) = content.opens;
-    let fragment = use_memo(video.clone(), |_| studio.fragment(&video.shots[picture]));
+    let fragment = use_memo(video.clone(), |_| copies.fragment(&video.shots[picture]));
     let link = page.as_ref().zip(fragment.as_ref().as_ref());
     let address = link.map(|(page, fragment)| format!("{page}#{fragment}"));
     let step = |step: Step| {
@@ -238,7 +238,7 @@ pub(super) fn Sheet(props: &SheetProps) -> Html {
         |class: &'static str, name: &'static str| html! { <span><i {class} />{ name }</span> };
     html! {
         <article class="handout">
-            <header><h3>{ phrase_html(&title(studio, video)) }</h3>{ content.intro }</header>
+            <header><h3>{ phrase_html(&title(copies, video)) }</h3>{ content.intro }</header>
             <ol class="pictures">{ for cells.into_iter().map(|(_, cell)| cell) }</ol>
             if let Some(system) = legend {
                 <p class="legend">

@@ -1,4 +1,4 @@
-//! The layout of the window, with the clock, the projector and the keys.
+//! The contents of the window: the notes, the clock, the projector and the keys.
 
 use std::rc::Rc;
 
@@ -24,7 +24,7 @@ pub(super) const CLOCK: &str = "clock";
 
 /// What the speaker has chosen.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
-pub(super) struct DeskState {
+pub(super) struct SpeakerChoices {
     /// When the clock began, in ms since the Unix epoch.
     pub(super) started_ms: Option<u64>,
     /// Whether the speaker wants answers and votes even if the class may see this window.
@@ -33,13 +33,13 @@ pub(super) struct DeskState {
 }
 
 #[derive(PartialEq, Properties)]
-pub(super) struct DeskProps {
-    pub(super) state: DeskState,
+pub(super) struct WindowContentsProps {
+    pub(super) state: SpeakerChoices,
 }
 
 #[component]
-pub(super) fn Desk(props: &DeskProps) -> Html {
-    let DeskState {
+pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
+    let SpeakerChoices {
         started_ms,
         was_uncovered,
         shows_all_keys,
@@ -67,7 +67,7 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
         (None, None) => html! { <FreeNotes /> },
     };
     html! {
-        <main class="desk" data-testid="speaker">
+        <main class="speaker-window" data-testid="speaker">
             { notes }
             <Clock {started_ms} />
             <figure class="projector">
@@ -76,9 +76,9 @@ pub(super) fn Desk(props: &DeskProps) -> Html {
             </figure>
             <Prompted />
             if lists_questions {
-                <div class="desk-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
+                <div class="speaker-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
             }
-            <nav class="desk-keys" aria-label={speaker::keys()}>
+            <nav class="speaker-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }
                 if is_improvising { { key_button("0", "0", texts::plan::lecture()) } }
                 if has_class && !shows_slide { { key_button("v", "V", speaker::ask_anew()) } }

@@ -12,7 +12,7 @@ use crate::texts;
 use crate::ui::shared::language::InLanguage;
 
 use super::answers::UNCOVER;
-use super::layout::{CLOCK, Desk, DeskState};
+use super::layout::{CLOCK, SpeakerChoices, WindowContents};
 use super::plan::JUMP;
 
 /// How long the main window says that the window was blocked, in ms.
@@ -23,7 +23,7 @@ const NOTICE_MS: u32 = 5_000;
 pub(crate) fn Speaker() -> Html {
     let store = use_store();
     let is_open = use_view(|view| view.lecture.has_speaker());
-    let state = use_reducer(DeskState::default);
+    let state = use_reducer(SpeakerChoices::default);
     let root = use_state_eq(|| None);
     let (set_root, dispatcher) = (root.setter(), state.dispatcher());
     use_effect_with(is_open, move |is_open| {
@@ -34,13 +34,13 @@ pub(crate) fn Speaker() -> Html {
     let shown = (*root).clone().filter(|_| is_open);
     shown.map_or_else(Html::default, |root| {
         create_portal(
-            html! { <InLanguage><Desk state={*state} /></InLanguage> },
+            html! { <InLanguage><WindowContents state={*state} /></InLanguage> },
             root,
         )
     })
 }
 
-/// What changes the state of the desk.
+/// What changes the speaker's choices.
 pub(super) enum Change {
     Opened,
     RestartClock,
@@ -48,7 +48,7 @@ pub(super) enum Change {
     ToggleKeys,
 }
 
-impl Reducible for DeskState {
+impl Reducible for SpeakerChoices {
     type Action = Change;
 
     fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
@@ -66,7 +66,7 @@ impl Reducible for DeskState {
     }
 }
 
-fn open(store: &Store, state: UseReducerDispatcher<DeskState>) -> Option<SecondWindow> {
+fn open(store: &Store, state: UseReducerDispatcher<SpeakerChoices>) -> Option<SecondWindow> {
     let closing = store.clone();
     let close = Callback::from(move |()| {
         closing.send(SessionCommand::Lecture(LectureCommand::ShowSpeaker(false)));

@@ -13,7 +13,7 @@ use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::heights::Cards;
 use super::labels::BOLD;
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The space on each side of a card's content and between its fields, in em of a field's name.
 const PADDING_EM: f64 = 0.9;
@@ -138,8 +138,8 @@ fn cards(system: SystemKind, step: &RaftStep) -> Vec<Card> {
     received.and_then(card).into_iter().chain(answer).collect()
 }
 
-pub(super) fn draw(sheet: &Sheet) -> Html {
-    let Some(place) = sheet.heights.cards else {
+pub(super) fn draw(layout: &Layout) -> Html {
+    let Some(place) = layout.heights.cards else {
         return html! { <g /> };
     };
     let Cards {
@@ -148,13 +148,13 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
         is_stacked,
         is_slim,
     } = place;
-    let small = sheet.heights.small;
-    let cards = match &sheet.step {
-        Some(step) => cards(sheet.system, step),
+    let small = layout.heights.small;
+    let cards = match &layout.step {
+        Some(step) => cards(layout.system, step),
         None => Vec::from_iter(
-            sheet
+            layout
                 .message
-                .and_then(|message| Card::of(sheet.system, &message)),
+                .and_then(|message| Card::of(layout.system, &message)),
         ),
     };
     let widths = cards.iter().map(if is_slim {
@@ -173,8 +173,8 @@ pub(super) fn draw(sheet: &Sheet) -> Html {
         if !is_stacked {
             area.width = card.width_em() * em.min(small * MAX_STRETCH);
         }
-        let is_compared = number == 0 && !sheet.focus.compared.is_empty();
-        let font = em.min(small).max(sheet.heights.least);
+        let is_compared = number == 0 && !layout.focus.compared.is_empty();
+        let font = em.min(small).max(layout.heights.least);
         let html = draw_card(card, area, font, (is_compared, is_slim));
         if is_stacked {
             area.y += room.height + gap;

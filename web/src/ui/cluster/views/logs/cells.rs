@@ -16,51 +16,51 @@ use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::columns::{Column, GAP_EM};
 use super::labels::{PADDING_EM, is_bold, is_stressed, label, value_start_em};
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The log of a node, around the middle of its row.
-pub(super) fn draw(sheet: &Sheet, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
-    if sheet.is_blank() {
-        let font = sheet.heights.small.min(sheet.log_font);
+pub(super) fn draw(layout: &Layout, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
+    if layout.is_blank() {
+        let font = layout.heights.small.min(layout.log_font);
         return html! {
-            <text class="blank start" x={px(sheet.log_left)} dy="0.36em" font-size={px(font)}>
+            <text class="blank start" x={px(layout.log_left)} dy="0.36em" font-size={px(font)}>
                 { texts::views::no_entries() }
             </text>
         };
     }
-    let cells = sheet.columns.iter().filter_map(|column| {
+    let cells = layout.columns.iter().filter_map(|column| {
         let newest = node.entry(column.last.min(node.last_index()));
         let entry = newest.filter(|entry| column.has(entry.index()))?;
         Some(if column.is_fold() {
-            fold(sheet, node, column, entry)
+            fold(layout, node, column, entry)
         } else {
-            cell(sheet, node, column, entry, on_entry)
+            cell(layout, node, column, entry, on_entry)
         })
     });
-    let compared = sheet.focus.compared.iter();
+    let compared = layout.focus.compared.iter();
     let rings = compared.filter(|(at, _)| *at == node.node).filter_map(|(_, index)| {
-        let column = sheet.column_of(*index).filter(|column| !column.is_fold())?;
-        Some(html! { <g class="compared" data-index={index.to_string()}>{ ring(sheet, area(sheet, column)) }</g> })
+        let column = layout.column_of(*index).filter(|column| !column.is_fold())?;
+        Some(html! { <g class="compared" data-index={index.to_string()}>{ ring(layout, area(layout, column)) }</g> })
     });
     html! {
-        <g font-size={px(sheet.log_font)}>
-            <>{ saved(sheet, node) }</>
-            <>{ snapshot(sheet, node) }</>
+        <g font-size={px(layout.log_font)}>
+            <>{ saved(layout, node) }</>
+            <>{ snapshot(layout, node) }</>
             <g>{ for cells }</g>
             <g>{ for rings }</g>
-            { deleted(sheet, node) }
-            { marks(sheet, node) }
+            { deleted(layout, node) }
+            { marks(layout, node) }
         </g>
     }
 }
 
 /// The entries that the current step has deleted, as small struck cells above their former places.
-fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
-    let step = sheet
+fn deleted(layout: &Layout, node: &NodeFrame) -> Html {
+    let step = layout
         .step
         .as_ref()
         .filter(|step| step.node == node.node && step.received().is_some());
-    let columns = sheet.columns.iter().filter(|column| !column.is_fold());
+    let columns = layout.columns.iter().filter(|column| !column.is_fold());
     let cells = columns.filter_map(|column| {
         let (step, index) = (step?, column.first);
         let term = step.before.entry(index)?.term();
@@ -68,10 +68,10 @@ fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
         if is_kept || index < step.after.first_index {
             return None;
         }
-        let (below, font) = (area(sheet, column), (sheet.log_font * 0.62).max(sheet.heights.least));
+        let (below, font) = (area(layout, column), (layout.log_font * 0.62).max(layout.heights.least));
         let width = (font * (text_em(&term.to_string()) + 0.8)).min(below.width);
         // The small cell ends above the letters of the entry that has taken its place.
-        let (bottom, height) = ((below.y + font * 0.5).min(-sheet.log_font * 0.42), font * 1.1);
+        let (bottom, height) = ((below.y + font * 0.5).min(-layout.log_font * 0.42), font * 1.1);
         let small = Area { x: below.right() - width * 0.85, y: bottom - height, width, height };
         let middle = small.middle();
         Some(html! {
@@ -84,9 +84,9 @@ fn deleted(sheet: &Sheet, node: &NodeFrame) -> Html {
     html! { <g>{ for cells }</g> }
 }
 
-fn area(sheet: &Sheet, column: &Column) -> Area {
-    let ((left, width), gap) = (sheet.span(column), GAP_EM * sheet.log_font);
-    let height = sheet.heights.cell();
+fn area(layout: &Layout, column: &Column) -> Area {
+    let ((left, width), gap) = (layout.span(column), GAP_EM * layout.log_font);
+    let height = layout.heights.cell();
     Area {
         x: left + gap / 2.0,
         y: -height / 2.0,
@@ -101,8 +101,8 @@ pub(in super::super) fn rect(class: &'static str, area: Area) -> Html {
 }
 
 /// The ring that highlights a cell. It stays outside of the cell, whose edge says whether the entry is committed.
-fn ring(sheet: &Sheet, inner: Area) -> Html {
-    let width = (sheet.log_font * 0.12).max(1.5);
+fn ring(layout: &Layout, inner: Area) -> Html {
+    let width = (layout.log_font * 0.12).max(1.5);
     let outer = Area {
         x: inner.x - width * 0.65,
         y: inner.y - width * 0.65,
@@ -132,23 +132,27 @@ pub(in super::super) fn body(area: Area, is_synced: bool, is_struck: bool) -> Ht
     }
 }
 
-fn body_of(sheet: &Sheet, node: &NodeFrame, area: Area, entry: &LogEntry) -> Html {
+fn body_of(layout: &Layout, node: &NodeFrame, area: Area, entry: &LogEntry) -> Html {
     body(
         area,
         entry.index() <= node.synced,
-        sheet.is_struck(node, entry),
+        layout.is_struck(node, entry),
     )
 }
 
 fn cell(
-    sheet: &Sheet,
+    layout: &Layout,
     node: &NodeFrame,
     column: &Column,
     entry: &LogEntry,
     on_entry: &Callback<EntryId>,
 ) -> Html {
-    let (id, area, named) = (EntryId::of(entry), area(sheet, column), &sheet.focus.named);
-    let value = label(&sheet.frame, entry, named, sheet.key_chars).filter(|_| column.is_labelled);
+    let (id, area, named) = (
+        EntryId::of(entry),
+        area(layout, column),
+        &layout.focus.named,
+    );
+    let value = label(&layout.frame, entry, named, layout.key_chars).filter(|_| column.is_labelled);
     let is_stressed = value
         .as_ref()
         .is_some_and(|value| is_stressed(value, named));
@@ -161,7 +165,7 @@ fn cell(
         configuration_of(entry).map(|_| "members"),
         matches!(Subject::of_entry(entry), Subject::Empty(_)).then_some("no-op"),
     );
-    let font = sheet.log_font;
+    let font = layout.log_font;
     let text = match value {
         None => {
             html! { <text class="number" x={px(area.middle().x)} dy="0.36em">{ id.term }</text> }
@@ -186,8 +190,8 @@ fn cell(
         <g key={id.index} {class} data-index={id.index.to_string()} data-entry-term={id.term.to_string()}
             onclick={on_entry.reform(move |_: MouseEvent| id)}>
             <title>{ hint.text() }</title>
-            { body_of(sheet, node, area, entry) }
-            if is_stressed { { ring(sheet, area) } }
+            { body_of(layout, node, area, entry) }
+            if is_stressed { { ring(layout, area) } }
             { text }
         </g>
     }
@@ -195,7 +199,7 @@ fn cell(
 
 /// What a node has of the entries in a fold. It looks like `newest`, the last of them, and has its colour if all are of
 /// one term.
-fn fold(sheet: &Sheet, node: &NodeFrame, column: &Column, newest: &LogEntry) -> Html {
+fn fold(layout: &Layout, node: &NodeFrame, column: &Column, newest: &LogEntry) -> Html {
     let (first, last) = (column.first.max(node.first_index), newest.index());
     let is_one_term = node.entry(first).map(LogEntry::term) == Some(newest.term());
     let class = classes!(
@@ -204,24 +208,24 @@ fn fold(sheet: &Sheet, node: &NodeFrame, column: &Column, newest: &LogEntry) -> 
         is_one_term.then(|| format!("term-{}", newest.term() % 8)),
         (last > node.commit).then_some("uncommitted"),
     );
-    let area = area(sheet, column);
-    let (x, step) = (area.middle().x, sheet.log_font * 0.3);
+    let area = area(layout, column);
+    let (x, step) = (area.middle().x, layout.log_font * 0.3);
     html! {
         <g key={column.first} {class} data-first={first.to_string()} data-last={last.to_string()}>
             <title>{ phrase!(texts::logs_view::FoldHint, first, last).text() }</title>
-            { body_of(sheet, node, area, newest) }
+            { body_of(layout, node, area, newest) }
             <path class="ellipsis" stroke-width={px(step * 0.55)} d={format!("M{:.1} 0h.01m{step:.1} 0h.01m{step:.1} 0h.01", x - step)} />
         </g>
     }
 }
 
 /// The block in place of the entries that only the snapshot has. It ends with the last column in which the log has none.
-fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+fn snapshot(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     let last = node.first_index - 1;
     let is_covered =
         |column: &&Column| column.first <= last && (column.last <= last || node.log.is_empty());
-    let end = area(sheet, sheet.columns.iter().rfind(is_covered)?);
-    let x = area(sheet, sheet.columns.first()?).x;
+    let end = area(layout, layout.columns.iter().rfind(is_covered)?);
+    let x = area(layout, layout.columns.first()?).x;
     let block = Area {
         x,
         width: end.right() - x,
@@ -238,10 +242,10 @@ fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
     });
     let mut wordings = with_term.into_iter().flatten().chain([word.to_owned()]);
     let fitting = wordings.find_map(|text| {
-        let font = sheet.log_font.min(block.width / (text_em(&text) + 0.6));
-        (font >= (sheet.log_font * 0.55).max(sheet.heights.least)).then_some((text, font))
+        let font = layout.log_font.min(block.width / (text_em(&text) + 0.6));
+        (font >= (layout.log_font * 0.55).max(layout.heights.least)).then_some((text, font))
     });
-    let (text, size) = fitting.unwrap_or(("S".to_owned(), sheet.log_font));
+    let (text, size) = fitting.unwrap_or(("S".to_owned(), layout.log_font));
     Some(html! {
         <g class="snapshot" data-last={last.to_string()}>
             <title>{ texts::logs_view::snapshot_hint(last).text() }</title>
@@ -252,10 +256,10 @@ fn snapshot(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
 }
 
 /// The frame around entries that are in a saved snapshot, but that the log has yet to discard.
-fn saved(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+fn saved(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     let last = undiscarded(node)?;
-    let (left, width) = sheet.span(sheet.column_of(last).or(sheet.columns.last())?);
-    let (x, height) = (sheet.log_left - 1.0, sheet.heights.cell() * 1.24);
+    let (left, width) = layout.span(layout.column_of(last).or(layout.columns.last())?);
+    let (x, height) = (layout.log_left - 1.0, layout.heights.cell() * 1.24);
     let block = Area {
         x,
         y: -height / 2.0,
@@ -300,25 +304,25 @@ pub(super) fn flag(x: f64, y: f64, height: f64) -> Html {
 
 /// The nextIndex below its cell, and the matchIndex and lastApplied at the ends of theirs. A mark that had to go into a
 /// fold has its number beside it.
-fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
-    let cell = sheet.heights.cell();
+fn marks(layout: &Layout, node: &NodeFrame) -> Html {
+    let cell = layout.heights.cell();
     let (y, size) = (cell * 0.58, cell * 0.27);
-    let font = (size * 1.25).max(sheet.heights.least);
+    let font = (size * 1.25).max(layout.heights.least);
     let middle = |index: u64| {
-        sheet
+        layout
             .column_of(index)
-            .map(|column| area(sheet, column).middle().x)
+            .map(|column| area(layout, column).middle().x)
     };
-    let end = |index: u64| match sheet.column_of(index) {
-        None => Some(sheet.log_left).filter(|_| index == 0),
+    let end = |index: u64| match layout.column_of(index) {
+        None => Some(layout.log_left).filter(|_| index == 0),
         Some(column) if column.last == index => {
-            let (left, width) = sheet.span(column);
+            let (left, width) = layout.span(column);
             Some(left + width)
         }
         Some(_) => middle(index),
     };
     let mark = |name: &'static str, index: u64, x: f64, shape: Html| {
-        let is_folded = sheet.column_of(index).is_some_and(Column::is_fold);
+        let is_folded = layout.column_of(index).is_some_and(Column::is_fold);
         // The marks of nextIndex and matchIndex can be in the same fold, so their labels go to opposite sides.
         let (class, beside) = if name == "nextIndex" {
             ("start", size)
@@ -337,7 +341,7 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
             </g>
         }
     };
-    let progress = sheet.focus.progress(&sheet.frame, node.node);
+    let progress = layout.focus.progress(&layout.frame, node.node);
     let next = progress.and_then(|peer| {
         let x = middle(peer.next_index())?;
         Some(mark(
@@ -358,7 +362,7 @@ fn marks(sheet: &Sheet, node: &NodeFrame) -> Html {
     // In an empty row, the marks would float without the outline of the place that they point at.
     let awaited = progress
         .filter(|_| node.last_index() == 0)
-        .and_then(|peer| sheet.column_of(peer.next_index()));
-    let outline = awaited.map(|column| rect("vacant", area(sheet, column)));
+        .and_then(|peer| layout.column_of(peer.next_index()));
+    let outline = awaited.map(|column| rect("vacant", area(layout, column)));
     html! { <><>{ outline }</><>{ next }</><>{ matched }</><>{ applied }</></> }
 }

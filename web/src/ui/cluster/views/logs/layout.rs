@@ -52,7 +52,7 @@ pub(super) struct Placed {
     pub(super) width: f64,
 }
 
-pub(super) struct Sheet {
+pub(super) struct Layout {
     pub(super) frame: Frame,
     pub(super) system: SystemKind,
     pub(super) voice: Voice,
@@ -80,7 +80,7 @@ pub(super) struct Sheet {
     pub(super) key_chars: usize,
 }
 
-impl Sheet {
+impl Layout {
     /// Lays out the view. `selected` is the leader that the user has chosen, and `is_asking` whether a lesson waits for an answer.
     pub(super) fn new(
         view: &View,

@@ -11,7 +11,7 @@ use crate::words::legend::Mark;
 use super::super::geometry::Area;
 use super::super::text_width::text_em;
 use super::cells::{body, dot, flag, rect, triangle};
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The width of a sign with the space after it, and the space between two items, in em.
 const SIGN_EM: f64 = 1.55;
@@ -30,22 +30,22 @@ enum Sign {
     Saved,
 }
 
-pub(super) fn draw(sheet: &Sheet) -> Html {
-    let heights = &sheet.heights;
-    let Some(y) = heights.legend.filter(|_| !sheet.is_blank()) else {
+pub(super) fn draw(layout: &Layout) -> Html {
+    let heights = &layout.heights;
+    let Some(y) = heights.legend.filter(|_| !layout.is_blank()) else {
         return html! { <g /> };
     };
     let font = (heights.small * 0.95).max(heights.least);
     let width = |(_, text): &(Sign, String)| (SIGN_EM + text_em(text) + SPACE_EM) * font;
     let end = heights.size.width - heights.margin + SPACE_EM * font;
-    let mut items = in_use(sheet, true);
+    let mut items = in_use(layout, true);
     // The last item is the least important one, and not worth leaving out the name of the leader.
     if items.iter().rev().skip(1).map(width).sum::<f64>() > end - heights.margin {
-        items = in_use(sheet, false);
+        items = in_use(layout, false);
     }
     // The legend begins below the logs if it can.
     let whole: f64 = items.iter().map(width).sum();
-    let mut x = sheet.log_left.min(end - whole).max(heights.margin);
+    let mut x = layout.log_left.min(end - whole).max(heights.margin);
     let drawn = items.iter().filter_map(|item| {
         let left = x;
         if left + width(item) > end + 0.1 {
@@ -120,11 +120,11 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
 }
 
 /// The signs that are in use with their meanings, the most important first.
-fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
-    let frame = &sheet.frame;
+fn in_use(layout: &Layout, names_leader: bool) -> Vec<(Sign, String)> {
+    let frame = &layout.frame;
     let nodes = || frame.nodes.iter();
     let mut items = Vec::new();
-    if let Some(leader) = sheet.focus.leader.filter(|_| frame.nodes.len() > 1) {
+    if let Some(leader) = layout.focus.leader.filter(|_| frame.nodes.len() > 1) {
         items.push((Sign::Next, "nextIndex".to_owned()));
         let matched = if names_leader {
             texts::logs_view::as_known(leader).text()
@@ -135,7 +135,7 @@ fn in_use(sheet: &Sheet, names_leader: bool) -> Vec<(Sign, String)> {
     }
     let has_conflict = nodes().any(|node| {
         let last = node.entry(node.last_index());
-        last.is_some_and(|entry| sheet.is_struck(node, entry))
+        last.is_some_and(|entry| layout.is_struck(node, entry))
     });
     let others = [
         (

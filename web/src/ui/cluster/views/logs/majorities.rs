@@ -10,16 +10,16 @@ use crate::texts::{self, Phrase, phrase, whole_paper};
 use crate::ui::shared::widgets::{MeterShape, px};
 
 use super::super::text_width::text_em;
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The width of a box with a node's name, and the space after each part of the line, in em.
 const BOX_EM: f64 = 2.3;
 const SPACE_EM: f64 = 0.5;
 
 /// The node that counts, the heading of its count, and the nodes that it has heard from.
-fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
-    let frame = &sheet.frame;
-    let leader = sheet.focus.leader.and_then(|node| frame.node(node));
+fn count(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
+    let frame = &layout.frame;
+    let leader = layout.focus.leader.and_then(|node| frame.node(node));
     let candidates = frame
         .nodes
         .iter()
@@ -56,8 +56,8 @@ fn count(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
 
 /// Like [`count`], for the step that has committed the joint configuration. The leader leaves that configuration at once, so
 /// its two majorities would otherwise never be seen complete.
-fn completed(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
-    let step = sheet.step.as_deref().filter(|step| {
+fn completed(layout: &Layout) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
+    let step = layout.step.as_deref().filter(|step| {
         step.rulings.contains(&Ruling::JointCommitted)
             && step.changes.is_empty()
             && step.after.commit > step.before.commit
@@ -76,10 +76,10 @@ fn completed(sheet: &Sheet) -> Option<(&NodeFrame, Phrase, Vec<NodeId>)> {
     ))
 }
 
-pub(super) fn draw(sheet: &Sheet) -> Option<Html> {
-    let heights = &sheet.heights;
-    let y = heights.majorities.filter(|_| !sheet.is_asking)?;
-    let (node, heading, counted) = completed(sheet).or_else(|| count(sheet))?;
+pub(super) fn draw(layout: &Layout) -> Option<Html> {
+    let heights = &layout.heights;
+    let y = heights.majorities.filter(|_| !layout.is_asking)?;
+    let (node, heading, counted) = completed(layout).or_else(|| count(layout))?;
     let (old, new) = (&node.configuration.outgoing, &node.configuration.voters);
     let groups = [old, new]
         .into_iter()
@@ -102,7 +102,7 @@ pub(super) fn draw(sheet: &Sheet) -> Option<Html> {
     let boxes = ((old.len() + new.len()) as f64 * BOX_EM + 2.0 * SPACE_EM) * font;
     let has_boxes = words + boxes <= heights.size.width - 2.0 * heights.margin;
     let whole = if has_boxes { words + boxes } else { words };
-    let left = sheet
+    let left = layout
         .log_left
         .min(heights.size.width - heights.margin - whole)
         .max(heights.margin);

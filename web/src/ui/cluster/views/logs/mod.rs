@@ -1,6 +1,6 @@
 //! The Logs view: a row for each node and a column for each log index, as in Figures 7 and 8 of the Raft paper.
 //!
-//! A [`Sheet`] says what is drawn where. It is made again only when a node changes, and reads a bounded number of entries
+//! A [`Layout`] says what is drawn where. It is made again only when a node changes, and reads a bounded number of entries
 //! however long the logs are. Only the election timers, the clients and the messages in flight follow each animation frame.
 
 mod badge;
@@ -44,7 +44,7 @@ pub(super) use cells::{body as cell_body, rect as cell_rect};
 pub(crate) use legend::marks_of_logs;
 
 use badge::{Badge, BadgeTimer};
-use layout::Sheet;
+use layout::Layout;
 use network::Flights;
 
 #[derive(PartialEq, Properties)]
@@ -66,7 +66,7 @@ pub(super) struct LogsPictureProps {
     pub(super) open_menu: Callback<OpenMenu>,
 }
 
-/// What the sheet depends on. Comparing it in every animation frame reads no log.
+/// What the layout depends on. Comparing it in every animation frame reads no log.
 #[derive(Clone, PartialEq)]
 struct Shown {
     content: Fingerprint,
@@ -122,15 +122,15 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
         use_callback((), move |leader, ()| set.set(Some(leader)))
     };
     let inputs = (use_view(Shown::of), use_named(), *selected, size, kind);
-    let sheet = PtrEq(use_memo(inputs, |(shown, named, leader, ..)| {
-        Sheet::new(&store.view(), named, *leader, shown.is_asking, (size, kind))
+    let layout = PtrEq(use_memo(inputs, |(shown, named, leader, ..)| {
+        Layout::new(&store.view(), named, *leader, shown.is_asking, (size, kind))
     }));
-    let heights = &sheet.heights;
-    let nodes = || sheet.frame.nodes.iter().map(|node| node.node);
-    let centers: Vec<_> = nodes().map(|node| sheet.badge(node)).collect();
+    let heights = &layout.heights;
+    let nodes = || layout.frame.nodes.iter().map(|node| node.node);
+    let centers: Vec<_> = nodes().map(|node| layout.badge(node)).collect();
     let radius = heights.radius();
     let badges = nodes().map(|node| {
-        let center = sheet.badge(node);
+        let center = layout.badge(node);
         html! {
             <g key={node.number()} transform={format!("translate({:.1} {:.1})", center.x, center.y)}>
                 <BadgeTimer {node} {radius} />
@@ -143,14 +143,14 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} role="group"
             aria-label={texts::logs_view::label()}>
             { hatch() }
-            { table::draw(&sheet, &props.on_entry, &props.asking, &on_select) }
-            { network::faults(&sheet) }
+            { table::draw(&layout, &props.on_entry, &props.asking, &on_select) }
+            { network::faults(&layout) }
             <g>{ for badges }</g>
             <ClientMarks {centers} {radius} font={heights.least} />
-            <>{ majorities::draw(&sheet) }</>
-            { legend::draw(&sheet) }
-            { card::draw(&sheet) }
-            <Flights lane={sheet.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}
+            <>{ majorities::draw(&layout) }</>
+            { legend::draw(&layout) }
+            { card::draw(&layout) }
+            <Flights lane={layout.lane()} shows_all={props.shows_all} on_point={props.on_point.clone()}
                 open_menu={props.open_menu.clone()} />
         </svg>
     }

@@ -16,7 +16,7 @@ use super::super::geometry::Point;
 use super::super::message_marks::{Mark, MovingMessage, moving};
 use super::super::node_and_message_shapes::cut_mark;
 use super::lane::Lane;
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The maximum number of cut links that are drawn. Those between the sides of a partition never are.
 const MAX_CUTS: usize = 12;
@@ -25,18 +25,22 @@ const MAX_CUTS: usize = 12;
 const SIDE_SIGNS: &str = "◆★■✚◇☆□◐◑◒◓◧◨◩◪";
 
 /// The index of a node's side of a partition.
-pub(super) fn side_of(sheet: &Sheet, node: NodeId) -> Option<usize> {
-    let mut groups = sheet.sides.groups.iter();
+pub(super) fn side_of(layout: &Layout, node: NodeId) -> Option<usize> {
+    let mut groups = layout.sides.groups.iter();
     groups.position(|group| group.contains(&node))
 }
 
 /// The links that are cut although their nodes are not on different sides, each with whether that holds for both
 /// directions.
-pub(super) fn cut_links(sheet: &Sheet) -> impl Iterator<Item = (NodeId, NodeId, bool)> {
-    let links = &sheet.frame.links;
+pub(super) fn cut_links(layout: &Layout) -> impl Iterator<Item = (NodeId, NodeId, bool)> {
+    let links = &layout.frame.links;
     let cut = links.iter().filter(|(from, to, link)| {
-        let sides = side_of(sheet, *from).zip(side_of(sheet, *to));
-        let exist = sheet.frame.node(*from).and(sheet.frame.node(*to)).is_some();
+        let sides = side_of(layout, *from).zip(side_of(layout, *to));
+        let exist = layout
+            .frame
+            .node(*from)
+            .and(layout.frame.node(*to))
+            .is_some();
         link.cut && exist && sides.is_none_or(|(one, other)| one == other)
     });
     cut.map(|(from, to, _)| (from, to, links.get(to, from).cut))
@@ -53,13 +57,13 @@ pub(super) fn cut_text((from, to, is_mutual): (NodeId, NodeId, bool)) -> String 
 }
 
 /// The sides and the cut links. The sentences of the rows say the same.
-pub(super) fn faults(sheet: &Sheet) -> Html {
-    let (heights, lane) = (&sheet.heights, sheet.lane());
-    let nodes: Vec<NodeId> = sheet.frame.nodes.iter().map(|node| node.node).collect();
-    let neighbours = nodes.chunk_by(|one, next| side_of(sheet, *one) == side_of(sheet, *next));
+pub(super) fn faults(layout: &Layout) -> Html {
+    let (heights, lane) = (&layout.heights, layout.lane());
+    let nodes: Vec<NodeId> = layout.frame.nodes.iter().map(|node| node.node).collect();
+    let neighbours = nodes.chunk_by(|one, next| side_of(layout, *one) == side_of(layout, *next));
     let bars = neighbours.filter_map(|run| {
-        let side = side_of(sheet, run[0])?;
-        let voters = SideVoters::of(&sheet.frame, &sheet.sides.groups[side], sheet.sides.bridge);
+        let side = side_of(layout, run[0])?;
+        let voters = SideVoters::of(&layout.frame, &layout.sides.groups[side], layout.sides.bridge);
         let (first, last) = (run[0].index(), run[run.len() - 1].index());
         let (top, bottom) = (heights.middle(first), heights.middle(last));
         let (width, half) = (heights.small * 1.25, heights.band() / 2.0);
@@ -75,12 +79,12 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
                 </text>
                 if first > 0 {
                     <path class="cut-line"
-                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, sheet.log_left - heights.small)} />
+                        d={format!("M{:.1} {:.1}H{:.1}", heights.margin, top - heights.pitch / 2.0, layout.log_left - heights.small)} />
                 }
             </g>
         })
     });
-    let cuts = cut_links(sheet).map(|link| {
+    let cuts = cut_links(layout).map(|link| {
         let (from, to, _) = link;
         // The mark stands nearer to the node that is not reached.
         let Point { x, y } = lane.at(from, to, if link.2 { 0.5 } else { 0.7 });
@@ -95,7 +99,7 @@ pub(super) fn faults(sheet: &Sheet) -> Html {
         }
     });
     // The message on the card has come this way.
-    let received = sheet.step.as_ref().and_then(|step| step.received());
+    let received = layout.step.as_ref().and_then(|step| step.received());
     let arrival = received.map(|message| {
         let Packet { from, to, .. } = message.packet;
         let (Point { x, y }, head) = (lane.at(from, to, 1.0), heights.font * 0.42);

@@ -12,19 +12,19 @@ use crate::words;
 
 use super::fields::Field;
 use super::labels::label;
-use super::layout::Sheet;
+use super::layout::Layout;
 use super::network::{cut_links, cut_text, side_of};
 
 /// How many of the newest terms in a log are told.
 const MAX_TERMS: usize = 6;
 
-pub(super) fn row(sheet: &Sheet, node: &NodeFrame) -> String {
+pub(super) fn row(layout: &Layout, node: &NodeFrame) -> String {
     let (id, term) = (node.node, node.term);
     let mut said = vec![match node.vote {
         Some(candidate) => phrase!(logs_view::Voted, node = id, term, candidate),
         None => phrase!(logs_view::NotVoted, node = id, term),
     }];
-    said.extend(log(sheet, node));
+    said.extend(log(layout, node));
     said.push(match node.role() {
         Some(_) => phrase!(
             logs_view::Progress,
@@ -33,10 +33,10 @@ pub(super) fn row(sheet: &Sheet, node: &NodeFrame) -> String {
         ),
         None => logs_view::stored_commit(node.commit),
     });
-    if let Some((leader, peer)) = sheet
+    if let Some((leader, peer)) = layout
         .focus
         .leader
-        .zip(sheet.focus.progress(&sheet.frame, id))
+        .zip(layout.focus.progress(&layout.frame, id))
     {
         said.push(phrase!(
             logs_view::Believed,
@@ -48,13 +48,13 @@ pub(super) fn row(sheet: &Sheet, node: &NodeFrame) -> String {
     // The leader tells what its oldest uncommitted entry is waiting for.
     let open = node
         .entry(node.commit + 1)
-        .filter(|_| sheet.focus.leader == Some(id));
+        .filter(|_| layout.focus.leader == Some(id));
     let status =
-        open.and_then(|entry| copies(&sheet.frame.nodes, &sheet.frame.links, EntryId::of(entry)));
-    said.extend(status.map(|status| words::views::copies(sheet.voice, &status).into()));
-    said.extend(network(sheet, id));
+        open.and_then(|entry| copies(&layout.frame.nodes, &layout.frame.links, EntryId::of(entry)));
+    said.extend(status.map(|status| words::views::copies(layout.voice, &status).into()));
+    said.extend(network(layout, id));
     said.extend(
-        sheet
+        layout
             .fields
             .iter()
             .filter_map(|placed| match &placed.field {
@@ -75,8 +75,8 @@ pub(super) fn row(sheet: &Sheet, node: &NodeFrame) -> String {
     sentences.join(texts::common::sentence_gap())
 }
 
-fn log(sheet: &Sheet, node: &NodeFrame) -> Vec<Phrase> {
-    let (frame, last) = (&sheet.frame, node.last_index());
+fn log(layout: &Layout, node: &NodeFrame) -> Vec<Phrase> {
+    let (frame, last) = (&layout.frame, node.last_index());
     let mut said = Vec::new();
     if node.first_index > 1 {
         said.push(logs_view::snapshot_hint(node.first_index - 1));
@@ -87,13 +87,13 @@ fn log(sheet: &Sheet, node: &NodeFrame) -> Vec<Phrase> {
     } else {
         logs_view::has_entries(list(terms(node)))
     });
-    let labelled = sheet.columns.iter().filter(|column| column.is_labelled);
+    let labelled = layout.columns.iter().filter(|column| column.is_labelled);
     said.extend(labelled.filter_map(|column| {
         let value = label(
             frame,
             node.entry(column.first)?,
-            &sheet.focus.named,
-            sheet.key_chars,
+            &layout.focus.named,
+            layout.key_chars,
         )?;
         Some(phrase!(logs_view::EntryIs, index = column.first, value))
     }));
@@ -133,9 +133,9 @@ fn terms(node: &NodeFrame) -> Vec<Phrase> {
     runs
 }
 
-fn network(sheet: &Sheet, node: NodeId) -> Vec<Phrase> {
-    let side = side_of(sheet, node).map(|side| {
-        let group = sheet.sides.groups[side].iter().copied();
+fn network(layout: &Layout, node: NodeId) -> Vec<Phrase> {
+    let side = side_of(layout, node).map(|side| {
+        let group = layout.sides.groups[side].iter().copied();
         let others: Vec<NodeId> = group.filter(|other| *other != node).collect();
         if others.is_empty() {
             logs_view::alone().into()
@@ -143,7 +143,7 @@ fn network(sheet: &Sheet, node: NodeId) -> Vec<Phrase> {
             logs_view::same_side(list(others))
         }
     });
-    let cuts = cut_links(sheet).filter(|(from, to, _)| [*from, *to].contains(&node));
+    let cuts = cut_links(layout).filter(|(from, to, _)| [*from, *to].contains(&node));
     side.into_iter()
         .chain(cuts.map(|link| cut_text(link).into()))
         .collect()

@@ -20,7 +20,7 @@ use super::super::data::{Freshness, ShownValue, more_keys};
 use super::super::text_width::{letters, text_em};
 use super::fields::Field;
 use super::labels::BOLD;
-use super::layout::{Placed, Sheet};
+use super::layout::{Layout, Placed};
 use super::{cells, spoken_row};
 
 /// The size of the index above a column, as a part of the letters in it.
@@ -30,48 +30,48 @@ const INDEX_EM: f64 = 0.78;
 const MAX_TITLE_CHARS: usize = 400;
 
 pub(super) fn draw(
-    sheet: &Sheet,
+    layout: &Layout,
     on_entry: &Callback<EntryId>,
     asking: &Asking,
     on_select: &Callback<NodeId>,
 ) -> Html {
-    let nodes = || sheet.frame.nodes.iter();
+    let nodes = || layout.frame.nodes.iter();
     let at = |node: &NodeFrame| {
         format!(
             "translate(0 {:.1})",
-            sheet.heights.middle(node.node.index())
+            layout.heights.middle(node.node.index())
         )
     };
     let rows = nodes().map(|node| {
-        let fields = sheet.fields.iter().map(|placed| field(sheet, placed, node, asking));
+        let fields = layout.fields.iter().map(|placed| field(layout, placed, node, asking));
         html! {
             <g key={node.node.number()} transform={at(node)}>
                 <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
-                    role="img" aria-label={spoken_row::row(sheet, node)}>
+                    role="img" aria-label={spoken_row::row(layout, node)}>
                     <g>{ for fields }</g>
-                    { cells::draw(sheet, node, on_entry) }
-                    <>{ note(sheet, node) }</>
+                    { cells::draw(layout, node, on_entry) }
+                    <>{ note(layout, node) }</>
                 </g>
-                <>{ selector(sheet, node, on_select) }</>
+                <>{ selector(layout, node, on_select) }</>
             </g>
         }
     });
     html! {
         <>
-            <g>{ for nodes().filter_map(|node| band(sheet, node)) }</g>
-            { header(sheet) }
-            <>{ modified(sheet) }</>
+            <g>{ for nodes().filter_map(|node| band(layout, node)) }</g>
+            { header(layout) }
+            <>{ modified(layout) }</>
             <g>{ for rows }</g>
         </>
     }
 }
 
 /// The colour behind the row of a leader or a candidate.
-fn band(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
+fn band(layout: &Layout, node: &NodeFrame) -> Option<Html> {
     node.role().filter(|role| *role != Role::Follower)?;
-    let heights = &sheet.heights;
-    let outdated = is_outdated(&sheet.frame, node).then_some("outdated");
-    let (x, height) = (sheet.badges, heights.band());
+    let heights = &layout.heights;
+    let outdated = is_outdated(&layout.frame, node).then_some("outdated");
+    let (x, height) = (layout.badges, heights.band());
     Some(html! {
         <rect class={classes!("band", state_class(node.state), outdated)} x={px(x)}
             y={px(heights.middle(node.node.index()) - height / 2.0)}
@@ -79,18 +79,18 @@ fn band(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
     })
 }
 
-fn header(sheet: &Sheet) -> Html {
-    let heights = &sheet.heights;
+fn header(layout: &Layout) -> Html {
+    let heights = &layout.heights;
     let (upper, lower) = (
         px(heights.header_line(true)),
         px(heights.header_line(false)),
     );
     let font = (heights.small * 1.07)
-        .min(sheet.log_font * INDEX_EM)
+        .min(layout.log_font * INDEX_EM)
         .max(heights.least);
-    let indexes = sheet.columns.iter().map(|column| {
-        let (left, width) = sheet.span(column);
-        let compared = &sheet.focus.compared;
+    let indexes = layout.columns.iter().map(|column| {
+        let (left, width) = layout.span(column);
+        let compared = &layout.focus.compared;
         let is_lit = !column.is_fold() && compared.iter().any(|(_, index)| column.has(*index));
         let top = heights.top - heights.small * 1.55;
         html! {
@@ -103,15 +103,15 @@ fn header(sheet: &Sheet) -> Html {
             </g>
         }
     });
-    let named = sheet
+    let named = layout
         .fields
         .iter()
         .filter(|placed| !matches!(placed.field, Field::Catalog(..)));
     // Wide catalogs can leave the log narrower than its title.
-    let title_end = sheet.log_left + text_em(texts::logs_view::log_index()) * heights.small;
+    let title_end = layout.log_left + text_em(texts::logs_view::log_index()) * heights.small;
     let title_fits = named
         .clone()
-        .all(|placed| !(sheet.log_left..title_end).contains(&placed.left));
+        .all(|placed| !(layout.log_left..title_end).contains(&placed.left));
     let headings = named.map(|placed| {
         let x = px(placed.left + placed.width / 2.0);
         let (first, second) = placed.field.heading(heights);
@@ -126,9 +126,9 @@ fn header(sheet: &Sheet) -> Html {
         <g class="header" aria-hidden="true" font-size={px(heights.small)}>
             <g>{ for indexes }</g>
             <g>{ for headings }</g>
-            <>{ catalog_headings(sheet) }</>
-            if heights.has_tall_header && title_fits && sheet.broken_rules.is_empty() {
-                <text class="start" x={px(sheet.log_left + sheet.log_font * 0.2)} y={upper.clone()} dy="0.36em">
+            <>{ catalog_headings(layout) }</>
+            if heights.has_tall_header && title_fits && layout.broken_rules.is_empty() {
+                <text class="start" x={px(layout.log_left + layout.log_font * 0.2)} y={upper.clone()} dy="0.36em">
                     { texts::logs_view::log_index() }
                 </text>
             }
@@ -137,9 +137,9 @@ fn header(sheet: &Sheet) -> Html {
 }
 
 /// The keys, and above them the title or the number of further keys. A header of one line has that number after the last key.
-fn catalog_headings(sheet: &Sheet) -> Option<Html> {
-    let heights = &sheet.heights;
-    let columns: Vec<_> = sheet
+fn catalog_headings(layout: &Layout) -> Option<Html> {
+    let heights = &layout.heights;
+    let columns: Vec<_> = layout
         .fields
         .iter()
         .filter_map(|placed| match &placed.field {
@@ -150,14 +150,14 @@ fn catalog_headings(sheet: &Sheet) -> Option<Html> {
     let (first, last) = (columns.first()?.0, columns.last()?.0);
     let width = last.left + last.width - first.left;
     let shown: Vec<_> = columns.iter().map(|(_, key, _)| Rc::clone(key)).collect();
-    let hidden = hidden_keys(&sheet.frame, &shown);
+    let hidden = hidden_keys(&layout.frame, &shown);
     let room_em = if heights.has_tall_header {
         width / heights.small
     } else {
         0.0
     };
     let more = (hidden > 0).then(|| more_keys(hidden, room_em));
-    let end = sheet.fields.last()?;
+    let end = layout.fields.last()?;
     let (x, y) = if heights.has_tall_header {
         (first.left + width / 2.0, heights.header_line(true))
     } else {
@@ -171,7 +171,7 @@ fn catalog_headings(sheet: &Sheet) -> Option<Html> {
             </text>
         }
     });
-    let title = match sheet.system {
+    let title = match layout.system {
         // In Consul, “catalog” means the list of services.
         SystemKind::Consul => texts::logs_view::keys(),
         _ => texts::logs_view::catalog(),
@@ -189,32 +189,32 @@ fn catalog_headings(sheet: &Sheet) -> Option<Html> {
 }
 
 /// Says that nodes break rules. It is a part of every exported picture.
-fn modified(sheet: &Sheet) -> Option<Html> {
-    if sheet.broken_rules.is_empty() {
+fn modified(layout: &Layout) -> Option<Html> {
+    if layout.broken_rules.is_empty() {
         return None;
     }
-    let (heights, short) = (&sheet.heights, texts::views::modified());
+    let (heights, short) = (&layout.heights, texts::views::modified());
     let whole = format!(
         "{} {}",
         texts::views::modified_by(short).text(),
-        sheet.broken_rules.join(", ")
+        layout.broken_rules.join(", ")
     );
-    let room = sheet.log_right - sheet.log_left;
-    let fits = sheet.names_changes && text_em(&whole) * BOLD * heights.small <= room;
+    let room = layout.log_right - layout.log_left;
+    let fits = layout.names_changes && text_em(&whole) * BOLD * heights.small <= room;
     // Above short logs, the label also uses the gap before them.
     let overhang = (text_em(short) * BOLD * heights.small - room).clamp(0.0, heights.small / 2.0);
     Some(html! {
-        <text class="modified" x={px(sheet.log_left - overhang)} y={px(heights.header_line(true))} dy="0.36em"
+        <text class="modified" x={px(layout.log_left - overhang)} y={px(heights.header_line(true))} dy="0.36em"
             font-size={px(heights.small)} data-testid="modified">
-            <title>{ sheet.about_broken_rules.clone() }</title>{ if fits { &whole } else { short } }
+            <title>{ layout.about_broken_rules.clone() }</title>{ if fits { &whole } else { short } }
         </text>
     })
 }
 
-fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> Html {
+fn field(layout: &Layout, placed: &Placed, node: &NodeFrame, asking: &Asking) -> Html {
     let Placed { field, left, width } = placed;
     let text = html! {
-        <text data-field={field.name()} x={px(left + width / 2.0)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>
+        <text data-field={field.name()} x={px(left + width / 2.0)} dy="0.36em" font-size={px(field.font(&layout.heights))}>
             { field.text(node) }
         </text>
     };
@@ -222,7 +222,7 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> H
         Field::Selector | Field::HiddenKeys => return html! { <g /> },
         Field::Role(..) => {
             return html! {
-                <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&sheet.heights))}>
+                <text class="state start" x={px(*left)} dy="0.36em" font-size={px(field.font(&layout.heights))}>
                     { field.text(node) }
                 </text>
             };
@@ -243,7 +243,7 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> H
         "askable",
         asking.is_chosen(node.node, key).then_some("asked"),
     );
-    let (height, inset) = (sheet.heights.cell() * 0.94, sheet.heights.font * 0.14);
+    let (height, inset) = (layout.heights.cell() * 0.94, layout.heights.font * 0.14);
     let onclick = asking.onclick(node.node, key);
     html! {
         <g {class} {onclick} data-testid={format!("catalog-{}", node.node.number())}>
@@ -254,43 +254,43 @@ fn field(sheet: &Sheet, placed: &Placed, node: &NodeFrame, asking: &Asking) -> H
 }
 
 /// The state of a node in a word after its log, unless it is a usual one, has a field, or has no room.
-fn note(sheet: &Sheet, node: &NodeFrame) -> Option<Html> {
-    let look = NodeAppearance::of(&sheet.frame, node);
+fn note(layout: &Layout, node: &NodeFrame) -> Option<Html> {
+    let look = NodeAppearance::of(&layout.frame, node);
     let is_usual =
         matches!(look.state, DisplayState::Up(Role::Follower | Role::Leader)) && !look.outdated;
-    let mut fields = sheet.fields.iter();
+    let mut fields = layout.fields.iter();
     if is_usual || fields.any(|placed| matches!(placed.field, Field::Role(..))) {
         return None;
     }
-    let word = role(&look, sheet.voice, sheet.system);
-    let compared = sheet
+    let word = role(&look, layout.voice, layout.system);
+    let compared = layout
         .focus
         .compared
         .iter()
         .filter(|(at, _)| *at == node.node);
     let last = compared.fold(node.last_index(), |last, (_, index)| last.max(*index));
-    let (left, width) = sheet
+    let (left, width) = layout
         .column_of(last)
-        .map_or((sheet.log_left, 0.0), |column| sheet.span(column));
-    let font = sheet.heights.small.min(sheet.log_font);
-    let taken = match sheet.columns.first() {
-        _ if sheet.is_blank() => (text_em(texts::views::no_entries()) + 0.5) * font,
-        Some(first) if last == 0 => sheet.span(first).1,
+        .map_or((layout.log_left, 0.0), |column| layout.span(column));
+    let font = layout.heights.small.min(layout.log_font);
+    let taken = match layout.columns.first() {
+        _ if layout.is_blank() => (text_em(texts::views::no_entries()) + 0.5) * font,
+        Some(first) if last == 0 => layout.span(first).1,
         _ => width,
     };
     let x = left + taken + font * 0.45;
-    (x + text_em(&word) * font <= sheet.log_right).then(|| {
+    (x + text_em(&word) * font <= layout.log_right).then(|| {
         html! { <text class="state start" x={px(x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
     })
 }
 
 /// The button with which one of several leaders is chosen.
-fn selector(sheet: &Sheet, node: &NodeFrame, on_select: &Callback<NodeId>) -> Option<Html> {
-    let mut fields = sheet.fields.iter();
+fn selector(layout: &Layout, node: &NodeFrame, on_select: &Callback<NodeId>) -> Option<Html> {
+    let mut fields = layout.fields.iter();
     let placed = fields.find(|placed| matches!(placed.field, Field::Selector))?;
     let leader = node.node;
     node.role().filter(|role| *role == Role::Leader)?;
-    let is_selected = sheet.focus.leader == Some(leader);
+    let is_selected = layout.focus.leader == Some(leader);
     let select = on_select.reform(move |()| leader);
     let onclick = select.reform(|_: MouseEvent| ());
     let onkeydown = Callback::from(move |event: KeyboardEvent| {

@@ -17,7 +17,7 @@ use crate::ui::shared::widgets::px;
 use crate::{texts, words};
 
 use super::layers::chip;
-use super::layout::{Sheet, VALUE_EM};
+use super::layout::{Layout, VALUE_EM};
 use super::wording;
 
 /// The longest value below a badge, and the longest key.
@@ -25,66 +25,66 @@ const MAX_VALUE_CHARS: usize = 8;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct BadgesProps {
-    pub(super) sheet: Rc<Sheet>,
+    pub(super) layout: Rc<Layout>,
     /// The terms of the nodes at the left edge of the diagram.
     pub(super) terms: Vec<(NodeId, u64)>,
 }
 
 #[component]
-pub(super) fn Badges(BadgesProps { sheet, terms }: &BadgesProps) -> Html {
+pub(super) fn Badges(BadgesProps { layout, terms }: &BadgesProps) -> Html {
     let (voice, _) = use_view(|view| (view.voice, view.language));
-    let badges = sheet.lanes.iter().filter_map(|party| {
-        let (y, key) = (sheet.y(*party)?, format!("{party:?}"));
+    let badges = layout.lanes.iter().filter_map(|party| {
+        let (y, key) = (layout.y(*party)?, format!("{party:?}"));
         if let Party::Node(node) = *party {
-            return Some(html! { <Badge {key} {node} sheet={Rc::clone(sheet)} /> });
+            return Some(html! { <Badge {key} {node} layout={Rc::clone(layout)} /> });
         }
-        let name = wording::party(voice, *party, sheet.shares_lane);
-        let (x, font) = fitted(sheet, &name, sheet.badges(), sheet.left - sheet.roles - sheet.em);
+        let name = wording::party(voice, *party, layout.shares_lane);
+        let (x, font) = fitted(layout, &name, layout.badges(), layout.left - layout.roles - layout.em);
         Some(html! { <text {key} class="guest-name" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}>{ name }</text> })
     });
     let chips = terms.iter().filter_map(|(node, term)| {
-        let at = Point::new(sheet.names.midpoint(sheet.left), sheet.y(Party::Node(*node))?);
-        Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, sheet.chip(), sheet.least) }</g> })
+        let at = Point::new(layout.names.midpoint(layout.left), layout.y(Party::Node(*node))?);
+        Some(html! { <g key={node.number()} data-node={node.number().to_string()}>{ chip(*term, at, layout.chip(), layout.least) }</g> })
     });
     html! { <><g>{ for badges }</g><g class="first-terms" aria-hidden="true">{ for chips }</g>
-        if sheet.shows_values() { <Values sheet={Rc::clone(sheet)} /> }
+        if layout.shows_values() { <Values layout={Rc::clone(layout)} /> }
     </> }
 }
 
 /// The longest form of a key or a value that stays clear of the lanes. `cut` gives that with so many characters.
-fn shortened(sheet: &Sheet, cut: impl Fn(usize) -> String) -> String {
-    let room = if sheet.has_values {
-        sheet.left - sheet.roles
+fn shortened(layout: &Layout, cut: impl Fn(usize) -> String) -> String {
+    let room = if layout.has_values {
+        layout.left - layout.roles
     } else {
-        sheet.values + sheet.em * 0.8
+        layout.values + layout.em * 0.8
     };
     let mut forms = (2..=MAX_VALUE_CHARS).rev().map(&cut);
     forms
-        .find(|text| text_em(text) * 1.1 * sheet.least <= room)
+        .find(|text| text_em(text) * 1.1 * layout.least <= room)
         .unwrap_or_else(|| cut(1))
 }
 
 /// The middle of a bold text and the size of its letters. If the smallest ones need more than `room`, the text moves
 /// away from the edge of the picture.
-fn fitted(sheet: &Sheet, text: &str, middle: f64, room: f64) -> (f64, f64) {
+fn fitted(layout: &Layout, text: &str, middle: f64, room: f64) -> (f64, f64) {
     let width_em = text_em(text) * 1.1;
     let font = (room / width_em)
-        .min(sheet.em)
-        .min(sheet.pitch)
-        .max(sheet.least);
+        .min(layout.em)
+        .min(layout.pitch)
+        .max(layout.least);
     let half = width_em * font / 2.0 + 1.0;
-    (middle.min(sheet.size.width - half).max(half), font)
+    (middle.min(layout.size.width - half).max(half), font)
 }
 
 #[derive(PartialEq, Properties)]
 struct ValuesProps {
-    sheet: Rc<Sheet>,
+    layout: Rc<Layout>,
 }
 
 /// What each node holds at the shown moment for the key that was written last.
 #[component]
 fn Values(props: &ValuesProps) -> Html {
-    let sheet = &props.sheet;
+    let layout = &props.layout;
     let _changes = use_view(|view| {
         let nodes = view.frame.nodes.iter();
         let states: Vec<_> = nodes
@@ -96,32 +96,32 @@ fn Values(props: &ValuesProps) -> Html {
     let Some(key) = recent_keys(&view.frame, 1).into_iter().next() else {
         return html! {};
     };
-    let (middle, room, below, key_y) = if sheet.has_values {
-        let below = sheet.radius * 1.1 + sheet.em * VALUE_EM * 0.42;
+    let (middle, room, below, key_y) = if layout.has_values {
+        let below = layout.radius * 1.1 + layout.em * VALUE_EM * 0.42;
         (
-            sheet.badges(),
-            sheet.names - sheet.roles,
+            layout.badges(),
+            layout.names - layout.roles,
             below,
-            sheet.bottom + sheet.em * 1.2,
+            layout.bottom + layout.em * 1.2,
         )
     } else {
-        let middle = sheet.size.width - sheet.em * 0.4 - sheet.values / 2.0;
-        (middle, sheet.values, 0.0, sheet.em * 0.75)
+        let middle = layout.size.width - layout.em * 0.4 - layout.values / 2.0;
+        (middle, layout.values, 0.0, layout.em * 0.75)
     };
     let running = view.frame.nodes.iter().filter(|node| node.role().is_some());
     let values = running.filter_map(|node| {
         let held = node.held(&key)?;
-        let value = shortened(sheet, |chars| words::beginning(&held, chars));
-        let y = sheet.y(Party::Node(node.node))? + below;
-        let (x, font) = fitted(sheet, &value, middle, room);
+        let value = shortened(layout, |chars| words::beginning(&held, chars));
+        let y = layout.y(Party::Node(node.node))? + below;
+        let (x, font) = fitted(layout, &value, middle, room);
         let said = words::views::spoken_value(&key, &value, false);
         Some(html! {
             <text key={node.node.number()} class="held-value" x={px(x)} y={px(y)} dy="0.36em" font-size={px(font)}
                 data-node={node.node.number().to_string()}><title>{ said }</title>{ value }</text>
         })
     });
-    let name = shortened(sheet, |chars| words::ending(&key, chars));
-    let (x, font) = fitted(sheet, &name, middle, room);
+    let name = shortened(layout, |chars| words::ending(&key, chars));
+    let (x, font) = fitted(layout, &name, middle, room);
     html! {
         <g class="held-values">
             <text class="held-key" x={px(x)} y={px(key_y)} dy="0.36em" font-size={px(font)}>{ name }</text>
@@ -133,13 +133,13 @@ fn Values(props: &ValuesProps) -> Html {
 #[derive(PartialEq, Properties)]
 struct BadgeProps {
     node: NodeId,
-    sheet: Rc<Sheet>,
+    layout: Rc<Layout>,
 }
 
 /// A node as it is at the shown moment.
 #[component]
 fn Badge(props: &BadgeProps) -> Html {
-    let (node, sheet) = (props.node, &props.sheet);
+    let (node, layout) = (props.node, &props.layout);
     let look = use_view(move |view| {
         let known = view.frame.node(node)?;
         let has_role = view.setup.system_kind() != SystemKind::Maelstrom || known.reports_role();
@@ -154,7 +154,7 @@ fn Badge(props: &BadgeProps) -> Html {
     let (voice, system, _) = use_view(|view| (view.voice, view.setup.system_kind(), view.language));
     let store = use_store();
     let (Some((state, (term, commit, applied), outdated, has_role)), Some(y)) =
-        (look, sheet.y(Party::Node(node)))
+        (look, layout.y(Party::Node(node)))
     else {
         return html! { <g /> };
     };
@@ -170,13 +170,13 @@ fn Badge(props: &BadgeProps) -> Html {
     said.extend(role.clone());
     said.extend((term > 0).then(|| words::views::term(voice, system, term)));
     said.extend(words::views::click_hint(state).map(str::to_owned));
-    let (radius, middle) = (sheet.radius, sheet.badges());
-    let (x, name_x, font) = if sheet.has_names_in_badges() {
+    let (radius, middle) = (layout.radius, layout.badges());
+    let (x, name_x, font) = if layout.has_names_in_badges() {
         (middle, 0.0, radius * (1.55 / text_em(&name)).min(0.85))
     } else {
-        let font = sheet.em.min(sheet.pitch * 0.92);
+        let font = layout.em.min(layout.pitch * 0.92);
         (
-            sheet.names - radius * 1.2,
+            layout.names - radius * 1.2,
             -radius * 1.3 - font * 1.15,
             font,
         )
@@ -192,22 +192,22 @@ fn Badge(props: &BadgeProps) -> Html {
         }
     });
     html! {
-        <g class={classes!("node", state.name(), outdated.then_some("outdated"), (!sheet.has_names_in_badges()).then_some("tiny"))}
+        <g class={classes!("node", state.name(), outdated.then_some("outdated"), (!layout.has_names_in_badges()).then_some("tiny"))}
             tabindex="0" role="button" transform={format!("translate({x:.1} {y:.1})")} aria-label={texts::series(said).text()}
             data-testid={format!("node-{}", node.number())} data-role={state.name()} data-term={term.to_string()}
             data-commit={commit.to_string()} data-applied={applied.to_string()} {onclick} {onkeydown}>
             { node_shape(state, radius) }
-            <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font.max(sheet.least))}>{ name }</text>
-            { role.filter(|_| sheet.roles > 0.0).map(|word| role_name(&word, x, sheet)) }
+            <text class="name" x={px(name_x)} dy="0.36em" font-size={px(font.max(layout.least))}>{ name }</text>
+            { role.filter(|_| layout.roles > 0.0).map(|word| role_name(&word, x, layout)) }
         </g>
     }
 }
 
 /// The role before a badge that stands at `x`.
-fn role_name(word: &str, x: f64, sheet: &Sheet) -> Html {
-    let font = (sheet.roles / text_em(word))
-        .min(sheet.font(0.85))
-        .min(sheet.pitch)
-        .max(sheet.least);
-    html! { <text class="role-name" x={px(sheet.roles - x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
+fn role_name(word: &str, x: f64, layout: &Layout) -> Html {
+    let font = (layout.roles / text_em(word))
+        .min(layout.font(0.85))
+        .min(layout.pitch)
+        .max(layout.least);
+    html! { <text class="role-name" x={px(layout.roles - x)} dy="0.36em" font-size={px(font)}>{ word }</text> }
 }

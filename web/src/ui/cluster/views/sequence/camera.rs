@@ -7,7 +7,7 @@ use glassraft_explanation::sequence::{Chart, Extent, Scale};
 
 use crate::session::LessonView;
 
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// The room left of the first moment and right of the last, in em.
 const MARGINS_EM: (f64, f64) = (1.6, 3.4);
@@ -50,12 +50,12 @@ pub(super) struct Camera {
 impl Camera {
     pub(super) fn new(
         chart: &Chart,
-        sheet: &Sheet,
+        layout: &Layout,
         scale: Scale,
         now: Moment,
         end: Moment,
     ) -> Self {
-        let (axis, em) = (&chart.axis, sheet.em);
+        let (axis, em) = (&chart.axis, layout.em);
         let px = |extent: Extent| scale.of(extent) * em;
         let last = axis.last_of(end.events);
         let (reached, waiting) =
@@ -72,11 +72,11 @@ impl Camera {
             _ => end_x,
         };
         let first = axis.first().map_or(0.0, |point| px(point.start())) - MARGINS_EM.0 * em;
-        let furthest = (end_x + MARGINS_EM.1 * em - sheet.width()).max(first);
+        let furthest = (end_x + MARGINS_EM.1 * em - layout.width()).max(first);
         let wanted = if now == end {
             furthest
         } else {
-            now_x - NOW_AT * sheet.width()
+            now_x - NOW_AT * layout.width()
         };
         Self {
             scale,
@@ -90,7 +90,7 @@ impl Camera {
 }
 
 /// The scale at which the width has room for what happens between a lesson's previous pause and its current one.
-pub(super) fn scale(chart: &Chart, sheet: &Sheet, lesson: Option<&LessonView>) -> Scale {
+pub(super) fn scale(chart: &Chart, layout: &Layout, lesson: Option<&LessonView>) -> Scale {
     let Some(lesson) = lesson else {
         return NATURAL;
     };
@@ -100,7 +100,7 @@ pub(super) fn scale(chart: &Chart, sheet: &Sheet, lesson: Option<&LessonView>) -
         return NATURAL;
     };
     let (end, _) = axis.after(last, pause.position.at);
-    let room = sheet.width() / sheet.em - MARGINS_EM.0 - MARGINS_EM.1;
+    let room = layout.width() / layout.em - MARGINS_EM.0 - MARGINS_EM.1;
     let since = |events: u64| {
         let first = axis.next_after(events).filter(|of| of.first <= last.first);
         end.since(first.unwrap_or(last).start())

@@ -18,7 +18,7 @@ use super::figures::{
 };
 use super::in_flight::WAITS_BETWEEN;
 use super::label_placement::{LabelRequest, Room, Side};
-use super::layout::Sheet;
+use super::layout::Layout;
 use super::named_values::{Mention, has_value};
 use super::wording::{self, Tone};
 
@@ -67,7 +67,7 @@ pub(super) struct Excerpt {
 
 struct Drafter<'a> {
     chart: &'a Chart,
-    sheet: &'a Sheet,
+    layout: &'a Layout,
     excerpt: &'a Excerpt,
     /// The events that may be visible.
     events: Range<u64>,
@@ -76,16 +76,16 @@ struct Drafter<'a> {
     drawing: Drawing,
 }
 
-pub(super) fn draw(chart: &Chart, sheet: &Sheet, excerpt: &Excerpt) -> Drawing {
+pub(super) fn draw(chart: &Chart, layout: &Layout, excerpt: &Excerpt) -> Drawing {
     let Excerpt { inner, outer, .. } = excerpt;
-    let in_em = outer.start / sheet.em..outer.end / sheet.em;
+    let in_em = outer.start / layout.em..outer.end / layout.em;
     let points = chart.axis.around(&in_em, excerpt.scale, excerpt.events);
     let (Some(first), Some(last)) = (points.clone().next(), points.clone().next_back()) else {
         return Drawing::default();
     };
     let mut drafter = Drafter {
         chart,
-        sheet,
+        layout,
         excerpt,
         events: first.first..(last.last + 1).min(excerpt.events),
         inner: inner.start - excerpt.origin..inner.end - excerpt.origin,
@@ -110,11 +110,11 @@ pub(super) fn draw(chart: &Chart, sheet: &Sheet, excerpt: &Excerpt) -> Drawing {
 
 impl Drafter<'_> {
     fn px(&self, extent: Extent) -> f64 {
-        self.excerpt.scale.of(extent) * self.sheet.em - self.excerpt.origin
+        self.excerpt.scale.of(extent) * self.layout.em - self.excerpt.origin
     }
 
     fn fixed(&self, em: f64) -> f64 {
-        em * self.excerpt.scale.fixed * self.sheet.em
+        em * self.excerpt.scale.fixed * self.layout.em
     }
 
     fn x(&self, event: u64) -> f64 {
@@ -128,8 +128,8 @@ impl Drafter<'_> {
 
     fn lanes(&mut self) {
         let far_right = self.excerpt.outer.end - self.excerpt.origin;
-        for party in &self.sheet.lanes {
-            let Some(y) = self.sheet.y(*party) else {
+        for party in &self.layout.lanes {
+            let Some(y) = self.layout.y(*party) else {
                 continue;
             };
             let stretch = |since, state, from: f64| Stretch {
@@ -162,7 +162,7 @@ impl Drafter<'_> {
                     }
                     None => self.drawing.growing.push(part),
                 }
-                if at.x - chip_width(span.term, self.sheet.chip()) / 2.0 < self.inner.start {
+                if at.x - chip_width(span.term, self.layout.chip()) / 2.0 < self.inner.start {
                     first_term = Some((node, span.term)).filter(|_| span.term > 0);
                     continue;
                 }
@@ -205,7 +205,7 @@ impl Drafter<'_> {
                 self.is_current(*sent)
             };
             if line.is_current && !self.is_current(*sent) && !arrow.is_lost {
-                let y = self.sheet.y(arrow.to).unwrap_or(line.to.y);
+                let y = self.layout.y(arrow.to).unwrap_or(line.to.y);
                 self.drawing.ring = Some(Point { y, ..line.to });
             }
             let is_visible = line.end == End::UnderWay || line.to.x > self.inner.start;
@@ -245,20 +245,20 @@ impl Drafter<'_> {
     }
 
     fn line(&self, sent: u64, arrow: &Arrow) -> Option<Line> {
-        let sheet = self.sheet;
-        let (start, goal) = (sheet.y(arrow.from)?, sheet.y(arrow.to)?);
+        let layout = self.layout;
+        let (start, goal) = (layout.y(arrow.from)?, layout.y(arrow.to)?);
         let end = match arrow.end.filter(|end| *end < self.excerpt.events) {
             Some(event) if arrow.is_lost => End::Lost(event),
             Some(event) => End::Arrives(event),
             None => End::UnderWay,
         };
         let (x, slant) = (self.x(sent), self.fixed(SLANT_EM));
-        let edge = sheet.thickness() / 2.0 + 1.0;
+        let edge = layout.thickness() / 2.0 + 1.0;
         let (to_x, short) = match end {
             End::Arrives(_) if arrow.to.is_client() => (x + slant, 1.0),
             End::Arrives(event) => (self.x(event), edge),
-            End::Lost(event) if self.x(event) == x => (x + slant, sheet.pitch * 0.36),
-            End::Lost(event) => (self.x(event), sheet.pitch * 0.36),
+            End::Lost(event) if self.x(event) == x => (x + slant, layout.pitch * 0.36),
+            End::Lost(event) => (self.x(event), layout.pitch * 0.36),
             End::UnderWay => (x, edge),
         };
         // A program may send a message to itself, which goes round below its lane.
@@ -287,14 +287,14 @@ impl Drafter<'_> {
 
     /// The room between the arrows, chips, bars and crosses.
     fn room(&self) -> Room {
-        let (em, drawing) = (self.sheet.em, &self.drawing);
+        let (em, drawing) = (self.layout.em, &self.drawing);
         // Of a message under way, only the direction is known.
         let ahead = |line: &Line| Point::new(line.from.x + em * 3.0, line.to.y);
         let done = drawing.lines.iter().map(|line| (line.from, line.to));
         let flying = drawing.flying.iter().map(|line| (line.from, ahead(line)));
-        let bounds = (self.inner.clone(), 0.0..self.sheet.bottom + em * 0.5);
+        let bounds = (self.inner.clone(), 0.0..self.layout.bottom + em * 0.5);
         let mut room = Room::new(bounds, done.chain(flying).collect());
-        let chip = self.sheet.chip();
+        let chip = self.layout.chip();
         for sign in &drawing.signs {
             match sign.kind {
                 SignKind::Term(term) => room.take(sign.at, chip_width(term, chip), chip),
@@ -312,20 +312,20 @@ impl Drafter<'_> {
     fn band(&mut self, start: f64, ended: Option<(u64, Micros)>, room: &mut Room) {
         let (width, inset) = (self.fixed(WAIT_EM), self.fixed(0.85));
         let font = self
-            .sheet
+            .layout
             .font(BAND_LETTERS * self.excerpt.scale.fixed.max(0.75));
         // A wait that goes on needs the room of its longest label.
         let text = duration(ended.map_or(999_000, |(_, waited)| waited));
         let request = LabelRequest {
             x: start + width / 2.0,
-            rows: &[self.sheet.em * 0.75],
+            rows: &[self.layout.em * 0.75],
             font,
             is_bold: false,
             side: Side::Middle,
             max_crossings: usize::MAX,
         };
         // If waits follow each other closely, every second one has its label at its foot.
-        let rows = &[self.sheet.bottom - self.sheet.em * 0.15];
+        let rows = &[self.layout.bottom - self.layout.em * 0.15];
         let place = room
             .place(&text, &request)
             .or_else(|| room.place(&text, &LabelRequest { rows, ..request }));
@@ -342,7 +342,7 @@ impl Drafter<'_> {
         let mut candidates = Vec::new();
         for (event, note) in self.chart.notes(self.events.clone()).rev() {
             let is_replaced = note.until.is_some_and(|until| until < self.excerpt.events);
-            let Some(y) = self.sheet.y(note.party).filter(|_| !is_replaced) else {
+            let Some(y) = self.layout.y(note.party).filter(|_| !is_replaced) else {
                 continue;
             };
             let arrow = self.chart.arrow(event);
@@ -370,7 +370,7 @@ impl Drafter<'_> {
             if let Some((event, note)) =
                 carried.filter(|(_, of)| wording::class(&of.remark) == "carried")
             {
-                let x = self.inner.start + self.sheet.em;
+                let x = self.inner.start + self.layout.em;
                 let at = Point::new(x, line.from.toward(line.to, WAITS_BETWEEN.0).y);
                 candidates.push((1, event, at, note));
             }
@@ -404,10 +404,10 @@ impl Drafter<'_> {
         else {
             return;
         };
-        let Some(y) = self.sheet.y(note.party) else {
+        let Some(y) = self.layout.y(note.party) else {
             return;
         };
-        let (em, class) = (self.sheet.em, wording::class(&note.remark));
+        let (em, class) = (self.layout.em, wording::class(&note.remark));
         let rows = self.rows(y, note.party, &note.remark);
         let Excerpt { voice, system, .. } = *self.excerpt;
         let texts = wording::naming(voice, system, &note.remark, &mention.value);
@@ -446,7 +446,7 @@ impl Drafter<'_> {
         let request = LabelRequest {
             x: at.x,
             rows: &self.rows(at.y, note.party, &note.remark),
-            font: self.sheet.em,
+            font: self.layout.em,
             is_bold: !matches!(class, "quiet" | "asks"),
             side: match note.remark {
                 Remark::Leads(_) => Side::Right,
@@ -496,16 +496,21 @@ impl Drafter<'_> {
 
     /// The heights at which a label can stand.
     fn rows(&self, lane: f64, party: Party, remark: &Remark) -> Vec<f64> {
-        let Sheet { em, pitch, .. } = *self.sheet;
+        let Layout { em, pitch, .. } = *self.layout;
         let away = match party {
-            Party::Node(_) => self.sheet.chip() / 2.0 + em * 0.6,
+            Party::Node(_) => self.layout.chip() / 2.0 + em * 0.6,
             _ => em * 0.85,
         };
         let (above, below) = (lane - away, lane + away);
-        let is_last = self.sheet.lanes.last().and_then(|last| self.sheet.y(*last)) == Some(lane);
+        let is_last = self
+            .layout
+            .lanes
+            .last()
+            .and_then(|last| self.layout.y(*last))
+            == Some(lane);
         match (party, remark) {
-            (_, Remark::Network(_)) => vec![em * 0.75, self.sheet.bottom - em * 0.2],
-            _ if self.sheet.y(party) != Some(lane) => vec![lane],
+            (_, Remark::Network(_)) => vec![em * 0.75, self.layout.bottom - em * 0.2],
+            _ if self.layout.y(party) != Some(lane) => vec![lane],
             (Party::User, _) => vec![above, above - em * 1.2, below],
             (Party::Worker(_), _) if is_last => vec![below, above],
             // The label lies on its own lane.

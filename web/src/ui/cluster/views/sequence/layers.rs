@@ -13,33 +13,33 @@ use crate::ui::shared::widgets::{PtrEq, px};
 
 use super::arrows::{ArrowFigure, Told, Usable};
 use super::figures::{Band, Drawing, Label, Sign, SignKind, Stretch, chip_width};
-use super::layout::Sheet;
+use super::layout::Layout;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct LayerProps {
     pub(super) drawing: PtrEq<Drawing>,
-    pub(super) sheet: Rc<Sheet>,
+    pub(super) layout: Rc<Layout>,
 }
 
 /// The waits and the parts of lanes that have ended.
 #[component]
-pub(super) fn Ground(LayerProps { drawing, sheet }: &LayerProps) -> Html {
+pub(super) fn Ground(LayerProps { drawing, layout }: &LayerProps) -> Html {
     let bands = drawing.bands.iter();
-    let ended = bands.filter_map(|each| Some(band(each, each.ended?.1, sheet)));
+    let ended = bands.filter_map(|each| Some(band(each, each.ended?.1, layout)));
     html! {
         <g aria-hidden="true">
             <g>{ for ended }</g>
-            <g>{ for drawing.stretches.iter().map(|part| stretch(part, part.x.end, sheet)) }</g>
+            <g>{ for drawing.stretches.iter().map(|part| stretch(part, part.x.end, layout)) }</g>
         </g>
     }
 }
 
-pub(super) fn band(band: &Band, waited: Micros, sheet: &Sheet) -> Html {
+pub(super) fn band(band: &Band, waited: Micros, layout: &Layout) -> Html {
     let until = band.ended.map(|(event, _)| event.to_string());
     html! {
         <g class="band" key={band.since} data-since={band.since.to_string()} data-until={until}>
-            <rect x={px(band.x.start)} y={px(sheet.top())} width={px(band.x.end - band.x.start)}
-                height={px(sheet.bottom - sheet.top())} rx={px(sheet.em * 0.4)} />
+            <rect x={px(band.x.start)} y={px(layout.top())} width={px(band.x.end - band.x.start)}
+                height={px(layout.bottom - layout.top())} rx={px(layout.em * 0.4)} />
             if let Some((at, font)) = band.label {
                 <text x={px(at.x)} y={px(at.y)} dy="0.36em" font-size={px(font)}>{ duration(waited) }</text>
             }
@@ -48,7 +48,7 @@ pub(super) fn band(band: &Band, waited: Micros, sheet: &Sheet) -> Html {
 }
 
 /// A part of a lane up to a place.
-pub(super) fn stretch(part: &Stretch, end: f64, sheet: &Sheet) -> Html {
+pub(super) fn stretch(part: &Stretch, end: f64, layout: &Layout) -> Html {
     let class = match part.state {
         None => classes!("lane", "guest"),
         Some(NodeState::Up(role)) => classes!("lane", role.name()),
@@ -58,9 +58,9 @@ pub(super) fn stretch(part: &Stretch, end: f64, sheet: &Sheet) -> Html {
     };
     let is_thick = matches!(part.state, Some(NodeState::Up(_) | NodeState::Paused(_)));
     let width = if is_thick {
-        sheet.thickness()
+        layout.thickness()
     } else {
-        sheet.em * 0.12
+        layout.em * 0.12
     };
     let node = match part.party {
         Party::Node(node) => Some(node.number().to_string()),
@@ -114,7 +114,7 @@ pub(super) fn Events(props: &EventsProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub(super) struct SignsProps {
     pub(super) drawing: PtrEq<Drawing>,
-    pub(super) sheet: Rc<Sheet>,
+    pub(super) layout: Rc<Layout>,
     /// From this event on, the signs are pale because they come after the shown moment.
     pub(super) ahead: u64,
 }
@@ -122,10 +122,12 @@ pub(super) struct SignsProps {
 /// The chips, bars and labels, and the ring of the current step.
 #[component]
 pub(super) fn Signs(props: &SignsProps) -> Html {
-    let SignsProps { drawing, sheet, .. } = props;
+    let SignsProps {
+        drawing, layout, ..
+    } = props;
     let pale = |event: u64| (event >= props.ahead).then_some("ahead");
     let signs = drawing.signs.iter().map(|each| {
-        html! { <g key={each.event} class={pale(each.event)} data-event={each.event.to_string()}>{ sign(each, sheet) }</g> }
+        html! { <g key={each.event} class={pale(each.event)} data-event={each.event.to_string()}>{ sign(each, layout) }</g> }
     });
     let labels = drawing.labels.iter().map(|label| {
         let Label { event, at, .. } = *label;
@@ -137,7 +139,7 @@ pub(super) fn Signs(props: &SignsProps) -> Html {
     html! {
         <g class="signs" aria-hidden="true">
             if let Some(ring) = drawing.ring {
-                <circle class="step-ring" cx={px(ring.x)} cy={px(ring.y)} r={px(sheet.chip() * 0.72)} />
+                <circle class="step-ring" cx={px(ring.x)} cy={px(ring.y)} r={px(layout.chip() * 0.72)} />
             }
             <g>{ for signs }</g>
             <g>{ for labels }</g>
@@ -145,26 +147,26 @@ pub(super) fn Signs(props: &SignsProps) -> Html {
     }
 }
 
-fn sign(sign: &Sign, sheet: &Sheet) -> Html {
+fn sign(sign: &Sign, layout: &Layout) -> Html {
     let Point { x, y } = sign.at;
     match sign.kind {
-        SignKind::Term(term) => chip(term, sign.at, sheet.chip(), sheet.least),
+        SignKind::Term(term) => chip(term, sign.at, layout.chip(), layout.least),
         SignKind::Crash => {
             let d = format!(
                 "M{x:.1} {:.1}v{:.1}",
-                y - sheet.chip() * 0.55,
-                sheet.chip() * 1.1
+                y - layout.chip() * 0.55,
+                layout.chip() * 1.1
             );
             html! { <path class="crash" {d} /> }
         }
         SignKind::Dot { is_failure } => html! {
-            <circle class={classes!("exchange", is_failure.then_some("fails"))} cx={px(x)} cy={px(y)} r={px(sheet.em * 0.26)} />
+            <circle class={classes!("exchange", is_failure.then_some("fails"))} cx={px(x)} cy={px(y)} r={px(layout.em * 0.26)} />
         },
         SignKind::Network { is_cut } => {
             let d = format!(
                 "M{x:.1} {:.1}V{:.1}",
-                sheet.top(),
-                sheet.bottom - sheet.em * 0.8
+                layout.top(),
+                layout.bottom - layout.em * 0.8
             );
             html! { <path class={classes!("network-change", is_cut.then_some("fails"))} {d} /> }
         }

@@ -22,7 +22,7 @@ const ROLE_WIDTH: f64 = 8.0;
 const VALUE_WIDTH: f64 = 5.0;
 
 #[derive(Clone, Debug, PartialEq)]
-pub(super) struct Sheet {
+pub(super) struct Layout {
     pub(super) size: Size,
     /// The size of the letters, in px.
     pub(super) em: f64,
@@ -51,7 +51,7 @@ pub(super) struct Sheet {
     pub(super) left: f64,
 }
 
-impl Sheet {
+impl Layout {
     pub(super) fn new(size: Size, kind: DisplayKind, mut lanes: Vec<Party>) -> Self {
         let legible = least_font(kind, size);
         let em = match kind {

@@ -17,7 +17,7 @@ use crate::words::legend::Mark;
 use super::arrows::shape;
 use super::figures::{Drawing, End, SignKind};
 use super::layers::{LayerProps, chip};
-use super::layout::Sheet;
+use super::layout::Layout;
 use super::wording::Tone;
 
 /// The letters of the legend, as a part of the others.
@@ -40,20 +40,20 @@ enum Sample {
 }
 
 #[component]
-pub(super) fn Legend(LayerProps { drawing, sheet }: &LayerProps) -> Html {
+pub(super) fn Legend(LayerProps { drawing, layout }: &LayerProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
-    let font = sheet.font(LETTERS);
+    let font = layout.font(LETTERS);
     // The key of the values stands below the badges.
-    let start = if sheet.has_values {
-        sheet.left + sheet.em * 0.2
+    let start = if layout.has_values {
+        layout.left + layout.em * 0.2
     } else {
-        sheet.em
+        layout.em
     };
-    let mut ends = vec![start; sheet.legend_rows];
-    let notice = modified(&use_view(View::modifications), sheet).map(|text| {
+    let mut ends = vec![start; layout.legend_rows];
+    let notice = modified(&use_view(View::modifications), layout).map(|text| {
         ends[0] += (text_em(&text) * 1.1 + GAP_EM) * font;
         html! {
-            <text class="modified" x={px(start)} y={px(sheet.bottom + sheet.em * 1.2)} dy="0.36em" font-size={px(font)}
+            <text class="modified" x={px(start)} y={px(layout.bottom + layout.em * 1.2)} dy="0.36em" font-size={px(font)}
                 data-testid="modified">
                 { text }
             </text>
@@ -64,23 +64,23 @@ pub(super) fn Legend(LayerProps { drawing, sheet }: &LayerProps) -> Html {
         .filter_map(|(sample, text)| {
             let width = (SAMPLE_EM + text_em(&text)) * font;
             let mut rows = ends.iter_mut().enumerate();
-            let (row, end) = rows.find(|(_, end)| **end + width <= sheet.size.width)?;
-            let at = Point::new(*end, sheet.bottom + sheet.em * (1.2 + 1.4 * row as f64));
+            let (row, end) = rows.find(|(_, end)| **end + width <= layout.size.width)?;
+            let at = Point::new(*end, layout.bottom + layout.em * (1.2 + 1.4 * row as f64));
             *end += width + GAP_EM * font;
-            Some(entry(sample, &text, at, sheet))
+            Some(entry(sample, &text, at, layout))
         });
     html! { <>{ notice }<g class="sequence-legend" font-size={px(font)} aria-hidden="true">{ for placed }</g></> }
 }
 
 /// The notice that the nodes break rules. It names them if that leaves most of the line to the legend.
-fn modified(rules: &[&str], sheet: &Sheet) -> Option<String> {
+fn modified(rules: &[&str], layout: &Layout) -> Option<String> {
     let short = texts::views::modified();
     let whole = format!(
         "{} {}",
         texts::views::modified_by(short).text(),
         rules.join(", ")
     );
-    let fits = text_em(&whole) * sheet.font(LETTERS) < sheet.width() * 0.45;
+    let fits = text_em(&whole) * layout.font(LETTERS) < layout.width() * 0.45;
     (!rules.is_empty()).then(|| if fits { whole } else { short.to_owned() })
 }
 
@@ -185,8 +185,8 @@ fn entries(drawing: &Drawing, voice: Voice, system: SystemKind) -> Vec<(Sample, 
     entries
 }
 
-fn entry(sample: Sample, text: &str, at: Point, sheet: &Sheet) -> Html {
-    let font = sheet.font(LETTERS);
+fn entry(sample: Sample, text: &str, at: Point, layout: &Layout) -> Html {
+    let font = layout.font(LETTERS);
     let right = |em: f64| Point {
         x: at.x + em * font,
         ..at
@@ -199,7 +199,7 @@ fn entry(sample: Sample, text: &str, at: Point, sheet: &Sheet) -> Html {
         Sample::Cross => {
             html! { <g class="arrow beat">{ shape(at, right(1.4), End::Lost(0), font) }</g> }
         }
-        Sample::Chip(term) => chip(term, right(0.9), font * 1.3, sheet.least),
+        Sample::Chip(term) => chip(term, right(0.9), font * 1.3, layout.least),
         Sample::Lane(role) => html! {
             <path class={classes!("lane", role.name())} d={format!("M{:.1} {:.1}h{:.1}", right(0.3).x, at.y, font * 1.4)}
                 stroke-width={px(font * 0.7)} />

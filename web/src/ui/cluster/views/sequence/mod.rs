@@ -24,5 +24,5 @@ mod wording;
 
 pub(crate) use lab_trace::{trace_columns, trace_diagram};
 pub(crate) use legend::marks_of_sequence;
-pub(crate) use overview::OverviewSheet;
+pub(crate) use overview::OverviewLayout;
 pub(crate) use picture::SequencePicture;

@@ -6,7 +6,7 @@ use glassraft_run::Frame;
 
 use crate::ui::cluster::views::lesson_focus::Named;
 
-use super::layout::Sheet;
+use super::layout::Layout;
 
 /// How many of the newest notes are searched.
 const MAX_SEARCHED: usize = 512;
@@ -26,13 +26,15 @@ pub(super) fn mentions(
     named: &Named,
     chart: &Chart,
     events: u64,
-    sheet: &Sheet,
+    layout: &Layout,
     frame: &Frame,
 ) -> Vec<Mention> {
     let mention = |value: &String| {
         let mut newest = chart.notes(0..events).rev().take(MAX_SEARCHED);
         let (event, _) = newest.find(|(_, note)| has_value(&note.remark, value))?;
-        let key = recent_keys(frame, 1).pop().filter(|_| sheet.shows_values());
+        let key = recent_keys(frame, 1)
+            .pop()
+            .filter(|_| layout.shows_values());
         let running = frame.nodes.iter().filter(|node| node.role().is_some());
         let mut held = running.filter_map(|node| node.held(key.as_ref()?));
         Some(Mention {

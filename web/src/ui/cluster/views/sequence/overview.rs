@@ -35,7 +35,7 @@ const MAX_TICKS: f64 = 14.0;
 
 /// An overview at a width. An element with `data-line` stands for exactly that line.
 #[derive(Clone, Copy)]
-pub(crate) struct OverviewSheet<'a> {
+pub(crate) struct OverviewLayout<'a> {
     pub(crate) overview: &'a Overview,
     pub(crate) width: f64,
 }
@@ -44,7 +44,7 @@ pub(crate) struct OverviewSheet<'a> {
     clippy::cast_possible_truncation,
     reason = "only whole slices, rows and ticks count"
 )]
-impl OverviewSheet<'_> {
+impl OverviewLayout<'_> {
     /// How many slices fit into a width.
     pub(crate) fn slices(width: f64) -> u32 {
         ((width - LEFT - HALF_CHIP) / SLICE) as u32

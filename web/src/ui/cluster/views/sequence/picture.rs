@@ -24,7 +24,7 @@ use super::camera::{self, Camera, Moment};
 use super::controls::{Controls, Hands};
 use super::drawing::{Excerpt, draw};
 use super::in_flight::flying;
-use super::layout::Sheet;
+use super::layout::Layout;
 use super::legend::Legend;
 use super::named_values::{Mention, mentions};
 use super::viewport::Flow;
@@ -101,22 +101,22 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
         });
         (session.chart(shows_all), newest.unwrap_or(seen.now))
     });
-    let sheet = use_memo((size, kind, chart.parties(end.events)), |(.., parties)| {
-        Sheet::new(size, kind, parties.clone())
+    let layout = use_memo((size, kind, chart.parties(end.events)), |(.., parties)| {
+        Layout::new(size, kind, parties.clone())
     });
     let named = use_named();
-    let scale = camera::scale(&chart, &sheet, seen.lesson.as_ref());
-    let camera = Camera::new(&chart, &sheet, scale, seen.now, end);
+    let scale = camera::scale(&chart, &layout, seen.lesson.as_ref());
+    let camera = Camera::new(&chart, &layout, scale, seen.now, end);
     let identity = PtrEq(Rc::clone(&chart.identity));
     // A place in another chart, or at another size, means nothing in this one.
-    let _once = use_memo((identity.clone(), sheet.em), |_| {
+    let _once = use_memo((identity.clone(), layout.em), |_| {
         hands.borrow_mut().scroll.release();
     });
-    let width = sheet.width();
+    let width = layout.width();
     let left = (hands.borrow_mut().scroll).follow(&camera, width, seen.now, seen.is_playing);
     // A text is about the moment at which the run stands still.
     let still =
-        (!seen.is_playing).then(|| mentions(&named, &chart, seen.now.events, &sheet, &view.frame));
+        (!seen.is_playing).then(|| mentions(&named, &chart, seen.now.events, &layout, &view.frame));
     let excerpt = excerpt(
         &chart,
         &camera,
@@ -128,8 +128,8 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     let origin = excerpt.origin;
     let content = (identity, chart.revision, seen.language);
     let drawing = PtrEq(use_memo(
-        (content, Rc::clone(&sheet), excerpt),
-        |(.., part)| draw(&chart, &sheet, part),
+        (content, Rc::clone(&layout), excerpt),
+        |(.., part)| draw(&chart, &layout, part),
     ));
     hands.borrow_mut().drawn = Some((Rc::clone(&drawing.0), origin, width));
 
@@ -145,7 +145,7 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     });
     let flow = Flow {
         drawing: &drawing,
-        sheet: &sheet,
+        layout: &layout,
         camera: &camera,
         origin,
         left,
@@ -156,17 +156,17 @@ pub(crate) fn SequencePicture(props: &SequencePictureProps) -> Html {
     html! {
         <svg class="sequence" width={px(size.width)} height={px(size.height)}
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))}
-            font-size={px(sheet.em)} stroke-width={px(sheet.em * 0.115)} role="group" aria-label={texts::sequence::label()}
+            font-size={px(layout.em)} stroke-width={px(layout.em * 0.115)} role="group" aria-label={texts::sequence::label()}
             data-testid="sequence" data-left={px(left)} onwheel={controls.onwheel.clone()}
             onpointerdown={controls.onpointerdown.clone()} onpointermove={controls.onpointermove.clone()}>
             { hatch() }
-            <Badges sheet={Rc::clone(&sheet)} terms={drawing.first_terms.clone()} />
-            <svg x={px(sheet.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
-            <Legend drawing={drawing.clone()} sheet={Rc::clone(&sheet)} />
+            <Badges layout={Rc::clone(&layout)} terms={drawing.first_terms.clone()} />
+            <svg x={px(layout.left)} width={px(width)} height={px(size.height)}>{ plot }</svg>
+            <Legend drawing={drawing.clone()} layout={Rc::clone(&layout)} />
             if chart.axis.last_of(end.events).is_none() {
                 <text x={px(size.width / 2.0)} y={px(size.height / 2.0)}>{ texts::sequence::forgotten() }</text>
             } else if !(left..=left + width).contains(&camera.now) {
-                { way_back(camera.now < left, &sheet, controls.on_return.clone()) }
+                { way_back(camera.now < left, &layout, controls.on_return.clone()) }
             }
         </svg>
     }
@@ -212,20 +212,20 @@ fn excerpt(
 }
 
 /// The button that scrolls to the shown moment. With a keyboard, any step does that.
-fn way_back(is_left: bool, sheet: &Sheet, onclick: Callback<MouseEvent>) -> Html {
+fn way_back(is_left: bool, layout: &Layout, onclick: Callback<MouseEvent>) -> Html {
     let text = if is_left {
         texts::sequence::now_left()
     } else {
         texts::sequence::now_right()
     };
-    let (width, height) = ((text_em(text) + 1.4) * sheet.em, sheet.em * 1.8);
+    let (width, height) = ((text_em(text) + 1.4) * layout.em, layout.em * 1.8);
     let x = if is_left {
-        sheet.left
+        layout.left
     } else {
-        sheet.left + sheet.width() - width
+        layout.left + layout.width() - width
     };
     html! {
-        <g class="way-back" role="button" transform={format!("translate({x:.1} {:.1})", sheet.top())} data-testid="sequence-now" {onclick}>
+        <g class="way-back" role="button" transform={format!("translate({x:.1} {:.1})", layout.top())} data-testid="sequence-now" {onclick}>
             <rect width={px(width)} height={px(height)} rx={px(height / 2.0)} />
             <text x={px(width / 2.0)} y={px(height / 2.0)} dy="0.36em">{ text }</text>
         </g>

@@ -12,11 +12,11 @@ use super::camera::Camera;
 use super::controls::Controls;
 use super::figures::{Drawing, Line};
 use super::layers::{Events, Ground, Signs, band, stretch};
-use super::layout::Sheet;
+use super::layout::Layout;
 
 pub(super) struct Flow<'a> {
     pub(super) drawing: &'a PtrEq<Drawing>,
-    pub(super) sheet: &'a Rc<Sheet>,
+    pub(super) layout: &'a Rc<Layout>,
     pub(super) camera: &'a Camera,
     /// The place from which the drawing counts, and the place at the left edge.
     pub(super) origin: f64,
@@ -35,13 +35,13 @@ impl Flow<'_> {
     ) -> Html {
         let Self {
             drawing,
-            sheet,
+            layout,
             camera,
             origin,
             ..
         } = *self;
-        let (em, left) = (sheet.em, self.left - origin);
-        let right = left + sheet.width();
+        let (em, left) = (layout.em, self.left - origin);
+        let right = left + layout.width();
         let lines = drawing.lines.iter().chain(&self.under_way);
         let told = drawing.told.iter().map(|(event, _)| *event);
         let events = lines.map(|line| line.sent).chain(told);
@@ -53,25 +53,25 @@ impl Flow<'_> {
             html! { <ArrowFigure key={line.sent} line={*line} {em} usable={usable.cloned()} {is_selected} /> }
         });
         let open = drawing.bands.iter().filter(|each| each.ended.is_none());
-        let waiting = open.filter_map(|each| Some(band(each, camera.waiting?, sheet)));
+        let waiting = open.filter_map(|each| Some(band(each, camera.waiting?, layout)));
         let lane_end = (camera.end - origin + em * 0.9).min(right);
         let lanes = drawing
             .growing
             .iter()
-            .map(|part| stretch(part, lane_end, sheet));
+            .map(|part| stretch(part, lane_end, layout));
         html! {
             <g class="flow" {role} tabindex={usable.map(|_| "0")} aria-label={usable.map(|_| texts::sequence::events())}
                 aria-activedescendant={selected.map(element_id)} data-testid="sequence-events"
                 onkeydown={controls.onkeydown.clone()} onblur={controls.onblur.clone()}>
-                <rect class="plot" x="1" y="1" width={px(sheet.width() - 2.0)} height={px(sheet.bottom + em * 0.4)} rx="6" />
+                <rect class="plot" x="1" y="1" width={px(layout.width() - 2.0)} height={px(layout.bottom + em * 0.4)} rx="6" />
                 <g transform={format!("translate({:.1} 0)", -left)}>
                     <g aria-hidden="true">{ for waiting }</g>
-                    <Ground drawing={drawing.clone()} sheet={Rc::clone(sheet)} />
+                    <Ground drawing={drawing.clone()} layout={Rc::clone(layout)} />
                     <g aria-hidden="true">{ for lanes }</g>
                     <g><Events drawing={drawing.clone()} {em} usable={usable.cloned()} {selected} /></g>
                     <g>{ for arrows }</g>
-                    if self.ahead.is_some() { { veil((camera.now - origin).max(left - em), right, sheet) } }
-                    <Signs drawing={drawing.clone()} sheet={Rc::clone(sheet)} ahead={self.ahead.unwrap_or(u64::MAX)} />
+                    if self.ahead.is_some() { { veil((camera.now - origin).max(left - em), right, layout) } }
+                    <Signs drawing={drawing.clone()} layout={Rc::clone(layout)} ahead={self.ahead.unwrap_or(u64::MAX)} />
                 </g>
             </g>
         }
@@ -79,8 +79,8 @@ impl Flow<'_> {
 }
 
 /// Pales what follows the shown moment.
-fn veil(from: f64, to: f64, sheet: &Sheet) -> Html {
-    let (top, bottom) = (sheet.top(), sheet.bottom);
+fn veil(from: f64, to: f64, layout: &Layout) -> Html {
+    let (top, bottom) = (layout.top(), layout.bottom);
     html! {
         <g class="to-come" aria-hidden="true">
             <rect x={px(from)} y={px(top)} width={px((to - from).max(0.0))} height={px(bottom - top)} />

@@ -30,7 +30,7 @@ mod sequence;
 pub(crate) mod static_html;
 mod switch;
 mod text_width;
-mod timer;
+mod timer_arc;
 mod undelivered;
 mod wrapped_text;
 

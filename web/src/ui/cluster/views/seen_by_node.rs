@@ -25,7 +25,7 @@ use super::node_and_message_shapes::node_shape;
 use super::node_controls::{NodeControls, UPPER_RIGHT, dots};
 use super::seen_messages::arrivals;
 use super::text_width::{letters, text_em};
-use super::timer::{arc, passed};
+use super::timer_arc::{arc, passed};
 use super::wrapped_text::{LEADING, line, paragraph, widest, wrap};
 
 /// The height of a row, and the least width of the node's own column, in em.

@@ -1,85 +1,9 @@
 //! "What happens if …": a few questions on the first screen, and all of them in a dialog.
 
+mod dialog;
 mod other_systems;
-mod question_list;
+mod panel;
 
+pub(crate) use dialog::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
 pub(crate) use other_systems::AskElsewhere;
-pub(crate) use question_list::{KeyedQuestions, QuestionsDialog, ask_by_key, offers};
-
-use glassraft_lessons::questions::{Arrangement, WhatIf};
-use yew::prelude::*;
-
-use crate::model::{FuturesCommand, Prompt};
-use crate::session::{LectureCommand, SessionCommand, Store, use_store, use_view};
-use crate::{browser, texts, words};
-
-const MAX_IN_PANEL: usize = 3;
-
-/// The questions in the panel of a run in which the user has yet to act.
-#[component]
-pub(crate) fn FirstQuestions() -> Html {
-    let store = use_store();
-    let (offered, system) = use_view(|view| (offers(view).to_vec(), view.setup.system_kind()));
-    if offered.is_empty() {
-        return html! { <div /> };
-    }
-    let button = |question: &WhatIf| {
-        html! {
-            <button key={question.name()} type="button" data-testid={format!("offer-{}", question.name())}
-                onclick={store.on_click(SessionCommand::Arrange(Arrangement::Question(*question)))}>
-                { words::what_happens_if::label(*question, system) }
-            </button>
-        }
-    };
-    html! {
-        <div data-testid="questions" role="group" aria-label={texts::what_happens_if::title()}>
-            <h2>{ texts::what_happens_if::title() }</h2>
-            <div class="offer-list">{ for offered.iter().take(MAX_IN_PANEL).map(button) }</div>
-            <button type="button" class="more-offers" data-testid="more-questions" aria-haspopup="dialog" onclick={show_all(&store)}>
-                { texts::what_happens_if::more() }
-            </button>
-        </div>
-    }
-}
-
-/// The button below a story that opens the dialog. In an example of a future, the way back stands beside it.
-#[component]
-pub(crate) fn AllQuestions() -> Html {
-    let store = use_store();
-    let (asked, is_empty, back) = use_view(|view| {
-        let (futures, system) = (&view.throttled.futures, view.setup.system_kind());
-        (
-            view.throttled
-                .running_question
-                .map(|question| words::what_happens_if::label(question, system)),
-            offers(view).is_empty() && futures.is_empty(),
-            futures
-                .iter()
-                .find(|offer| !matches!(offer, FuturesCommand::Ask(_)))
-                .cloned(),
-        )
-    });
-    html! {
-        <div class="all-questions" data-testid="questions">
-            <button type="button" data-testid="more-questions" aria-haspopup="dialog" disabled={is_empty} onclick={show_all(&store)}>
-                { texts::what_happens_if::title() }
-                if let Some(question) = asked { { " " }<b>{ question }</b> }
-            </button>
-            if let Some(offer) = back {
-                <button type="button" class="futures-link" data-testid="futures-return" onclick={store.on_click(offer.clone())}>
-                    { words::futures::offer(&offer) }
-                </button>
-            }
-        </div>
-    }
-}
-
-fn show_all(store: &Store) -> Callback<MouseEvent> {
-    store.on(|click: MouseEvent| {
-        // The dialog would give the focus back to this button, and the space bar would then open it again.
-        if click.detail() > 0 {
-            browser::blur();
-        }
-        LectureCommand::Ask(Some(Prompt::WhatIf))
-    })
-}
+pub(crate) use panel::{AllQuestions, FirstQuestions};

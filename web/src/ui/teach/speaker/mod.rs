@@ -4,10 +4,10 @@
 //! As a portal, it loads no program, so it needs no server and cannot disagree with the main window.
 
 mod answers;
-mod layout;
 mod notes;
 mod plan;
 mod systems;
 mod window;
+mod window_contents;
 
 pub(crate) use window::Speaker;

@@ -12,8 +12,8 @@ use crate::texts;
 use crate::ui::shared::language::InLanguage;
 
 use super::answers::UNCOVER;
-use super::layout::{CLOCK, SpeakerChoices, WindowContents};
 use super::plan::JUMP;
+use super::window_contents::{CLOCK, SpeakerChoices, WindowContents};
 
 /// How long the main window says that the window was blocked, in ms.
 const NOTICE_MS: u32 = 5_000;

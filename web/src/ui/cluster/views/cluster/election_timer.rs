@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use yew::prelude::*;
 
 use crate::session::use_view;
-use crate::ui::cluster::views::timer::{arc, passed};
+use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::shared::widgets::px;
 
 use super::layout::Layout;

@@ -8,7 +8,7 @@ use crate::model::DisplayState;
 use crate::ui::cluster::views::client::bubble;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::node_and_message_shapes::node_shape;
-use crate::ui::cluster::views::timer::arc;
+use crate::ui::cluster::views::timer_arc::arc;
 use crate::ui::shared::widgets::MeterShape;
 use crate::words::legend::Mark;
 use crate::words::{self, ClientStatus};

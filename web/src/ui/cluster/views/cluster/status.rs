@@ -7,7 +7,7 @@ use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::View;
 use crate::texts::{Phrase, numbers::seconds, status};
-use crate::ui::cluster::views::timer;
+use crate::ui::cluster::views::timer_arc;
 
 /// Heartbeats are overdue once a node has missed this many.
 const MISSED_HEARTBEATS: u64 = 2;
@@ -132,7 +132,7 @@ impl Status {
 
 /// How long a node's election timer still runs, if its heartbeats are overdue.
 fn time_left(view: &View, node: &NodeFrame) -> Option<Micros> {
-    let (timer, options) = (timer::shown(view, node)?, &view.setup.options);
+    let (timer, options) = (timer_arc::shown(view, node)?, &view.setup.options);
     let heartbeat_us = view.frame.raft_settings().heartbeat_us().map_or(
         options.tick_us * u64::from(options.heartbeat_ticks),
         Micros::from,

@@ -13,7 +13,7 @@ use super::super::geometry::Point;
 use super::super::node_and_message_shapes::node_shape;
 use super::super::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
 use super::super::text_width::text_em;
-use super::super::timer::{arc, passed};
+use super::super::timer_arc::{arc, passed};
 
 /// The strokes of the shapes are made for a node of this radius, so a badge is such a node, scaled.
 const DRAWN_RADIUS_PX: f64 = 24.0;

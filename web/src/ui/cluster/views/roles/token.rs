@@ -15,7 +15,7 @@ use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::node_and_message_shapes::{cross, node_shape};
 use crate::ui::cluster::views::node_controls::{NodeControls, UPPER_RIGHT, dots};
 use crate::ui::cluster::views::text_width::text_em;
-use crate::ui::cluster::views::timer::{arc, passed};
+use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::cluster::views::wrapped_text::line;
 use crate::ui::shared::widgets::px;
 use crate::words;

@@ -8,6 +8,7 @@ use glassraft_base::kubernetes;
 use glassraft_base::{Configuration, Contents, HaltReason, Micros, NodeId, NodeOptions, Role};
 use glassraft_maelstrom::Report;
 use glassraft_raft::RaftContents;
+use glassraft_redis::RedisContents;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, ClockChange, DiskChange, DurableState, DurationRange, NodeEvent, RestoredState,
@@ -249,6 +250,11 @@ impl NodeFrame {
                 self.contents = Some(contents.clone());
                 if contents.get().is_some_and(RaftContents::has_cleared_vote) {
                     self.vote = None;
+                }
+                // A running server of Redis has executed its whole log, including what it has loaded from its disk.
+                let redis = contents.get::<RedisContents>();
+                if redis.is_some_and(|own| own.server.is_some()) {
+                    self.commit = self.commit.max(self.last_index());
                 }
             }
             NodeEvent::Halted { reason } => {

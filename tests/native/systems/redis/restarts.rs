@@ -1,7 +1,7 @@
 //! What is left after servers and their sentinels were killed at once (`kill -9`), and when they serve again. The same was
 //! done to Redis 7.0.15 with its default settings, and each step had the result that is expected here.
 
-use super::lab::Lab;
+use super::lab::{Lab, node_at};
 
 const READ_ONLY: &str = "(error) READONLY You can't write against a read only replica.";
 
@@ -71,6 +71,22 @@ fn a_replica_that_is_killed_has_everything_again() {
     lab.wait_ms(300);
     assert_eq!(run(&mut lab, 6380, "GET city"), "\"Oslo\"");
     assert_eq!(run(&mut lab, 6380, "GET size"), "\"3\"");
+}
+
+#[test]
+fn the_writes_that_a_server_loads_from_its_disk_count_as_applied() {
+    let mut lab = Lab::new(1);
+    for line in ["SET city Oslo", "SET size 3", "SAVE", "SET late 1"] {
+        assert_eq!(run(&mut lab, 6379, line), "OK");
+    }
+    lab.crash(6379);
+    lab.restart(6379);
+    assert_eq!(run(&mut lab, 6379, "GET size"), "\"3\"");
+    let node = lab.run.frame().node(node_at(6379)).unwrap();
+    assert_eq!(
+        (node.last_index(), node.commit, node.applied_index()),
+        (2, 2, 2)
+    );
 }
 
 /// The setting `save` is `3600 1 300 100 60 10000`.

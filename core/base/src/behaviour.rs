@@ -99,6 +99,27 @@ pub enum Change {
     ForwardedOnce,
     /// No rejection makes a leader of etcd lower nextIndex to matchIndex or below.
     NextIndexAboveMatch,
+    /// A client of etcd with several endpoints uses those that are ready, moves its streams when a connection breaks, and repeats
+    /// elsewhere what is safe to repeat.
+    EndpointFailover,
+    /// The commands of `etcdctl` that ask every endpoint log in at each of them.
+    LoginAtEachEndpoint,
+    /// Consul's Autopilot removes dead servers from the configuration, and adds them again when they return.
+    ConsulAutopilot,
+    /// A follower of Consul may vote for the server that it knows as its leader.
+    ConsulVoteForLeader,
+    /// A leader of Consul steps down when it has not heard from a quorum for the whole of its lease.
+    ConsulLeaderLease,
+    /// A sentinel names the promoted replica as the primary while it is still finishing the failover.
+    SentinelAnnouncedPrimary,
+    /// Redis knows the older names, the other spellings and the special values of its settings.
+    RedisSettingSpellings,
+    /// A command of Redis that moves an item within one key keeps that key and its expiry.
+    RedisMoveWithinKey,
+    /// A primary of Redis sends a write to its replicas before it answers the client.
+    RedisCopiesBeforeAnswer,
+    /// ZooKeeper closes a connection on which a packet exceeds `jute.maxbuffer`.
+    ZooKeeperPacketLimit,
 }
 
 impl Change {
@@ -136,13 +157,23 @@ impl Change {
             Self::FreshConfirmations | Self::ForwardedOnce | Self::NextIndexAboveMatch => {
                 Behaviour(12)
             }
+            Self::EndpointFailover
+            | Self::LoginAtEachEndpoint
+            | Self::ConsulAutopilot
+            | Self::ConsulVoteForLeader
+            | Self::ConsulLeaderLease
+            | Self::SentinelAnnouncedPrimary
+            | Self::RedisSettingSpellings
+            | Self::RedisMoveWithinKey
+            | Self::RedisCopiesBeforeAnswer
+            | Self::ZooKeeperPacketLimit => Behaviour(13),
         }
     }
 }
 
 impl Behaviour {
     /// The behaviour of new runs.
-    pub const PRESENT: Self = Self(12);
+    pub const PRESENT: Self = Self(13);
 
     /// The first behaviour that is still simulated as it was.
     pub const FIRST_EXACT: Self = Self(3);

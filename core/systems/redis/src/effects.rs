@@ -52,6 +52,12 @@ impl Effects {
         self.list.push(Effect::Push(session, reply));
     }
 
+    /// Moves the output for clients behind all other effects.
+    pub(super) fn answer_last(&mut self) {
+        self.list
+            .sort_by_key(|effect| matches!(effect, Effect::Reply(..) | Effect::Push(..)));
+    }
+
     pub(super) fn event(&mut self, event: NodeEvent) {
         self.list.push(Effect::Event(event));
     }

@@ -1,7 +1,7 @@
 //! Redis with Sentinel, version 7.0.
 //!
 //! Each node runs a `redis-server` and a `redis-sentinel`. One server is the primary: it executes a
-//! write, answers, and sends it to its replicas afterwards. The sentinels watch the servers and replace
+//! write, sends it to its replicas, and answers without waiting for them. The sentinels watch the servers and replace
 //! a primary that is down.
 //!
 //! - `server/`: commands, transactions, subscriptions and the replication;

@@ -111,9 +111,7 @@ impl RedisNode {
 
     /// The primary that the sentinel would name; `None` while the node is down.
     pub(super) fn known_primary(&self) -> Option<NodeId> {
-        self.sentinel
-            .as_ref()
-            .map(|sentinel| sentinel.memory.primary)
+        self.sentinel.as_ref().map(Sentinel::primary_for_clients)
     }
 
     /// Whether a program runs.

@@ -1,5 +1,6 @@
 //! Redis against recordings of the real one.
 
+mod behaviours;
 mod commands;
 mod failover;
 mod lab;

@@ -54,6 +54,24 @@ const LACKING_ACTIONS: [&str; 9] = [
     "simulate-failure",
 ];
 
+/// The options of `SENTINEL SET`.
+const OPTIONS: [&str; 4] = [
+    "down-after-milliseconds",
+    "failover-timeout",
+    "parallel-syncs",
+    "quorum",
+];
+
+/// The options that real sentinels have besides those here.
+const LACKING_OPTIONS: [&str; 6] = [
+    "auth-pass",
+    "auth-user",
+    "client-reconfig-script",
+    "master-reboot-down-after-period",
+    "notification-script",
+    "rename-command",
+];
+
 impl Sentinel {
     /// Executes a command of a client.
     pub(crate) fn execute(
@@ -111,7 +129,7 @@ impl Sentinel {
             "get-master-addr-by-name" if !is_known => Reply::Nil,
             _ if !is_known => Reply::error("No such master with that name"),
             "get-master-addr-by-name" => {
-                let port = Process::Server.port(self.memory.primary);
+                let port = Process::Server.port(self.primary_for_clients());
                 Reply::Array(vec![Reply::text(HOST), Reply::text(port.to_string())])
             }
             "master" => self.describe_primary(now_ms),
@@ -138,6 +156,16 @@ impl Sentinel {
 
     fn set(&mut self, settings: &[&str]) -> Reply {
         for pair in settings.chunks(2) {
+            let mut option = pair[0].to_owned();
+            if self.behaviour.has(Change::RedisSettingSpellings) {
+                option.make_ascii_lowercase();
+                if LACKING_OPTIONS.contains(&&*option) {
+                    return lacking(&option);
+                }
+                if pair.len() < 2 || !OPTIONS.contains(&&*option) {
+                    return unknown_option(pair[0]);
+                }
+            }
             let [name, value] = pair else {
                 return wrong_arity("sentinel|set");
             };
@@ -147,16 +175,12 @@ impl Sentinel {
                 ));
             };
             let current = &mut self.memory.settings;
-            match *name {
+            match &*option {
                 "down-after-milliseconds" => current.down_after_ms = number.into(),
                 "failover-timeout" => current.failover_timeout_ms = number.into(),
                 "quorum" => current.quorum = number as usize,
                 "parallel-syncs" => current.parallel_syncs = number as usize,
-                _ => {
-                    return Reply::error(format!(
-                        "Unknown option or number of arguments for SENTINEL SET '{name}'"
-                    ));
-                }
+                _ => return unknown_option(name),
             }
         }
         Reply::OK
@@ -202,6 +226,12 @@ fn check(typed: &str, count: usize) -> Result<String, Reply> {
     } else {
         Err(wrong_arity(&format!("sentinel|{name}")))
     }
+}
+
+fn unknown_option(name: &str) -> Reply {
+    Reply::error(format!(
+        "Unknown option or number of arguments for SENTINEL SET '{name}'"
+    ))
 }
 
 fn wrong_arity(name: &str) -> Reply {

@@ -3,9 +3,9 @@
 use crate::address::{self, HOST, Process};
 use crate::reply::Reply;
 use crate::server::VERSION;
-use glassraft_base::NodeId;
+use glassraft_base::{Change, NodeId};
 
-use super::instance::{Health, Peer, Reconfiguration, Watched};
+use super::instance::{Health, Peer, Reconfiguration, Step, Watched};
 use super::state::{MASTER, Sentinel, id};
 use super::watch::TILT_MS;
 
@@ -61,6 +61,9 @@ impl Sentinel {
         if let Some(server) = self.servers.get(&primary) {
             rows.extend(self.describe_server(primary, server, now_ms));
         }
+        if self.behaviour.has(Change::SentinelAnnouncedPrimary) {
+            self.describe_failover(&mut rows, now_ms);
+        }
         let settings = &self.memory.settings;
         rows.extend([
             ("config-epoch", self.memory.primary_epoch.to_string()),
@@ -71,6 +74,28 @@ impl Sentinel {
             ("parallel-syncs", settings.parallel_syncs.to_string()),
         ]);
         table(rows)
+    }
+
+    /// Adds the rows that a primary has only while it is being replaced.
+    fn describe_failover(&self, rows: &mut Vec<Row>, now_ms: u64) {
+        let mut insert_before = |next: &str, row: Row| {
+            let place = rows.iter().take_while(|(name, _)| *name != next).count();
+            rows.insert(place, row);
+        };
+        if let Some(failover) = &self.failover {
+            let state = match failover.step {
+                Step::WaitForVotes => "wait_start",
+                Step::SelectReplica => "select_slave",
+                Step::Promote => "send_slaveof_noone",
+                Step::WaitForPromotion => "wait_promotion",
+                Step::Reconfigure => "reconf_slaves",
+            };
+            insert_before("last-ping-sent", ("failover-state", state.to_owned()));
+        }
+        if let Some(since_ms) = self.agreed_down_since_ms {
+            let down_ms = now_ms.saturating_sub(since_ms).to_string();
+            insert_before("down-after-milliseconds", ("o-down-time", down_ms));
+        }
     }
 
     pub(super) fn describe_replicas(&self, now_ms: u64) -> Reply {
@@ -130,7 +155,9 @@ impl Sentinel {
     /// What is said of every server.
     fn describe_server(&self, node: NodeId, server: &Watched, now_ms: u64) -> Vec<Row> {
         let report = server.report.as_ref();
-        let role = if report.is_some_and(|report| report.primary.is_none()) {
+        // Until its first report, a server is assumed to have the role that the sentinel expects.
+        let has_role = report.is_some() || self.behaviour.has(Change::SentinelAnnouncedPrimary);
+        let role = if has_role && server.is_primary {
             "master"
         } else {
             "slave"
@@ -185,7 +212,10 @@ impl Sentinel {
         let is_primary = node == self.memory.primary;
         let has_agreed = is_primary && self.agreed_down_since_ms.is_some();
         let failover = self.failover.as_ref();
+        let is_forced = failover.is_some_and(|own| own.is_ordered)
+            && self.behaviour.has(Change::SentinelAnnouncedPrimary);
         let state = match server.reconfiguration {
+            _ if is_primary && is_forced => Some("failover_in_progress,force_failover"),
             _ if is_primary => failover.map(|_| "failover_in_progress"),
             _ if failover.is_some_and(|failover| failover.promoted == Some(node)) => {
                 Some("promoted")

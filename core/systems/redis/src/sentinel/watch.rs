@@ -109,6 +109,15 @@ impl Sentinel {
             .unwrap_or(self.memory.primary)
     }
 
+    /// The primary to which the sentinel sends its clients.
+    pub(crate) fn primary_for_clients(&self) -> NodeId {
+        if self.behaviour.has(Change::SentinelAnnouncedPrimary) {
+            self.announced_primary()
+        } else {
+            self.memory.primary
+        }
+    }
+
     pub(super) fn on_pong(&mut self, from: NodeId, sender: Process, now_ms: u64) {
         if let Some(health) = self.health_mut(from, sender) {
             health.is_connected = true;

@@ -3,7 +3,7 @@
 use crate::effects::Effects;
 use crate::message::CommandLine;
 use crate::reply::Reply;
-use glassraft_base::RequestId;
+use glassraft_base::{Change, RequestId};
 
 use super::commands::Call;
 use super::state::Server;
@@ -65,15 +65,15 @@ impl Server {
 
     /// Ends the commands of waiting clients with an error, because a replica cannot execute them.
     pub(super) fn refuse_blocked(&mut self, effects: &mut Effects) {
-        let sessions = self.sessions.iter();
-        let blocked: Vec<RequestId> = sessions
-            .filter(|(_, session)| session.blocked.is_some())
-            .map(|(id, _)| *id)
-            .collect();
-        for id in blocked {
-            let problem = "UNBLOCKED force unblock from blocking operation, instance state changed (master -> \
-                 replica?)";
-            self.unblock(id, Reply::Error(problem.to_owned()), effects);
+        let answers_wait = self.behaviour.has(Change::SentinelAnnouncedPrimary);
+        for (id, session) in &mut self.sessions {
+            let awaited_item = session.blocked.take().is_some();
+            let awaited_replicas = session.waiting.take().is_some();
+            if awaited_item || awaited_replicas && answers_wait {
+                let problem = "UNBLOCKED force unblock from blocking operation, instance state changed (master -> \
+                     replica?)";
+                effects.reply(*id, Reply::Error(problem.to_owned()));
+            }
         }
     }
 

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 /// The settings that `CONFIG` knows, with the defaults of Redis 7.0.
-const DEFAULTS: &[(&str, &str)] = &[
+pub(super) const DEFAULTS: &[(&str, &str)] = &[
     ("appendfsync", "everysec"),
     ("appendonly", "no"),
     ("databases", "16"),
@@ -25,7 +25,7 @@ const DEFAULTS: &[(&str, &str)] = &[
 ];
 
 /// The settings that can be changed here. The others have no effect on the simulation.
-const CHANGEABLE: &[&str] = &[
+pub(super) const CHANGEABLE: &[&str] = &[
     "appendonly",
     "min-replicas-max-lag",
     "min-replicas-to-write",
@@ -35,8 +35,18 @@ const CHANGEABLE: &[&str] = &[
     "replica-priority",
 ];
 
-/// The settings that Redis has and the simulation lacks.
-const LACKING: &str = "\
+/// The names from before Redis 5, which still work, each with its current name.
+pub(super) const ALIASES: &[(&str, &str)] = &[
+    ("min-slaves-max-lag", "min-replicas-max-lag"),
+    ("min-slaves-to-write", "min-replicas-to-write"),
+    ("repl-ping-slave-period", "repl-ping-replica-period"),
+    ("slave-priority", "replica-priority"),
+    ("slave-read-only", "replica-read-only"),
+    ("slave-serve-stale-data", "replica-serve-stale-data"),
+];
+
+/// The names that Redis knows besides those in [`DEFAULTS`].
+const OTHER_NAMES: &str = "\
      acl-pubsub-default aclfile acllog-max-len active-defrag-cycle-max active-defrag-cycle-min \
      active-defrag-ignore-bytes active-defrag-max-scan-fields active-defrag-threshold-lower \
      active-defrag-threshold-upper active-expire-effort activedefrag activerehashing always-show-logo \
@@ -73,6 +83,11 @@ const LACKING: &str = "\
      tls-session-cache-timeout tls-session-caching tracking-table-max-keys unixsocket unixsocketperm \
      zset-max-listpack-entries zset-max-listpack-value zset-max-ziplist-entries zset-max-ziplist-value";
 
+/// Whether Redis knows this lower-case name, although it is not in [`DEFAULTS`].
+pub(super) fn is_other_name(name: &str) -> bool {
+    OTHER_NAMES.split(' ').any(|known| known == name)
+}
+
 /// The settings of a server, as far as they differ from the defaults.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Config(BTreeMap<&'static str, String>);
@@ -102,56 +117,8 @@ impl Config {
         pairs.map(|pair| (pair[0], pair[1])).collect()
     }
 
-    /// The settings whose names match a pattern.
-    pub(super) fn matching(&self, pattern: &str) -> Vec<(String, String)> {
-        let names = DEFAULTS
-            .iter()
-            .map(|(name, _)| *name)
-            .filter(|name| super::session::matches(pattern.as_bytes(), name.as_bytes()));
-        names
-            .map(|name| {
-                (
-                    name.to_owned(),
-                    self.get(name).unwrap_or_default().to_owned(),
-                )
-            })
-            .collect()
-    }
-
-    /// Changes a setting.
-    ///
-    /// # Errors
-    /// What is wrong with the name or the value.
-    pub(super) fn set(&mut self, name: &str, value: &str) -> Result<(), String> {
-        let lowercase = name.to_lowercase();
-        if LACKING.split(' ').any(|known| known == lowercase) {
-            return Err(format!(
-                "CONFIG SET failed (possibly related to argument '{name}') - the simulation lacks it"
-            ));
-        }
-        let Some((known, default)) = DEFAULTS.iter().find(|(known, _)| *known == lowercase) else {
-            return Err(format!(
-                "Unknown option or number of arguments for CONFIG SET - '{name}'"
-            ));
-        };
-        if !CHANGEABLE.contains(known) {
-            return Err(format!(
-                "CONFIG SET failed (possibly related to argument '{name}') - the simulation has only \
-                 the default"
-            ));
-        }
-        let is_valid = match *default {
-            "yes" | "no" => matches!(value, "yes" | "no"),
-            default if default.parse::<u64>().is_ok() => value.parse::<u32>().is_ok(),
-            _ => true,
-        };
-        if !is_valid {
-            return Err(format!(
-                "CONFIG SET failed (possibly related to argument '{name}') - argument couldn't be \
-                 parsed into an integer"
-            ));
-        }
-        self.0.insert(known, value.to_owned());
-        Ok(())
+    /// Changes a setting to a value that has been checked.
+    pub(super) fn set(&mut self, name: &'static str, value: String) {
+        self.0.insert(name, value);
     }
 }

@@ -3,7 +3,7 @@
 use bytes::Bytes;
 
 use crate::effects::Effects;
-use glassraft_base::RequestId;
+use glassraft_base::{Change, RequestId};
 
 use super::commands::Call;
 use super::state::Server;
@@ -32,6 +32,10 @@ impl Server {
         }
         self.serve_blocked(now_ms, effects);
         self.flush_stream(effects);
+        if self.behaviour.has(Change::RedisCopiesBeforeAnswer) {
+            // Redis serves the socket with the newest output first, so its replicas come before the client.
+            effects.answer_last();
+        }
     }
 
     /// Repeats a command of the primary.

@@ -6,7 +6,7 @@ use crate::address::{self, Process};
 use crate::long_id::LongId;
 use crate::message::Report;
 use crate::reply::Reply;
-use glassraft_base::NodeId;
+use glassraft_base::{Change, NodeId};
 
 use super::replication::Link;
 use super::state::Server;
@@ -17,7 +17,11 @@ impl Server {
         let primary = self.replication.primary.as_ref();
         let link_down_ms = match primary.map(|primary| &primary.link) {
             Some(Link::Down { since_ms, .. } | Link::Connecting { since_ms }) => {
-                now_ms.saturating_sub(*since_ms)
+                let down_since_ms = match primary.and_then(|own| own.lost_at_ms) {
+                    Some(at_ms) if self.reports_broken_links() => at_ms,
+                    _ => *since_ms,
+                };
+                now_ms.saturating_sub(down_since_ms)
             }
             _ => 0,
         };
@@ -31,13 +35,21 @@ impl Server {
         }
     }
 
+    /// Whether replies describe a link that is not up as Redis does, which those of older runs did not.
+    fn reports_broken_links(&self) -> bool {
+        self.behaviour.has(Change::SentinelAnnouncedPrimary)
+    }
+
     /// The reply to `ROLE`.
     pub(super) fn role(&self) -> Reply {
         let offset = i64::try_from(self.replication.offset).unwrap_or(i64::MAX);
         let port = |node: NodeId| Process::Server.port(node);
         match &self.replication.primary {
             None => {
-                let replicas = self.replication.replicas.iter().map(|(node, replica)| {
+                let online = self.replication.replicas.iter().filter(|(_, replica)| {
+                    replica.waits_since_ms.is_none() || !self.reports_broken_links()
+                });
+                let replicas = online.map(|(node, replica)| {
                     let fields = [address::HOST.to_owned(), port(*node).to_string()]
                         .into_iter()
                         .chain([replica.acked.to_string()]);
@@ -55,12 +67,14 @@ impl Server {
                     Link::Connecting { .. } => "connecting",
                     Link::Down { .. } => "connect",
                 };
+                let has_offset =
+                    matches!(primary.link, Link::Up { .. }) || !self.reports_broken_links();
                 Reply::Array(vec![
                     Reply::text("slave"),
                     Reply::text(address::HOST),
                     Reply::Integer(port(primary.node).into()),
                     Reply::text(state),
-                    Reply::Integer(offset),
+                    Reply::Integer(if has_offset { offset } else { -1 }),
                 ])
             }
         }
@@ -93,7 +107,9 @@ impl Server {
             line("master_sync_in_progress", &0);
             line("slave_read_repl_offset", &offset);
             line("slave_repl_offset", &offset);
-            if !report.is_link_up {
+            if !report.is_link_up && primary.lost_at_ms.is_none() && self.reports_broken_links() {
+                line("master_link_down_since_seconds", &-1);
+            } else if !report.is_link_up {
                 line(
                     "master_link_down_since_seconds",
                     &(report.link_down_ms / 1_000),
@@ -106,6 +122,11 @@ impl Server {
             line("role", &"master");
         }
         line("connected_slaves", &replication.replicas.len());
+        if self.behaviour.has(Change::RedisSettingSpellings)
+            && let Some(good) = self.good_replicas(now_ms)
+        {
+            line("min_slaves_good_slaves", &good);
+        }
         for (place, (node, replica)) in replication.replicas.iter().enumerate() {
             let state = match replica.waits_since_ms {
                 None => "online",

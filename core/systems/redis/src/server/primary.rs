@@ -6,7 +6,7 @@ use crate::address::{self, Process};
 use crate::effects::Effects;
 use crate::long_id::LongId;
 use crate::message::{Body, CommandLine, FullSync, Hello};
-use glassraft_base::NodeId;
+use glassraft_base::{Change, NodeId};
 use glassraft_world::Milestone;
 
 use super::replication::{Link, Replica};
@@ -23,6 +23,22 @@ impl Server {
         }
         self.drop_silent_replicas(now_ms, effects);
         self.send_all_data(now_ms, effects);
+    }
+
+    /// How many replicas count towards `min-replicas-to-write`; `None` if that rule is turned off.
+    pub(super) fn good_replicas(&self, now_ms: u64) -> Option<usize> {
+        if self.config.number("min-replicas-to-write") == 0 {
+            return None;
+        }
+        let mut max_lag_ms = 1_000 * self.config.number("min-replicas-max-lag");
+        if self.behaviour.has(Change::RedisSettingSpellings) {
+            if max_lag_ms == 0 {
+                return None;
+            }
+            // Redis measures the lag in whole seconds, so acknowledgements that are about a second apart meet a limit of 1.
+            max_lag_ms = max_lag_ms.max(1_999);
+        }
+        Some(self.replication.count_good(now_ms, max_lag_ms))
     }
 
     fn drop_silent_replicas(&mut self, now_ms: u64, effects: &mut Effects) {

@@ -155,6 +155,7 @@ impl Server {
                 retry_at_ms: now_ms + retry_ms,
             };
             if was_up {
+                primary.lost_at_ms = Some(now_ms);
                 self.report_role(effects);
             }
         }
@@ -252,7 +253,7 @@ impl Server {
             return;
         }
         for command in commands {
-            self.replication.append(command.clone());
+            self.replication.append(command.clone(), self.behaviour);
             let is_question = command.first().is_some_and(|name| &name[..] == b"REPLCONF");
             if is_question && let Some(primary) = &self.replication.primary {
                 let offset = self.replication.offset;

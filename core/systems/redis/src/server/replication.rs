@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, VecDeque};
 
 use crate::long_id::LongId;
 use crate::message::{CommandLine, encoded_len};
-use glassraft_base::NodeId;
+use glassraft_base::{Behaviour, Change, NodeId};
 
 use super::saved_files::Saved;
 
@@ -47,6 +47,8 @@ pub(crate) struct Replication {
 pub(crate) struct Primary {
     pub(crate) node: NodeId,
     pub(crate) link: Link,
+    /// When the replica last lost a working link to any primary. Failed attempts to reconnect do not count.
+    pub(super) lost_at_ms: Option<u64>,
 }
 
 /// The connection of a replica to its primary.
@@ -91,6 +93,7 @@ impl Replication {
             last_ping_ms: 0,
             primary: saved.primary.map(|node| Primary {
                 node,
+                lost_at_ms: None,
                 link: Link::Down {
                     since_ms: 0,
                     retry_at_ms: 0,
@@ -100,12 +103,13 @@ impl Replication {
         }
     }
 
-    /// Adds a command to the stream.
-    pub(super) fn append(&mut self, command: CommandLine) {
+    /// Adds a command to the stream. Even one that is larger than the backlog stays there until it has been sent.
+    pub(super) fn append(&mut self, command: CommandLine, behaviour: Behaviour) {
         self.offset += encoded_len(&command);
         self.backlog.push_back((self.offset, command));
         while let Some((after, _)) = self.backlog.front()
             && self.offset - self.backlog_after > BACKLOG_BYTES
+            && (*after <= self.sent || !behaviour.has(Change::RedisCopiesBeforeAnswer))
         {
             self.backlog_after = *after;
             self.backlog.pop_front();

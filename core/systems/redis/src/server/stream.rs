@@ -21,7 +21,7 @@ impl Server {
 
     /// Adds a command to the stream.
     pub(super) fn feed(&mut self, command: Vec<Bytes>) {
-        self.replication.append(command.into());
+        self.replication.append(command.into(), self.behaviour);
     }
 
     /// Sends what is new in the stream to the replicas.
@@ -92,18 +92,21 @@ impl Server {
     }
 
     fn become_replica(&mut self, node: NodeId, who: &str, now_ms: u64, effects: &mut Effects) {
-        match &self.replication.primary {
+        let lost_at_ms = match &self.replication.primary {
             None => {
                 effects.reach(Milestone::Demoted(node));
                 effects.log(OWN_PARAMETERS);
+                None
             }
             Some(old) if matches!(old.link, Link::Up { .. }) => {
                 effects.log("Connection with master lost.");
+                Some(now_ms)
             }
-            Some(_) => {}
-        }
+            Some(old) => old.lost_at_ms,
+        };
         self.replication.primary = Some(Primary {
             node,
+            lost_at_ms,
             link: Link::Down {
                 since_ms: now_ms,
                 retry_at_ms: now_ms,
@@ -114,9 +117,6 @@ impl Server {
         effects.log(format!(
             "REPLICAOF {address} enabled (user request from {who})"
         ));
-        for session in self.sessions.values_mut() {
-            session.waiting = None;
-        }
         self.refuse_blocked(effects);
     }
 

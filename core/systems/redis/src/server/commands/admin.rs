@@ -1,13 +1,12 @@
 //! Commands about the server and its replication.
 
 use crate::address::{HOST, Process};
+use crate::data;
 use crate::reply::Reply;
 use crate::server::session::Waiting;
-use glassraft_base::NodeId;
+use glassraft_base::{Change, NodeId};
 
-use super::call::{
-    Call, CommandResult, not_an_integer, now, syntax_error, unknown_subcommand, word, wrong_arity,
-};
+use super::call::{Call, CommandResult, not_an_integer, now, syntax_error, word};
 
 /// How often the server looks for clients that have waited long enough: `hz` is 10.
 pub(super) const TIMEOUT_STEP_MS: u64 = 100;
@@ -31,40 +30,22 @@ pub(super) fn time(call: &mut Call<'_>) -> CommandResult {
     now(Reply::Array(numbers.to_vec()))
 }
 
-pub(super) fn config(call: &mut Call<'_>) -> CommandResult {
-    let text = |place: usize| String::from_utf8_lossy(&call.arguments[place]).into_owned();
-    let action = text(1).to_lowercase();
-    match (&*action, call.arguments.len()) {
-        ("get", 3..) => {
-            let patterns = (2..call.arguments.len()).map(text);
-            let mut rows: Vec<(String, String)> = patterns
-                .flat_map(|pattern| call.server.config.matching(&pattern))
-                .collect();
-            if (2..call.arguments.len()).any(|place| call.is(place, "port")) {
-                let port = Process::Server.port(call.server.node);
-                rows.push(("port".to_owned(), port.to_string()));
-            }
-            now(Reply::table(rows))
-        }
-        ("set", 4..) if call.arguments.len().is_multiple_of(2) => {
-            for place in (2..call.arguments.len()).step_by(2) {
-                let set = call.server.config.set(&text(place), &text(place + 1));
-                set.map_err(Reply::error)?;
-            }
-            now(Reply::OK)
-        }
-        ("get" | "set", _) => Err(wrong_arity(&format!("config|{action}"))),
-        ("rewrite" | "resetstat", 2) => now(Reply::OK),
-        _ => Err(unknown_subcommand(call)),
-    }
-}
-
 pub(super) fn replicaof(call: &mut Call<'_>) -> CommandResult {
     let [_, host, port] = call.arguments else {
         return Err(syntax_error());
     };
+    let knows_spellings = call.server.behaviour.has(Change::RedisSettingSpellings);
     let primary = if host.eq_ignore_ascii_case(b"no") && port.eq_ignore_ascii_case(b"one") {
         None
+    } else if knows_spellings {
+        let node = resolve(host, port)?;
+        let current = call.server.replication.primary.as_ref();
+        // Redis compares the host as text, so `localhost` counts as a new address.
+        let is_usual_address = host == HOST.as_bytes() && node.number() <= call.server.nodes;
+        if is_usual_address && current.is_some_and(|own| own.node == node) {
+            return now(Reply::Status("OK Already connected to specified master"));
+        }
+        Some(node)
     } else {
         Some(server_at(host, port).ok_or_else(|| {
             Reply::error(format!(
@@ -74,10 +55,27 @@ pub(super) fn replicaof(call: &mut Call<'_>) -> CommandResult {
         })?)
     };
     let epoch = call.server.epoch;
-    let (now_ms, effects) = (call.now_ms, &mut *call.effects);
     call.server
-        .set_primary(primary, epoch, "a client", now_ms, effects);
+        .set_primary(primary, epoch, "a client", call.now_ms, call.effects);
     now(Reply::OK)
+}
+
+/// Like [`server_at`], but also knows `localhost`, and says which part of an address is wrong.
+fn resolve(host: &[u8], port: &[u8]) -> Result<NodeId, Reply> {
+    if data::parse(port).is_none_or(|number| u16::try_from(number).is_err()) {
+        return Err(Reply::error("Invalid master port"));
+    }
+    let ip = if host.eq_ignore_ascii_case(b"localhost") {
+        HOST.as_bytes()
+    } else {
+        host
+    };
+    server_at(ip, port).ok_or_else(|| {
+        let address = format!("{}:{}", show(host), show(port));
+        Reply::error(format!(
+            "the simulation has no server at {address}; its servers are all on {HOST}"
+        ))
+    })
 }
 
 fn show(text: &[u8]) -> String {
@@ -106,7 +104,11 @@ pub(super) fn wait(call: &mut Call<'_>) -> CommandResult {
              just local and are not propagated.",
         ));
     }
-    let (replicas, timeout_ms) = (call.integer(1)?, call.integer(2)?);
+    let mut replicas = call.integer(1)?;
+    let timeout_ms = call.integer(2)?;
+    if call.server.behaviour.has(Change::RedisSettingSpellings) {
+        replicas = replicas.max(0);
+    }
     let replicas = usize::try_from(replicas).map_err(|_| not_an_integer())?;
     let Ok(timeout_ms) = u64::try_from(timeout_ms) else {
         return Err(Reply::error("timeout is negative"));

@@ -94,6 +94,9 @@ pub(super) fn rename(call: &mut Call<'_>) -> CommandResult {
     if keeps_other && data.stored(to, call.now_ms).is_some() {
         return now(Reply::Integer(0));
     }
+    if from == to && call.server.behaviour.has(Change::RedisMoveWithinKey) {
+        return now(Reply::OK);
+    }
     data.delete(from);
     data.set(to.clone(), entry);
     call.changed_as_typed();

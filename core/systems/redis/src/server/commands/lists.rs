@@ -6,6 +6,7 @@ use bytes::Bytes;
 
 use crate::data::List;
 use crate::reply::Reply;
+use glassraft_base::Change;
 
 use super::call::{Call, CommandResult, bulks, not_an_integer, now, syntax_error, wrong_arity};
 use super::slices::{place, range};
@@ -259,6 +260,11 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     }
     // Nothing is taken if the other key holds something else.
     call.server.data.list(to, call.now_ms)?;
+    let expires_at_ms = call
+        .server
+        .data
+        .stored(from, call.now_ms)
+        .and_then(|stored| stored.expires_at_ms);
     let take = |list: &mut List| taken_at.take(list, 1);
     let items = call.server.data.edit_list(from, take)?;
     let Some(item) = items.into_iter().next() else {
@@ -266,6 +272,10 @@ pub(super) fn lmove(call: &mut Call<'_>) -> CommandResult {
     };
     let add = |list: &mut List| added_at.add(list, item.clone());
     call.server.data.edit_list(to, add)?;
+    if from == to && call.server.behaviour.has(Change::RedisMoveWithinKey) {
+        // Taking the only item has deleted the key, whereas Redis rotates the list in place.
+        call.server.data.set_expiry(to, expires_at_ms);
+    }
     // Replicas repeat the form that does not wait.
     let mut words: Vec<Bytes> = call.arguments.iter().take(5).cloned().collect();
     if call.name().ends_with("move") {

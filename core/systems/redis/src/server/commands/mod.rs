@@ -8,6 +8,7 @@
 mod admin;
 mod blocking;
 mod call;
+mod config;
 mod connection;
 mod counters;
 mod expiry;

@@ -80,11 +80,10 @@ impl Call<'_> {
             let text = "READONLY You can't write against a read only replica.";
             return Err(Reply::Error(text.to_owned()));
         }
-        let config = &self.server.config;
-        let needed = config.number("min-replicas-to-write");
-        let max_lag_ms = 1_000 * config.number("min-replicas-max-lag");
-        let good = self.server.replication.count_good(self.now_ms, max_lag_ms);
-        if (good as u64) < needed {
+        let needed = self.server.config.number("min-replicas-to-write");
+        if let Some(good) = self.server.good_replicas(self.now_ms)
+            && (good as u64) < needed
+        {
             let text = "NOREPLICAS Not enough good replicas to write.";
             return Err(Reply::Error(text.to_owned()));
         }

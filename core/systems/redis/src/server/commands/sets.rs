@@ -4,6 +4,7 @@ use bytes::Bytes;
 
 use crate::data::{Data, Set, Stored, parse};
 use crate::reply::Reply;
+use glassraft_base::Change;
 
 use super::call::{Call, CommandResult, bulks, now, syntax_error, word};
 
@@ -77,6 +78,10 @@ pub(super) fn smove(call: &mut Call<'_>) -> CommandResult {
         .data
         .members(from, call.now_ms)?
         .contains(member);
+    let changes_nothing = from == to || call.server.data.stored(from, call.now_ms).is_none();
+    if changes_nothing && call.server.behaviour.has(Change::RedisMoveWithinKey) {
+        return now(Reply::Integer(is_there.into()));
+    }
     call.server.data.members(to, call.now_ms)?;
     if !is_there {
         return now(Reply::Integer(0));

@@ -4,8 +4,8 @@ use glassraft_world::KeyAccess;
 
 use super::call::{Call, CommandResult};
 use super::{
-    admin, blocking, connection, counters, expiry, hashes, keys, lists, objects, pubsub, scans,
-    score_ranges, scripts, sets, sorted_sets, strings, substrings, transactions,
+    admin, blocking, config, connection, counters, expiry, hashes, keys, lists, objects, pubsub,
+    scans, score_ranges, scripts, sets, sorted_sets, strings, substrings, transactions,
 };
 
 /// What a command does.
@@ -74,7 +74,7 @@ const COMMANDS: &[Command] = &[
     read("role", exactly(1), admin::role),
     read("info", at_least(1), admin::info),
     read("time", exactly(1), admin::time),
-    read("config", at_least(2), admin::config),
+    read("config", at_least(2), config::config),
     read("replicaof", exactly(3), admin::replicaof),
     read("slaveof", exactly(3), admin::replicaof),
     read("wait", exactly(3), admin::wait),

@@ -68,7 +68,7 @@ set PATH DATA, get PATH     write or read a znode; `get -w' also sets a watch
 ls PATH, delete PATH        list a znode's children, or delete a znode
 sync PATH                   wait for the server to catch up with its leader
 zkCli.sh                    open a separate session; `-server 127.0.0.1:2182' connects to n2
-nc 127.0.0.1 2181           send a four-letter word, such as `srvr' or `mntr', to n1
+nc 127.0.0.1 2181           send n1 a four-letter word, as in `echo srvr | nc 127.0.0.1 2181'
 ",
     operation: clients::operation,
     value: clients::value,

@@ -63,6 +63,7 @@ impl ZooKeeperNode {
         self.server = Some(Server::start(
             self.node,
             self.nodes,
+            host.environment.behaviour,
             Storage::new(self.files.clone()),
             self.next_connection,
             self.clock.now_ms(host),

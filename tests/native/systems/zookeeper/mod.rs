@@ -6,6 +6,7 @@ mod commands;
 mod ensemble;
 mod failovers;
 mod masks;
+mod packet_limit;
 mod programs;
 mod recording;
 mod restarts;

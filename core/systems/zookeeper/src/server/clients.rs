@@ -9,6 +9,7 @@ use crate::request::{
 use crate::tree::{Change, Fired, Operation, Path};
 use crate::watches::Watches;
 
+use super::packet_size::{exceeds_limit, request_bytes, response_bytes};
 use super::state::{Connection, Phase, Server, TICK_MS, expiry_ms};
 
 /// The bounds of a session's timeout, in ticks.
@@ -38,6 +39,11 @@ impl Server {
             FromClient::Word(word) => {
                 let response = self.four_letter_word(&word, now_ms);
                 effects.tell(client, ToClient::Text(response));
+            }
+            FromClient::Request { request, .. }
+                if exceeds_limit(request_bytes(&request), self.behaviour) =>
+            {
+                self.close_client(client, effects);
             }
             FromClient::Ping | FromClient::Request { .. } | FromClient::SetWatches { .. } => {
                 let Some(session) = self.connections.get(&client).map(|known| known.session) else {
@@ -169,6 +175,11 @@ impl Server {
         }
     }
 
+    fn close_client(&mut self, client: Socket, effects: &mut Effects) {
+        self.forget_client(client);
+        effects.tell(client, ToClient::Closed);
+    }
+
     /// Closes the connections of all clients.
     pub(super) fn close_clients(&mut self, effects: &mut Effects) {
         self.watches = Watches::default();
@@ -246,6 +257,13 @@ impl Server {
         result: Result<Response, ErrorCode>,
         effects: &mut Effects,
     ) {
+        if let Ok(response) = &result
+            && exceeds_limit(response_bytes(response), self.behaviour)
+        {
+            // In reality it is the client that closes the connection, with the same result.
+            self.close_client(client, effects);
+            return;
+        }
         let zxid = self.tree.zxid;
         let response = ToClient::Response { xid, zxid, result };
         self.tell(client, response, effects);
@@ -368,8 +386,7 @@ impl Server {
                 if is_waiting {
                     self.respond(client, change.xid, result, effects);
                 }
-                self.forget_client(client);
-                effects.tell(client, ToClient::Closed);
+                self.close_client(client, effects);
             }
             _ if is_waiting => self.end_request(client, change.xid, result, effects),
             _ => {}

@@ -8,6 +8,7 @@
 //! - `broadcast.rs`: proposals, acknowledgements and commits;
 //! - `ticks.rs`: what is due at a time;
 //! - `clients.rs`: the requests of clients, their sessions and their watches;
+//! - `packet_size.rs`: the limit on requests and responses;
 //! - `four_letter_words.rs`: the four-letter words.
 
 mod broadcast;
@@ -16,6 +17,7 @@ mod election;
 mod follower;
 mod four_letter_words;
 mod leader;
+mod packet_size;
 mod state;
 mod synchronization;
 mod ticks;

@@ -10,7 +10,7 @@ use crate::request::Socket;
 use crate::storage::Storage;
 use crate::tree::{Change, DataTree};
 use crate::watches::Watches;
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{Behaviour, NodeId, Role};
 use glassraft_world::{Deadlines, NodeEvent};
 
 /// The settings of the sample configuration, in ms and in ticks.
@@ -205,6 +205,7 @@ pub(crate) struct Server {
     pub(crate) node: NodeId,
     /// The number of servers in the ensemble.
     pub(super) nodes: u8,
+    pub(super) behaviour: Behaviour,
     pub(crate) storage: Storage,
     /// The nodes and sessions after the last committed change.
     pub(crate) tree: DataTree,
@@ -229,6 +230,7 @@ impl Server {
     pub(crate) fn start(
         node: NodeId,
         nodes: u8,
+        behaviour: Behaviour,
         storage: Storage,
         next_connection: u32,
         now_ms: u64,
@@ -238,6 +240,7 @@ impl Server {
         Self {
             node,
             nodes,
+            behaviour,
             watches: Watches::default(),
             phase: Phase::Starting {
                 until_ms: now_ms + START_MS,

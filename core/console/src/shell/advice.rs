@@ -77,13 +77,18 @@ const PROGRAMS: [(&str, &str); 17] = [
 
 /// The refusal of a program that is known not to be simulated.
 pub(super) fn refusal(name: &str) -> Option<CommandOutput> {
-    let mut programs = PROGRAMS.iter();
-    let (_, instead) = programs.find(|(names, _)| names.split(' ').any(|it| it == name))?;
     Some(not_simulated(
         &format!("bash: {name}"),
         "this program",
-        instead,
+        instead(name)?,
     ))
+}
+
+/// What to type instead of a program that is known not to be simulated.
+pub(super) fn instead(name: &str) -> Option<&'static str> {
+    let mut programs = PROGRAMS.iter();
+    let (_, advice) = programs.find(|(names, _)| names.split(' ').any(|it| it == name))?;
+    Some(advice)
 }
 
 /// The name of a program without its folder.

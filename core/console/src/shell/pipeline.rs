@@ -10,6 +10,7 @@ use super::echo;
 use super::error::{NOT_FOUND, ShellError};
 use super::filters::{self, Filter, Written};
 use super::lexer::Token;
+use super::piped_input;
 use super::subshell::Scope;
 
 /// The maximum number of filters after a command.
@@ -20,6 +21,28 @@ pub(super) type Start = fn(&mut CommandContext<'_>, &[Token]) -> Started;
 
 /// Starts a command, but only if all its filters exist.
 pub(super) fn start(
+    context: &mut CommandContext<'_>,
+    tokens: &[Token],
+    start: Start,
+) -> Result<Started, CommandOutput> {
+    let system = context.run.setup().system_kind();
+    let Some((printed, rest)) = piped_input::split(system, tokens) else {
+        return start_with_filters(context, tokens, start);
+    };
+    if printed.exit != 0 {
+        return Err(printed);
+    }
+    let input: String = printed
+        .lines
+        .into_iter()
+        .map(|line| line.text + "\n")
+        .collect();
+    let mut inner = context.with_input(Some(&input));
+    inner.input_is_complete = true;
+    start_with_filters(&mut inner, rest, start)
+}
+
+fn start_with_filters(
     context: &mut CommandContext<'_>,
     tokens: &[Token],
     start: Start,

@@ -7,7 +7,10 @@ use crate::lab;
 
 use super::continuation::Continuation;
 use super::grammar::refused_keyword;
+use super::lexer::read_fragment;
 use super::start::{is_command, program_name};
+use super::variables::is_assignment;
+use super::{other_programs, piped_input, wrappers};
 
 /// The requests that are also commands of a real shell.
 const SHARED_NAMES: [&str; 12] = [
@@ -34,6 +37,13 @@ pub(crate) fn is_session_line(system: SystemKind, command: &str) -> bool {
     }
     let mut open = Continuation::default();
     open.read(line, &|text| is_command(system, text));
+    // A student's program may have requests of any name.
+    if system != SystemKind::Maelstrom
+        && !open.is_in_quote()
+        && is_shell_command(system, name, line)
+    {
+        return false;
+    }
     let is_request = is_request_name(system, name);
     let words = info
         .split_line
@@ -65,4 +75,26 @@ pub(crate) fn is_session_line(system: SystemKind, command: &str) -> bool {
         || open.ends_with_pipe && !line.starts_with('|')
         || words.is_none() && (opens_quote || refused_keyword(name).is_some());
     !is_for_shell
+}
+
+/// Whether a line begins with something that the shell runs, or refuses with advice.
+fn is_shell_command(system: SystemKind, name: &str, line: &str) -> bool {
+    if is_request_name(system, name) {
+        return name == "echo" && has_pipe_into_program(system, line);
+    }
+    ["echo", "export", "false", "true", "unset"].contains(&name)
+        || is_assignment(line)
+        || wrappers::is_wrapper(name)
+        || other_programs::refusal(system, name).is_some()
+}
+
+/// Tells the shell's `echo PING | redis-cli` from Redis's own `echo a|b`.
+fn has_pipe_into_program(system: SystemKind, line: &str) -> bool {
+    let lexemes = read_fragment(line).lexemes;
+    let tokens = Vec::from_iter(lexemes.into_iter().map(|it| it.token));
+    piped_input::split(system, &tokens).is_some()
+        || tokens
+            .iter()
+            .skip(2)
+            .any(|it| it.operator == Some('|') && !it.adjacent)
 }

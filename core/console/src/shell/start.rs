@@ -20,7 +20,7 @@ use super::sleep::{self, Sleep};
 use super::timeout::{TIMEOUT_FAILED, Timeout, TimeoutOptions};
 use super::variables::{self, is_assignment, name_len};
 use super::words;
-use super::{echo, filters, jobs, wrappers};
+use super::{echo, filters, jobs, netcat, other_programs, wrappers};
 
 /// How deeply `timeout` and `retry` may be nested, as in `timeout 5 retry 2 …`.
 const MAX_DEPTH: u32 = 8;
@@ -31,7 +31,7 @@ const MAX_TIMEOUT_WORDS: usize = 32;
 /// The shell's exit status for a command that does not exist.
 const EXIT_NOT_FOUND: i32 = 127;
 
-/// The commands for variables and texts. Redis and ZooKeeper have sessions instead of a shell.
+/// The commands for variables and texts.
 const SHELL_ONLY: [&str; 3] = ["echo", "export", "unset"];
 
 /// Starts a command that has no pipes.
@@ -75,6 +75,12 @@ fn dispatch(
     {
         return etcdctl::start(context, tool, &words);
     }
+    if system == SystemKind::ZooKeeper
+        && name == "nc"
+        && let Some(command) = netcat::without_options(&words)?
+    {
+        return dispatch(context, &command, depth);
+    }
     start_other_program(context, name, &words)
 }
 
@@ -85,7 +91,6 @@ fn start_other_program(
     words: &[String],
 ) -> Result<Started, CommandOutput> {
     let system = context.run.setup().system_kind();
-    let has_shell = systems::info(system).split_line.is_none();
     Ok(match name {
         // The real `redis-cli` formats its replies only for a terminal.
         "redis-cli" if context.is_piped && system == SystemKind::Redis => {
@@ -102,8 +107,8 @@ fn start_other_program(
             started?
         }
         _ if wrappers::is_wrapper(name) => wrappers::start(context, name, words, start)?,
-        "export" if has_shell => Started::Ended(variables::export(context.variables, words)),
-        "unset" if has_shell => Started::Ended(variables::unset(context.variables, words)),
+        "export" => Started::Ended(variables::export(context.variables, words)),
+        "unset" => Started::Ended(variables::unset(context.variables, words)),
         "watch"
             if system == SystemKind::Etcd
                 && words
@@ -114,17 +119,7 @@ fn start_other_program(
                 "type the command again, or repeat it until it succeeds with `retry 10 COMMAND'";
             return Err(not_simulated("bash: watch", "this program", instead));
         }
-        _ if !has_shell
-            && !systems::is_request_name(system, name)
-            && advice::refusal(file_name(name)).is_some() =>
-        {
-            let instead = "type each request on a line of its own; `help' has examples";
-            return Err(not_simulated(
-                &format!("bash: {name}"),
-                "this program",
-                instead,
-            ));
-        }
+        _ if let Some(refusal) = other_programs::refusal(system, name) => return Err(refusal),
         _ if systems::info(system).programs.is_empty() => return Err(not_found(name)),
         _ => client_program::run_line(context, &[&[name.to_owned()], words].concat())?,
     })

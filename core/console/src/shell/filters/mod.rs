@@ -37,11 +37,15 @@ pub(super) fn parse(command: &[String]) -> Parsed {
             let instead = "pass a value as \"$(COMMAND)\", or use a here-document, as in <<'EOF'";
             Err(not_simulated("bash", "a pipe into etcdctl", instead))
         }
+        "nc" => {
+            let instead = "only `echo WORD | nc HOST PORT' works, and only with ZooKeeper";
+            Err(not_simulated("bash", "this pipe into `nc'", instead))
+        }
         "redis-cli" | "zkCli.sh" => {
             let instead = format!("give it a here-document, as in {name} <<'EOF'");
             Err(not_simulated(
                 "bash",
-                &format!("a pipe into `{name}'"),
+                &format!("this pipe into `{name}'"),
                 &instead,
             ))
         }

@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = Bild { $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] Der Primary antwortet sofort mit OK, und seine Replikate erhalten den Write erst danach.
+    [redis] Der Primary antwortet sofort mit OK, ohne zu warten, bis seine Replikate den Write erhalten.
    *[other] Ein Write wird erst bestätigt, wenn er committet ist, und dazu muss ihn eine Mehrheit auf der Platte haben.
 }
 

@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node } führt { $entry } aus und bestätigt sofort, bevor ein Replikat es hat.
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node } führt { $entry } aus und bestätigt sofort, ohne auf die Replikate zu warten.
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node } schreibt { $entry } und antwortet sofort mit OK, bevor ein Replikat den Wert hat.
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node } schreibt { $entry } und antwortet sofort mit OK, ohne auf die Replikate zu warten.
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = Erst jetzt sind die Kopien von { $entry } von { $leader } zu den Replikaten unterwegs.
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = Die Kopien von { $entry } sind noch von { $leader } zu den Replikaten unterwegs.
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = Jedes Replikat wendet { $entry } an, sobald seine Kopie ankommt.
@@ -73,8 +73,8 @@ no-primary = Es läuft kein Primary, und den Sentinels fehlt die Mehrheit, um ei
 # rival = { $node } still regards itself as a primary, too.
 rival = Auch { $node } hält sich noch für einen Primary.
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { CAPITAL($entry) } liegt auf { $count } von { $of } Servern, wurde aber schon bestätigt, als nur der Primary es hatte.
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { CAPITAL($entry) } liegt auf { $count } von { $of } Servern, wurde aber bestätigt, ohne auf ein Replikat zu warten.
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = { CAPITAL($entry) } hat überlebt, weil die Kopie { $node } rechtzeitig erreicht hatte.

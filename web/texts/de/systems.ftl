@@ -183,8 +183,8 @@ disk-full = Die Platte von { $node } ist voll.
 # executes = { $node } executes { $command }.
 executes = { $node } führt { $command } aus.
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node } führt { $command } aus und antwortet, bevor ein Replikat den Befehl erhalten hat.
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node } führt { $command } aus und antwortet, ohne auf die Replikate zu warten.
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node } hat { $command } erhalten. Der Befehl liegt nun auf { $copies } von { $of } Servern.

@@ -28,7 +28,7 @@ when-ok = { $system ->
 }
 picture = picture { $number }
 remember = { $system ->
-    [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+    [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 }
 

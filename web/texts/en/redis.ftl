@@ -1,8 +1,8 @@
 # The phases and outcomes of Redis. $entry is a value or a command, and $time is a duration such as “30 s”.
 
-executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
+executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
 catalogs = Each replica applies { $entry } as soon as its copy arrives.
 patience = Each node has a sentinel, which watches the primary. The sentinels wait { $time } for it to answer.
 suspected = { $node }'s sentinel now regards { $primary } as down, but it needs the others to agree.
@@ -25,7 +25,7 @@ still-primary = { $node } is still the primary, and reaches { $count } of the { 
 alone = { $node } carries on as a primary without any replica, because Redis needs no majority for a write.
 no-primary = No primary is running, and the sentinels lack the majority that they need to promote one.
 rival = { $node } still regards itself as a primary, too.
-copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
+copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
 survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 endangered = { CAPITAL($entry) } was acknowledged, but is undecided: it is only on { $nodes }, and will be lost if a primary without it prevails.
 in-transit = { CAPITAL($entry) } was acknowledged, but is undecided: no server has it, although a copy may still arrive.

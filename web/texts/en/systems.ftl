@@ -92,7 +92,7 @@ disk-full = { $node }'s disk is full.
 
 # Redis commands.
 executes = { $node } executes { $command }.
-executed = { $node } executes { $command } and replies before any replica has received it.
+executed = { $node } executes { $command } and replies without waiting for its replicas.
 copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 has-command = { $node } has command { $index }.
 has-executed = { $node } has executed command { $index }.

@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = imagen { $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] El primario responde OK de inmediato, y sus réplicas reciben la escritura después.
+    [redis] El primario responde OK de inmediato, sin esperar a que sus réplicas reciban la escritura.
    *[other] Una escritura solo recibe el OK cuando está confirmada, lo que exige que una mayoría la tenga en disco.
 }
 

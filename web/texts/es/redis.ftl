@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node } ejecuta { $entry } y lo confirma al instante, antes de que lo tenga ninguna réplica.
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node } ejecuta { $entry } y lo confirma al instante, sin esperar a sus réplicas.
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node } escribe { $entry } y responde OK al instante, antes de que lo tenga ninguna réplica.
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node } escribe { $entry } y responde OK al instante, sin esperar a sus réplicas.
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = Solo ahora viajan las copias de { $entry } de { $leader } a sus réplicas.
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = Las copias de { $entry } aún viajan de { $leader } a sus réplicas.
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = Cada réplica aplica { $entry } en cuanto llega su copia.
@@ -73,8 +73,8 @@ no-primary = No hay ningún primario activo, y a los centinelas les falta la may
 # rival = { $node } still regards itself as a primary, too.
 rival = { $node } también se sigue considerando primario.
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { CAPITAL($entry) } está en { $count } de { $of } servidores, pero Redis lo confirmó cuando solo lo tenía el primario.
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { CAPITAL($entry) } está en { $count } de { $of } servidores, pero Redis lo confirmó sin esperar a ninguna réplica.
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = { CAPITAL($entry) } sobrevivió, porque su copia llegó a tiempo a { $node }.

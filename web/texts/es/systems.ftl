@@ -183,8 +183,8 @@ disk-full = El disco de { $node } está lleno.
 # executes = { $node } executes { $command }.
 executes = { $node } ejecuta { $command }.
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node } ejecuta { $command } y responde antes de que ninguna réplica lo haya recibido.
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node } ejecuta { $command } y responde sin esperar a sus réplicas.
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node } ha recibido { $command }, que ya está en { $copies } de { $of } servidores.

@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = image { $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] Le primaire répond OK aussitôt, et ses réplicas ne reçoivent l’écriture qu’ensuite.
+    [redis] Le primaire répond OK aussitôt, sans attendre que ses réplicas reçoivent l’écriture.
    *[other] Une écriture n’est confirmée qu’une fois validée, ce qui exige qu’une majorité l’ait sur disque.
 }
 

@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node } exécute { $entry } et l’acquitte aussitôt, avant qu’aucun réplica ne l’ait.
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node } exécute { $entry } et l’acquitte aussitôt, sans attendre ses réplicas.
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node } écrit { $entry } et répond OK aussitôt, avant qu’aucun réplica ne l’ait.
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node } écrit { $entry } et répond OK aussitôt, sans attendre ses réplicas.
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = C’est seulement maintenant que les copies de { $entry } vont de { $leader } à ses réplicas.
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = Les copies de { $entry } sont encore en route de { $leader } vers ses réplicas.
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = Chaque réplica applique { $entry } dès que sa copie arrive.
@@ -73,8 +73,8 @@ no-primary = Aucun primaire ne tourne, et les sentinelles n’ont pas la majorit
 # rival = { $node } still regards itself as a primary, too.
 rival = { $node } se croit encore primaire, lui aussi.
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { CAPITAL($entry) } est sur { $count } serveurs sur { $of }, mais Redis l’a acquitté quand seul le primaire l’avait.
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { CAPITAL($entry) } est sur { $count } serveurs sur { $of }, mais Redis l’a acquitté sans attendre de réplica.
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = { CAPITAL($entry) } a survécu, car sa copie était arrivée à temps sur { $node }.

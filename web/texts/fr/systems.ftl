@@ -183,8 +183,8 @@ disk-full = Le disque de { $node } est plein.
 # executes = { $node } executes { $command }.
 executes = { $node } exécute { $command }.
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node } exécute { $command } et répond avant qu’aucun réplica ne l’ait reçue.
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node } exécute { $command } et répond sans attendre ses réplicas.
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node } a reçu { $command }, qui est maintenant sur { $copies } des { $of } serveurs.

@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = 図{ $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] プライマリはすぐにOKを返し、レプリカはその後で書き込みを受け取ります。
+    [redis] プライマリは、書き込みがレプリカに届くのを待たず、すぐにOKを返します。
    *[other] 書き込みに成功応答が返るのはコミットの後だけです。コミットには、過半数がディスクに保存している必要があります。
 }
 

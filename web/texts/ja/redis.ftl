@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node }は{ $entry }を実行し、どのレプリカにも届かないうちに成功を返します。
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node }は{ $entry }を実行し、レプリカを待たずに成功を返します。
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node }は{ $entry }を書き込み、どのレプリカにも届かないうちにOKを返します。
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node }は{ $entry }を書き込み、レプリカを待たずにOKを返します。
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = { $entry }のコピーは、ここで初めて{ $leader }からレプリカへ向かいます。
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = { $entry }のコピーは、まだ{ $leader }からレプリカへ向かう途中です。
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = 各レプリカは、コピーが届くとすぐに{ $entry }を適用します。
@@ -73,8 +73,8 @@ no-primary = 動作中のプライマリがなく、昇格に必要なSentinel�
 # rival = { $node } still regards itself as a primary, too.
 rival = { $node }も、まだ自分をプライマリだと思っています。
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { $entry }は{ $of }台中{ $count }台にありますが、成功を返した時点ではプライマリにしかありませんでした。
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { $entry }は{ $of }台中{ $count }台にありますが、Redisはレプリカを待たずに成功を返しました。
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = コピーが{ $node }に間に合ったので、{ $entry }は残りました。

@@ -180,8 +180,8 @@ disk-full = { $node }のディスクが満杯です。
 # executes = { $node } executes { $command }.
 executes = { $node }が{ $command }を実行します。
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node }が{ $command }を実行し、どのレプリカにも届かないうちに応答します。
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node }が{ $command }を実行し、レプリカを待たずに応答します。
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node }が{ $command }を受け取り、{ $of }台中{ $copies }台のサーバーにある状態になりました。

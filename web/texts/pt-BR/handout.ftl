@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = imagem { $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] O primário responde OK na hora, e as réplicas só recebem a escrita depois.
+    [redis] O primário responde OK na hora, sem esperar que as réplicas recebam a escrita.
    *[other] Uma escrita só é confirmada depois de efetivada, o que exige que a maioria a tenha em disco.
 }
 

@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node } executa { $entry } e confirma na hora, antes que alguma réplica o tenha.
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node } executa { $entry } e confirma na hora, sem esperar pelas réplicas.
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node } grava { $entry } e responde OK na hora, antes que alguma réplica o tenha.
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node } grava { $entry } e responde OK na hora, sem esperar pelas réplicas.
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = Só agora as cópias de { $entry } seguem de { $leader } para suas réplicas.
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = As cópias de { $entry } ainda estão a caminho de { $leader } para suas réplicas.
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = Cada réplica aplica { $entry } assim que sua cópia chega.
@@ -73,8 +73,8 @@ no-primary = Nenhum primário está ativo, e falta aos sentinelas a maioria para
 # rival = { $node } still regards itself as a primary, too.
 rival = { $node } também ainda se considera primário.
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { CAPITAL($entry) } está em { $count } de { $of } servidores, mas o Redis confirmou quando só o primário o tinha.
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { CAPITAL($entry) } está em { $count } de { $of } servidores, mas o Redis confirmou sem esperar por uma réplica.
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = { CAPITAL($entry) } sobreviveu, pois sua cópia chegou a tempo a { $node }.

@@ -183,8 +183,8 @@ disk-full = O disco de { $node } está cheio.
 # executes = { $node } executes { $command }.
 executes = { $node } executa { $command }.
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node } executa { $command } e responde antes que alguma réplica receba o comando.
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node } executa { $command } e responde sem esperar pelas réplicas.
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node } recebeu { $command }, que agora está em { $copies } de { $of } servidores.

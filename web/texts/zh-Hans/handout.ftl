@@ -59,11 +59,11 @@ when-ok = { $system ->
 picture = 图 { $number }
 
 # remember = { $system ->
-#     [redis] The primary replies OK immediately, and its replicas receive the write afterwards.
+#     [redis] The primary replies OK immediately, without waiting for its replicas to receive the write.
 #    *[other] A write is acknowledged only once it is committed, which requires a majority to have it on disk.
 # }
 remember = { $system ->
-    [redis] 主节点立即回复 OK，从节点随后才收到这次写入。
+    [redis] 主节点立即回复 OK，不等待从节点收到这次写入。
    *[other] 写入只有提交之后才会得到确认，而提交的前提是多数派已将它落盘。
 }
 

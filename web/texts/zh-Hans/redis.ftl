@@ -1,11 +1,11 @@
-# executed = { $node } executes { $entry } and acknowledges it at once, before any replica has it.
-executed = { $node } 执行 { $entry } 并立即确认，此时还没有从节点收到它。
+# executed = { $node } executes { $entry } and acknowledges it at once, without waiting for its replicas.
+executed = { $node } 执行 { $entry } 并立即确认，不等待从节点。
 
-# written = { $node } writes { $entry } and answers OK at once, before any replica has it.
-written = { $node } 写入 { $entry } 并立即回复 OK，此时还没有从节点收到它。
+# written = { $node } writes { $entry } and answers OK at once, without waiting for its replicas.
+written = { $node } 写入 { $entry } 并立即回复 OK，不等待从节点。
 
-# copies = Only now do the copies of { $entry } travel from { $leader } to its replicas.
-copies = 直到现在，{ $entry } 的副本才从 { $leader } 发往从节点。
+# copies = The copies of { $entry } are still on their way from { $leader } to its replicas.
+copies = { $entry } 的副本还在从 { $leader } 发往从节点的途中。
 
 # catalogs = Each replica applies { $entry } as soon as its copy arrives.
 catalogs = 每个从节点一收到副本就应用 { $entry }。
@@ -73,8 +73,8 @@ no-primary = 没有主节点在运行，哨兵也凑不齐提升新主节点所�
 # rival = { $node } still regards itself as a primary, too.
 rival = { $node } 也仍然认为自己是主节点。
 
-# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it when only the primary had it.
-copied = { $entry } 已在 { $of } 台服务器中的 { $count } 台上，但 Redis 确认时只有主节点拥有它。
+# copied = { CAPITAL($entry) } is on { $count } of { $of } servers, but Redis acknowledged it without waiting for a replica.
+copied = { $entry } 已在 { $of } 台服务器中的 { $count } 台上，但 Redis 确认时并未等待从节点。
 
 # survived = { CAPITAL($entry) } survived, because its copy had reached { $node } in time.
 survived = 副本及时到达了 { $node }，因此 { $entry } 保留了下来。

@@ -180,8 +180,8 @@ disk-full = { $node } 的磁盘已满。
 # executes = { $node } executes { $command }.
 executes = { $node } 执行 { $command }。
 
-# executed = { $node } executes { $command } and replies before any replica has received it.
-executed = { $node } 执行 { $command }，不等任何从节点收到就作出回复。
+# executed = { $node } executes { $command } and replies without waiting for its replicas.
+executed = { $node } 执行 { $command }，不等待从节点就作出回复。
 
 # copied = { $node } has received { $command }, which is now on { $copies } of { $of } servers.
 copied = { $node } 已收到 { $command }，现在 { $of } 台服务器中有 { $copies } 台有这条命令。

@@ -45,7 +45,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| executes(moment, args),
     },
     Claim {
-        says: &["{node} executes {text} and replies before any replica has received it."],
+        says: &["{node} executes {text} and replies without waiting for its replicas."],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let mut others = moment.after.nodes.iter();

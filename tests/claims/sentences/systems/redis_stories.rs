@@ -50,8 +50,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} writes {entry} and answers OK at once, before any replica has it.",
-            "{node} executes {entry} and acknowledges it at once, before any replica has it.",
+            "{node} writes {entry} and answers OK at once, without waiting for its replicas.",
+            "{node} executes {entry} and acknowledges it at once, without waiting for its replicas.",
         ],
         holds: |moment, args| {
             let own = moment.node(args.node(0));
@@ -67,7 +67,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Only now do the copies of {entry} travel from {node} to its replicas."],
+        says: &["The copies of {entry} are still on their way from {node} to its replicas."],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 has(moment, moment.node(args.node(1)), entry)
@@ -268,7 +268,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{entry} is on {number} of {number} servers, but Redis acknowledged it when only the primary had it.",
+            "{entry} is on {number} of {number} servers, but Redis acknowledged it without waiting for a replica.",
         ],
         holds: |moment, args| {
             each(moment, args, |entry| {

@@ -6,6 +6,7 @@ use std::ops::RangeInclusive;
 use glassraft_base::Role;
 use glassraft_explanation::narration::Subject;
 use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
 use scraper::ElementRef;
 
@@ -33,7 +34,8 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         }
         check_applied(column, &cells, node, &rows)?;
         let labels = texts(column, ".kept");
-        check_disk(&labels, node).map_err(|error| format!("the disk of {}: {error}", node.node))?;
+        check_disk(&labels, node, rendered.view.setup.system_kind())
+            .map_err(|error| format!("the disk of {}: {error}", node.node))?;
     }
     Ok(())
 }
@@ -160,8 +162,7 @@ fn check_entry(
         format!("it has not the colour of term {term}")
     })?;
     for shown in texts(cell, ".term") {
-        let letter = if rendered.view.setup.system_kind() == glassraft_world::SystemKind::ZooKeeper
-        {
+        let letter = if rendered.view.setup.system_kind() == SystemKind::ZooKeeper {
             'e'
         } else {
             't'
@@ -258,12 +259,13 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
 }
 
 /// Below the log of a crashed node stands what is left of it.
-fn check_disk(labels: &[String], node: &NodeFrame) -> Result<(), String> {
+fn check_disk(labels: &[String], node: &NodeFrame, system: SystemKind) -> Result<(), String> {
     for label in labels {
         let has_log = node.last_index() > 0;
         let has_whole_catalog = node.has_database && node.applied_index() >= node.last_index();
         let is_so = match label.as_str() {
             "nothing on disk" => !has_log && node.term == 0,
+            other if system == SystemKind::Redis => other == "last save" && has_log,
             "log kept on disk" | "log on disk" => has_log && !has_whole_catalog,
             "kept on disk" | "on disk" => has_log && has_whole_catalog,
             _ => false,

@@ -208,6 +208,10 @@ pub(super) fn known_commit(rendered: &Rendered<'_>, node: &NodeFrame) -> u64 {
         .rfind(is_crash)
         .and_then(|id| rendered.run.frame_after(id).ok());
     let at_crash = before.map_or(0, |then| then.nodes[node.node.index()].commit);
+    if rendered.view.setup.system_kind() == SystemKind::Redis {
+        // A server has executed every entry that it holds, even if a longer history once had another entry at that index.
+        return node.last_index().min(at_crash);
+    }
     let committed = (node.commit + 1..=node.last_index().min(at_crash)).take_while(knows);
     committed.last().unwrap_or(node.commit)
 }

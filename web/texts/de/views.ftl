@@ -34,6 +34,9 @@ kept-short = Platte
 # log-kept-short = log on disk
 log-kept-short = Log: Platte
 
+# last-save = last save
+last-save = Sicherung
+
 # first-entry = no-op
 first-entry = No-op
 

@@ -26,6 +26,9 @@ log-kept = log kept on disk
 kept-short = on disk
 log-kept-short = log on disk
 
+# Below what is left of a crashed Redis server, which has lost all later writes.
+last-save = last save
+
 # The entry without a command that a leader appends at the start of its term.
 first-entry = no-op
 # In a folded row of which a node has only the first entries.

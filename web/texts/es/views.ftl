@@ -34,6 +34,9 @@ kept-short = en disco
 # log-kept-short = log on disk
 log-kept-short = log en disco
 
+# last-save = last save
+last-save = lo guardado
+
 # first-entry = no-op
 first-entry = no-op
 

@@ -34,6 +34,9 @@ kept-short = sur disque
 # log-kept-short = log on disk
 log-kept-short = journal gardé
 
+# last-save = last save
+last-save = sauvegarde
+
 # first-entry = no-op
 first-entry = no-op
 

@@ -34,6 +34,9 @@ kept-short = 保存済み
 # log-kept-short = log on disk
 log-kept-short = ログ保存済
 
+# last-save = last save
+last-save = 最後の保存
+
 # first-entry = no-op
 first-entry = no-op
 

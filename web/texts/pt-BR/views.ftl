@@ -34,6 +34,9 @@ kept-short = em disco
 # log-kept-short = log on disk
 log-kept-short = log em disco
 
+# last-save = last save
+last-save = dados salvos
+
 # first-entry = no-op
 first-entry = no-op
 

@@ -34,6 +34,9 @@ kept-short = 已落盘
 # log-kept-short = log on disk
 log-kept-short = 日志已落盘
 
+# last-save = last save
+last-save = 上次保存
+
 # first-entry = no-op
 first-entry = 空操作
 

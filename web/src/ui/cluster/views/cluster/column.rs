@@ -150,6 +150,7 @@ fn disk_note(
     let keeps_all = node.keeps_catalog && node.has_applied_all;
     let kept = match (node.has_empty_disk, node.has_log, keeps_all) {
         (true, ..) => texts::views::nothing_on_disk(),
+        (_, true, _) if node.keeps_last_save => texts::views::last_save(),
         (_, true, true) if is_short => texts::views::kept_short(),
         (_, true, false) if is_short => texts::views::log_kept_short(),
         (_, true, true) => texts::views::kept(),

@@ -66,6 +66,8 @@ pub(super) struct NodeContent {
     /// Whether the node is down and has no data.
     pub(super) has_empty_disk: bool,
     pub(super) has_log: bool,
+    /// Whether a crash leaves the data as it was last saved, as in Redis, rather than a log.
+    pub(super) keeps_last_save: bool,
 }
 
 /// What decides which entries and keys are in sight.
@@ -190,6 +192,7 @@ impl Content {
                 has_applied_all: frame_node.applied_index() >= frame_node.last_index(),
                 has_empty_disk: frame_node.has_empty_disk(),
                 has_log: frame_node.last_index() > 0,
+                keeps_last_save: system == SystemKind::Redis,
             })
         };
         let nodes = frame.nodes.iter().map(node).collect();

@@ -45,6 +45,7 @@ mod annotation;
 mod by_system_id;
 mod clients;
 mod deprecated;
+mod dial;
 mod environment;
 mod event;
 mod faults;
@@ -79,9 +80,10 @@ pub use action::{
 };
 pub use action_error::{ActionError, ensure, ensure_valid};
 pub use clients::{
-    ConsistencyModel, Exercise, MaelstromOptions, Operation, Outcome, Output, ProgramAction,
-    ProgramEvent, Topology, Workload,
+    CallKind, ClientMove, ConsistencyModel, Exercise, MaelstromOptions, MoveReason, Operation,
+    Outcome, Output, ProgramAction, ProgramEvent, Topology, Workload,
 };
+pub use dial::Dial;
 pub use event::{Event, EventKind, LossReason, StreamEvent};
 pub use faults::model::{ActionClass, Fault, OutsideFault};
 pub use ids::{EventId, Slot};

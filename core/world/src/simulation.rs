@@ -7,6 +7,7 @@ use std::rc::Rc;
 use glassraft_base::{Clock, Micros, NodeId, RequestId, invariant};
 
 use super::action_error::ensure;
+use super::dial::Dial;
 use super::environment::Environment;
 use super::nodes::{Node, NodeHost};
 use super::queue::ScheduledEvent;
@@ -194,7 +195,9 @@ impl<S: System> World<S> {
     fn execute(&mut self, action: Action) -> Option<RequestId> {
         if action.is_by_client() {
             return match action {
-                Action::StartProgram { node, words } => Some(self.start_program(node, words)),
+                Action::StartProgram { node, words } if self.has_programs() => {
+                    Some(self.start_program(node, words))
+                }
                 Action::Program { program, input } if self.has_programs() => {
                     self.on_program_input(program, input);
                     None
@@ -387,6 +390,9 @@ impl<S: System> Simulation for World<S> {
             }
             Action::Wipe { node } => self.check_wipe(*node),
             Action::StartProgram { .. } if action.is_order() => S::check(self, action),
+            Action::StartProgram { .. } if !self.has_programs() && Dial::of(action).is_some() => {
+                S::check(self, action)
+            }
             Action::StartProgram { node, words } => self.check_start_program(*node, words),
             Action::Program { program, .. } if self.has_programs() => self.check_program(*program),
             _ => S::check(self, action),

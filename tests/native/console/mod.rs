@@ -3,9 +3,11 @@
 mod answers;
 mod clients;
 mod constructs;
+mod endpoints;
 mod lab;
 mod life;
 mod members;
+mod other_systems;
 mod paper;
 mod pasted;
 mod safety;

@@ -7,7 +7,7 @@
 //! `GLASSRAFT_ACCEPT=1 cargo test --workspace --test native share::corpus` writes the
 //! corpus. `refused.txt` holds invalid texts, each with its error.
 //!
-//! `first/` to `eleventh/` are the corpora of behaviours 1 to 11. They never change.
+//! `first/` to `twelfth/` are the corpora of behaviours 1 to 12. They never change.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -32,8 +32,9 @@ const AFTER_US: u64 = 5_000_000;
 const FOREIGN: [&str; 2] = ["by-hand", "first-session"];
 
 /// The folders of behaviours that are still simulated.
-const EXACT: [(&str, Behaviour); 10] = [
+const EXACT: [(&str, Behaviour); 11] = [
     ("", Behaviour::PRESENT),
+    ("twelfth", Behaviour(12)),
     ("eleventh", Behaviour(11)),
     ("tenth", Behaviour(10)),
     ("ninth", Behaviour(9)),
@@ -128,6 +129,21 @@ fn recovery() -> Recording {
     lab.run.recording().clone()
 }
 
+/// A watch and a lock move from a crashed member to the next, and the watch then leaves a paused one.
+fn several_endpoints() -> Recording {
+    let mut console = BlockingConsole::new(Setup::default(), 7).unwrap();
+    for line in [
+        "etcdctl --endpoints n1,n2,n3 --user root:example --keepalive-timeout 1s watch /a &",
+        "etcdctl --endpoints n1,n4 lock door &",
+        "sleep 2; kill n1; sleep 4; pause n2; sleep 12",
+        "etcdctl --endpoints n1,n2,n3 put /a 1",
+    ] {
+        let output = console.run_line(line).unwrap();
+        assert!(output.ends_with("[exit 0]\n"), "{output}");
+    }
+    console.run().recording().clone()
+}
+
 /// The paper's Raft starts from a table, and gets every kind of order.
 fn paper_raft() -> Recording {
     let table = "124 12 12 1 13; n1 leads term 4; n5 is down; commit 1";
@@ -184,6 +200,7 @@ fn files() -> Vec<(&'static str, String)> {
             samples::programs(SystemKind::Consul, "consul lock city sleep 60", "nothing"),
         ),
         ("raft", paper_raft()),
+        ("endpoints", several_endpoints()),
         ("maelstrom", samples::outputs()),
         ("lin-kv", samples::lin_kv()),
         ("exercises", samples::exercises()),

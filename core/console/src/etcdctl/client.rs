@@ -11,54 +11,17 @@ use crate::lab::unhealthy_reason;
 use crate::machines::{note, presented};
 use glassraft_base::etcd_api::{
     AuthenticateRequest, Error, Request, RequestResult, Response, StreamRequest, StreamResponse,
-    client_url,
 };
 use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
 use glassraft_base::{Change, MAX_TIME_US, Micros, NodeId, RequestId, invariant};
-use glassraft_run::Run;
-use glassraft_world::{Action, ProgramAction};
+use glassraft_run::{NodeState, Run};
+use glassraft_world::{Action, ActionError, ProgramAction};
 
 use super::exit::ERROR;
 use super::leader_monitor::{LeaderMonitor, refuses_stream};
+use super::options::{ClientOptions, Endpoint};
 use super::print::{Printer, ResponseText};
 use super::stdin::Stdin;
-
-/// The address of a node, as it was typed.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(crate) struct Endpoint {
-    pub(crate) text: String,
-    pub(crate) node: NodeId,
-}
-
-impl Endpoint {
-    /// The address of a node without a scheme.
-    pub(crate) fn of_node(node: NodeId) -> Self {
-        let url = client_url(node.number().into());
-        let text = url.trim_start_matches("http://").to_owned();
-        Self { text, node }
-    }
-}
-
-/// The global flags of a line.
-#[derive(Debug)]
-pub(crate) struct ClientOptions {
-    /// The endpoints that the client may connect to. There is at least one.
-    pub(crate) endpoints: Vec<Endpoint>,
-    /// The timeout of each request.
-    pub(crate) timeout_us: Micros,
-    pub(crate) printer: Printer,
-}
-
-impl ClientOptions {
-    /// The options for a program that sends no requests.
-    pub(crate) fn local(node: NodeId) -> Self {
-        Self {
-            endpoints: vec![Endpoint::of_node(node)],
-            timeout_us: 0,
-            printer: Printer::default(),
-        }
-    }
-}
 
 /// An event that a program has waited for.
 #[derive(Debug)]
@@ -66,6 +29,8 @@ pub(crate) enum ClientEvent {
     Started,
     /// A request has ended.
     Response(RequestResult, SentTo),
+    /// The login of [`Client::connect_and_send`] has failed, so its request was not sent.
+    LoginFailed(Error, SentTo),
     /// A response on a stream. Streams are numbered from 0 as they are opened.
     StreamResponse(usize, Rc<StreamResponse>),
     /// The server has closed a stream.
@@ -88,12 +53,24 @@ pub(crate) struct SentTo {
     pub(crate) at: Micros,
 }
 
+/// Where a request may go.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Route {
+    /// Any endpoint may answer.
+    Balanced,
+    /// The request is about one node.
+    Direct,
+    /// The request is about one node, at which the user has yet to log in.
+    AfterLogin,
+}
+
 /// A request without a response.
 #[derive(Debug)]
 struct OpenRequest {
     id: RequestId,
     sent: SentTo,
     request: Request,
+    route: Route,
     /// Whether the client gets a new token first. Then `id` is that of the login.
     renews_token: bool,
 }
@@ -181,14 +158,25 @@ impl ClientState {
         let (index, result) =
             requests.find_map(|(index, open)| Some((index, run.take_result(open.id)?)))?;
         let mut open = self.requests.remove(index);
+        let had_to_log_in = open.route == Route::AfterLogin;
         if let Some(next) = self.next_attempt(&mut open, &result, run.now())
-            && let Ok(Some(id)) = run.act(next)
+            && let Ok(Some(id)) = self.start_call(run, next, open.route)
         {
             open.id = id;
             self.requests.push(open);
-            return None;
+            // A request after the first login may be answered at once. A refused token waits for the next poll, so it cannot spin.
+            return if had_to_log_in {
+                self.poll_requests(run)
+            } else {
+                None
+            };
         }
-        Some(ClientEvent::Response(result, open.sent))
+        Some(match &*result {
+            Err(error) if open.route == Route::AfterLogin => {
+                ClientEvent::LoginFailed(error.clone(), open.sent)
+            }
+            _ => ClientEvent::Response(result, open.sent),
+        })
     }
 
     /// What the client sends if a node does not accept its token any more: it logs in again, and repeats the request
@@ -209,6 +197,10 @@ impl ClientState {
                 if !open.renews_token => {}
             _ => return None,
         }
+        if open.route == Route::AfterLogin {
+            open.route = Route::Direct;
+            open.sent.at = now;
+        }
         open.renews_token = !open.renews_token;
         let request = if open.renews_token {
             Request::Authenticate(account.login.clone())
@@ -216,11 +208,34 @@ impl ClientState {
             open.request.clone()
         };
         let waited_us = now - open.sent.at;
-        Some(self.as_user(Action::Request {
+        Some(Action::Request {
             node: open.sent.node,
             request,
             timeout_us: self.options.timeout_us.saturating_sub(waited_us),
-        }))
+        })
+    }
+
+    /// Sends a request or opens a stream, as the user who has logged in. The world moves a balanced call among the endpoints.
+    fn start_call(
+        &self,
+        run: &mut Run,
+        call: Action,
+        route: Route,
+    ) -> Result<Option<RequestId>, ActionError> {
+        let login = match (&call, &self.account) {
+            (Action::OpenStream { .. }, Some(account)) => Some(account.login.clone()),
+            _ => None,
+        };
+        let call = self.as_user(call);
+        if route == Route::Balanced
+            && run.setup().behaviour.has(Change::EndpointFailover)
+            && let Some(dial) = self.options.dial(login)
+        {
+            // After an impossible call, the endpoints would pass to the next client.
+            run.check(&call)?;
+            run.act(dial.action())?;
+        }
+        run.act(call)
     }
 
     /// An action of the user who has logged in.
@@ -250,6 +265,7 @@ impl ClientState {
                 .extend(responses.map(|response| ClientEvent::StreamResponse(number, response)));
             if let Some(ended) = update.ended {
                 *stream = None;
+                self.monitor.take_if(|monitor| monitor.stream == number);
                 let closed = ClientEvent::StreamClosed(number, ended.err());
                 self.stream_events.push_back(closed);
             }
@@ -263,8 +279,11 @@ impl ClientState {
     }
 
     fn poll_monitor(&mut self, run: &mut Run) -> Option<ClientEvent> {
-        let number = self.monitor.take_if(|it| it.has_expired(run))?.stream;
-        let stream = self.streams[number].take()?;
+        let number = self.monitor.as_ref()?.stream;
+        let stream = self.streams[number]?;
+        let node = run.frame().streams.get(&stream)?.node;
+        self.monitor.take_if(|it| it.has_expired(run, node))?;
+        self.streams[number] = None;
         let _already_closed = run.act(Action::CloseStream { stream });
         Some(ClientEvent::StreamClosed(number, Some(Error::NoLeader)))
     }
@@ -436,15 +455,34 @@ impl Client<'_> {
         self.state.requests.len()
     }
 
-    /// Sends a request to the first endpoint that is up.
+    /// Sends a request to any endpoint that is ready.
     pub(crate) fn send(&mut self, request: Request) -> ControlFlow<i32> {
-        self.send_to(self.connected_node(), request)?;
+        self.send_by(Route::Balanced, self.connected_node(), request)?;
         Continue(())
     }
 
-    /// Sends a request to a node. Returns its number.
+    /// Sends a request to one node. Returns its number.
     pub(crate) fn send_to(&mut self, node: NodeId, request: Request) -> ControlFlow<i32, usize> {
-        let (number, at) = (self.state.sent_requests, self.now());
+        self.send_by(Route::Direct, node, request)
+    }
+
+    /// Like [`Self::send_to`], but logs in at that node first, because etcdctl makes a new client for it (`mustClient`).
+    pub(crate) fn connect_and_send(
+        &mut self,
+        node: NodeId,
+        request: Request,
+    ) -> ControlFlow<i32, usize> {
+        let behaviour = self.context.run.setup().behaviour;
+        if self.state.account.is_some() && behaviour.has(Change::LoginAtEachEndpoint) {
+            self.send_by(Route::AfterLogin, node, request)
+        } else {
+            self.send_to(node, request)
+        }
+    }
+
+    fn send_by(&mut self, route: Route, node: NodeId, request: Request) -> ControlFlow<i32, usize> {
+        let number = self.state.sent_requests;
+        let at = self.now();
         self.state.sent_requests += 1;
         let sent = SentTo { number, node, at };
         // The client itself refuses a request that is too large. A member that has never started has no node yet.
@@ -459,25 +497,32 @@ impl Client<'_> {
             self.state.pending.push_back(refused);
             return Continue(number);
         }
-        let id = self.act(Action::Request {
+        let renews_token = route == Route::AfterLogin;
+        let first = match &self.state.account {
+            Some(account) if renews_token => Request::Authenticate(account.login.clone()),
+            _ => request.clone(),
+        };
+        let call = Action::Request {
             node,
-            request: request.clone(),
+            request: first,
             timeout_us: self.state.options.timeout_us,
-        })?;
+        };
+        let id = self.start_call(call, route)?;
         let open = id.map(|id| OpenRequest {
             id,
             sent,
             request,
-            renews_token: false,
+            route,
+            renews_token,
         });
         self.state.requests.extend(open);
         Continue(number)
     }
 
-    /// Opens a stream at the first endpoint that is up. Returns its number.
+    /// Opens a stream at any endpoint that is ready. Returns its number.
     pub(crate) fn open_stream(&mut self, request: StreamRequest) -> ControlFlow<i32, usize> {
         let node = self.connected_node();
-        let stream = self.act(Action::OpenStream { node, request })?;
+        let stream = self.start_call(Action::OpenStream { node, request }, Route::Balanced)?;
         self.state.streams.push(stream);
         Continue(self.state.streams.len() - 1)
     }
@@ -504,7 +549,6 @@ impl Client<'_> {
             }
             self.state.monitor = Some(LeaderMonitor {
                 stream,
-                node,
                 deadline: None,
             });
         }
@@ -529,23 +573,35 @@ impl Client<'_> {
         }
     }
 
-    /// The first endpoint that is up, or else the first of all.
+    /// The node at which the client begins its next call: that of its open stream, or else its first endpoint that is up. The world
+    /// goes on to the other endpoints if this one cannot serve the call.
     pub(crate) fn connected_node(&self) -> NodeId {
         let frame = self.context.run.frame();
-        let is_up = |node: &NodeId| {
-            frame
-                .node(*node)
-                .is_some_and(|known| known.role().is_some())
+        let fails_over = self
+            .context
+            .run
+            .setup()
+            .behaviour
+            .has(Change::EndpointFailover);
+        let mut streams = self.state.streams.iter().flatten();
+        if fails_over && let Some(stream) = streams.find_map(|id| frame.streams.get(id)) {
+            return stream.node;
+        }
+        let is_up = |node: &NodeId| match frame.node(*node) {
+            Some(known) if fails_over => {
+                matches!(known.state, NodeState::Up(_)) && !known.is_starting
+            }
+            Some(known) => known.role().is_some(),
+            None => false,
         };
         let mut nodes = self.endpoints().iter().map(|endpoint| endpoint.node);
         let up = nodes.clone().find(is_up);
         up.or_else(|| nodes.next()).unwrap_or(self.context.node)
     }
 
-    /// Applies an action as the user who has logged in. Exits if it is impossible.
-    fn act(&mut self, action: Action) -> ControlFlow<i32, Option<RequestId>> {
-        let action = self.state.as_user(action);
-        match self.context.run.act(action) {
+    /// Sends a request or opens a stream. Exits if that is impossible.
+    fn start_call(&mut self, call: Action, route: Route) -> ControlFlow<i32, Option<RequestId>> {
+        match self.state.start_call(self.context.run, call, route) {
             Ok(id) => Continue(id),
             Err(error) => self.fail(error, ERROR),
         }

@@ -316,6 +316,11 @@ impl FlagSet {
         value.unwrap_or(default)
     }
 
+    /// The value of a flag for a duration, if it was given.
+    pub(crate) fn duration_us(&self, name: &str) -> Option<Micros> {
+        Some(parse_duration_us(self.get(name)?).unwrap_or_default())
+    }
+
     pub(crate) fn command_timeout_us(&self) -> Micros {
         let value = self.get("command-timeout").unwrap_or("5s");
         parse_duration_us(value).unwrap_or_default()

@@ -12,16 +12,18 @@ const MAX_TIMEOUTS: u64 = 3;
 #[derive(Debug)]
 pub(super) struct LeaderMonitor {
     pub(super) stream: usize,
-    pub(super) node: NodeId,
     /// When the stream ends, unless the member finds a leader first.
     pub(super) deadline: Option<Micros>,
 }
 
 impl LeaderMonitor {
-    pub(super) fn has_expired(&mut self, run: &Run) -> bool {
-        let member = run
-            .member(self.node)
-            .filter(|_| lacks_leader(run, self.node));
+    /// Whether the stream ends now. `node` is the member to which it is connected at present.
+    pub(super) fn has_expired(&mut self, run: &Run, node: NodeId) -> bool {
+        if !lacks_leader(run, node) {
+            self.deadline = None;
+            return false;
+        }
+        let member = run.member(node);
         self.deadline = member.map(|own| {
             self.deadline
                 .unwrap_or(run.now() + MAX_TIMEOUTS * own.options().election_timeout_us())

@@ -16,6 +16,8 @@ pub(crate) struct Login {
     credentials: Option<Credentials>,
     /// The login request, once it has been sent.
     request: Option<AuthenticateRequest>,
+    /// Whether the program sends the login itself, once for each endpoint.
+    is_left_to_program: bool,
     program: Box<dyn Program>,
 }
 
@@ -25,10 +27,27 @@ impl Login {
         program: Box<dyn Program>,
         credentials: Option<Credentials>,
     ) -> Box<dyn Program> {
+        Self::wrap(program, credentials, false)
+    }
+
+    /// Only obtains the password for a program that logs in with [`Client::connect_and_send`].
+    pub(crate) fn at_each_endpoint(
+        program: Box<dyn Program>,
+        credentials: Option<Credentials>,
+    ) -> Box<dyn Program> {
+        Self::wrap(program, credentials, true)
+    }
+
+    fn wrap(
+        program: Box<dyn Program>,
+        credentials: Option<Credentials>,
+        is_left_to_program: bool,
+    ) -> Box<dyn Program> {
         match credentials {
             Some(_) => Box::new(Self {
                 credentials,
                 request: None,
+                is_left_to_program,
                 program,
             }),
             None => program,
@@ -95,6 +114,10 @@ impl Program for Login {
             name: credentials.user.clone(),
             password,
         };
+        if self.is_left_to_program {
+            client.log_in(None, request);
+            return self.start_program(client);
+        }
         self.request = Some(request.clone());
         client.send(Request::Authenticate(request))
     }

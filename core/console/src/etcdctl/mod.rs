@@ -22,6 +22,7 @@ mod go;
 mod help;
 mod leader_monitor;
 mod login;
+mod options;
 mod print;
 mod process;
 mod program;
@@ -30,14 +31,16 @@ mod stdin;
 
 pub use go::time::parse_duration_us;
 
+use glassraft_base::Change;
 use glassraft_base::stdio::{CommandOutput, OutputLine, StdStream, lines};
 
 use super::context::{CommandContext, Started};
 use super::machines::Machines;
 use super::shell::variables::Variables;
-use client::{ClientOptions, ClientState, Endpoint};
+use client::ClientState;
 use command_line::{ParsedCommand, bad_args, usage_error};
 use login::{Login, PROMPT};
+use options::{ClientOptions, Endpoint};
 use print::Printer;
 use process::ToolProcess;
 use program::{Program, ProgramResult};
@@ -85,16 +88,18 @@ pub(crate) fn start(
         .is_some_and(|credentials| credentials.password.is_none());
     let printer = Printer::new(&command.flags)
         .map_err(|error| output_format_error(error, asks_password, &notes))?;
-    let options = ClientOptions {
-        endpoints,
-        printer,
-        timeout_us: command.flags.command_timeout_us(),
-    };
+    let options = ClientOptions::new(endpoints, printer, &command.flags);
+    let behaviour = context.run.setup().behaviour;
     let program = match path {
         // These commands log in by themselves, after a warning or a prompt.
         "del" | "user add" | "user passwd" => program,
         // The client that reads the member list has credentials of its own.
         _ if command.flags.is_set("cluster") => Login::asking_twice(program, credentials),
+        "defrag" | "endpoint hashkv" | "endpoint health" | "endpoint status"
+            if behaviour.has(Change::LoginAtEachEndpoint) =>
+        {
+            Login::at_each_endpoint(program, credentials)
+        }
         _ => Login::before(program, credentials),
     };
     let input = context.input.filter(|_| !kv::reads_value(&command));

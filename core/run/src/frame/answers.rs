@@ -6,7 +6,7 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{Event, EventKind, Outcome, Output, ProgramEvent, SystemKind};
+use glassraft_world::{ClientMove, Event, EventKind, Outcome, Output, ProgramEvent, SystemKind};
 
 use super::exchange::{Asked, Exchange, Told};
 use super::{Frame, NodeFrame};
@@ -43,18 +43,22 @@ impl Frame {
         let exchanges = Rc::make_mut(&mut self.exchanges);
         exchanges.is_last_action = is_exchange;
         exchanges.answered.clear();
+        exchanges.arrivals.clear();
     }
 
     pub(super) fn note_exchange(&mut self, event: &Event) {
-        if let EventKind::Responded { node, .. }
-        | EventKind::Program {
-            node,
-            event: ProgramEvent::Printed(_),
-            ..
-        } = event.kind
-            && !self.has_fresh_answer(node)
-        {
-            Rc::make_mut(&mut self.exchanges).answered.insert(node);
+        let is_answer = match &event.kind {
+            EventKind::Responded { .. } => true,
+            EventKind::Program {
+                event: printed @ ProgramEvent::Printed(_),
+                ..
+            } => ClientMove::of(printed).is_none(),
+            _ => false,
+        };
+        if is_answer && !self.has_fresh_answer(event.node()) {
+            Rc::make_mut(&mut self.exchanges)
+                .answered
+                .insert(event.node());
         }
         match &event.kind {
             EventKind::Acted { .. } => self.note_action(false),

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
-use glassraft_base::{NodeId, RequestId};
+use glassraft_base::{Micros, NodeId, RequestId};
 use glassraft_world::SystemKind;
 
 /// A request of the user, and its answer.
@@ -61,4 +61,14 @@ pub(super) struct Exchanges {
     pub(super) is_last_action: bool,
     /// The nodes at which a client has had an answer of any kind since the user's last action.
     pub(super) answered: BTreeSet<NodeId>,
+    /// For each node, the last client that has moved there since the user's last action.
+    pub(super) arrivals: BTreeMap<NodeId, Arrival>,
+}
+
+/// A request or stream that has come from another endpoint.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) struct Arrival {
+    pub(super) call: RequestId,
+    pub(super) from: NodeId,
+    pub(super) at: Micros,
 }

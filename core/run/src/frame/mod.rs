@@ -7,7 +7,9 @@
 
 mod answers;
 mod catalogs;
+mod client_moves;
 mod compare;
+mod electorate;
 mod exchange;
 mod followed_leader;
 mod in_flight;
@@ -60,8 +62,8 @@ use glassraft_base::etcd_api::{self, MemberInfo, Response};
 use glassraft_base::{BrokenRules, MAX_NODES, Micros, NodeId, NodeOptions, RequestId, Role};
 use glassraft_raft::{LoadedNode, RuleChanges, Settings};
 use glassraft_world::{
-    Action, DurationRange, Event, EventId, EventKind, Exercise, LossReason, MessageFault,
-    NodeEvent, Packet, PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
+    Action, ClientMove, DurationRange, Event, EventId, EventKind, Exercise, LossReason,
+    MessageFault, NodeEvent, Packet, PeerProgress, ProgramEvent, StreamEvent, Topology, Workload,
     founded_cluster,
 };
 
@@ -425,6 +427,8 @@ impl Frame {
             _ => {
                 if let Some(program) = programs.get_mut(&id) {
                     Rc::make_mut(program).apply(event);
+                } else if let Some(moved) = ClientMove::of(event) {
+                    self.move_client(id, moved.from, node);
                 }
             }
         }

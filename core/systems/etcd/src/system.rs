@@ -4,8 +4,8 @@ use glassraft_base::etcd_api::Error;
 use glassraft_base::{Clock, NodeId, RequestId};
 use glassraft_world::raft_log::EntryPool;
 use glassraft_world::{
-    Action, ActionError, NewCluster, NodeHost, Parts, ProgramAction, ProgramHandler, Reseed, Setup,
-    System, TimeoutRange, World, founded_cluster,
+    Action, ActionError, Dial, NewCluster, NodeHost, Parts, ProgramAction, ProgramHandler, Reseed,
+    Setup, System, TimeoutRange, World, founded_cluster,
 };
 
 use super::Etcd;
@@ -18,8 +18,8 @@ use super::clients::{Caller, ClientMessage, ClientTimer, Clients};
 use super::clients::{
     check_cancel_request, check_close_stream, check_external, check_open_stream, check_request,
     check_send_on_stream, check_token, close_stream, disconnect_requests, disconnect_streams,
-    give_up_request, on_request_deadline, on_request_retry, on_stream_timer, open_stream,
-    pause_stream, send_on_stream, send_workload_request, start_request,
+    give_up_request, on_ping_timer, on_request_deadline, on_request_retry, on_stream_timer,
+    open_stream, pause_stream, send_on_stream, send_workload_request, start_request,
 };
 use super::member::{Member, Message};
 use glassraft_catalog::SharedVersions;
@@ -98,7 +98,7 @@ impl System for Etcd {
                 voters,
                 learners,
             } => check_reconfigure(world, *node, voters, learners),
-            _ if Reseed::of(action).is_some() => Ok(()),
+            _ if Reseed::of(action).is_some() || Dial::of(action).is_some() => Ok(()),
             _ => {
                 let order = TimeoutRange::of(action).ok_or(ActionError::NotSupported)?;
                 world.member(action.node())?;
@@ -113,7 +113,13 @@ impl System for Etcd {
                 node,
                 request,
                 timeout_us,
-            } => return Some(start_request(world, node, request, timeout_us, None)),
+            } => {
+                let caller = world.environment.clients.take_caller();
+                return Some(start_request(
+                    world, node, request, timeout_us, None, caller,
+                ));
+            }
+            Action::StartProgram { .. } => world.environment.clients.dial = Dial::of(&action),
             Action::WithToken { token, action } => {
                 world.environment.clients.caller.token = Some(token.into());
                 let id = Self::call(world, *action);
@@ -203,6 +209,7 @@ impl System for Etcd {
             ClientTimer::Retry(request) => on_request_retry(world, request),
             ClientTimer::Deadline(request) => on_request_deadline(world, request),
             ClientTimer::Stream(stream) => on_stream_timer(world, stream),
+            ClientTimer::Ping(call) => on_ping_timer(world, call),
         }
     }
 

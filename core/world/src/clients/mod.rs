@@ -2,12 +2,14 @@
 //!
 //! A client runs beside a node, and a partition does not separate the two.
 
+mod client_move;
 mod exercise;
 mod program_event;
 mod programs;
 mod runtime;
 mod workload;
 
+pub use client_move::{CallKind, ClientMove, MoveReason};
 pub use exercise::{ConsistencyModel, Exercise, MaelstromOptions, Topology};
 pub use program_event::{Outcome, Output, ProgramAction, ProgramEvent};
 pub(crate) use programs::Programs;

@@ -95,6 +95,15 @@ impl<I> Backlog<I> {
         self.items.push_back(BacklogItem::Input(end));
     }
 
+    /// Removes requests that the process will not handle any more.
+    pub fn discard_requests(&mut self, is_discarded: impl Fn(&I) -> bool) {
+        self.items.retain(|item| {
+            let goes = matches!(item, BacklogItem::Input(input) if is_discarded(input));
+            self.requests -= u32::from(goes);
+            !goes
+        });
+    }
+
     pub(crate) fn into_items(self) -> VecDeque<BacklogItem<I>> {
         self.items
     }

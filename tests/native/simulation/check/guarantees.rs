@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{
-    EmptyResponse, Event, EventType, HashKvRequest, HashKvResponse, InternalRaftRequest,
+    EmptyResponse, Error, Event, EventType, HashKvRequest, HashKvResponse, InternalRaftRequest,
     LeaseGrantRequest, LeaseGrantResponse, LeaseRevokeRequest, Operation, PutResponse, Request,
-    Response, ResponseHeader, StreamResponse, Version, WatchResponse,
+    Response, ResponseHeader, StreamResponse, Version, WatchCreateRequest, WatchResponse,
 };
-use glassraft_tests::{Lab, n, printed, put, watch};
+use glassraft_tests::{Lab, create_watch, n, printed, put, watch};
 use glassraft_world::promises::Promise;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, EventKind, MessageKind, StreamEvent};
@@ -233,6 +233,42 @@ fn a_watcher_gets_every_change_of_its_key() {
         let event = receives(&mut history, wrong);
         println!("{what}");
         history.assert_only_violation(Promise::ReliableWatch, event);
+    }
+}
+
+/// The member sends exactly what the client asks for, so only the client can be at fault.
+#[test]
+fn a_watcher_continues_where_its_connection_broke() {
+    for (start_revision, response, is_right) in [
+        (3, events(&[(4, "a", "2")]), true),
+        (2, events(&[(2, "a", "1"), (4, "a", "2")]), false),
+        (5, events(&[]), false),
+    ] {
+        let mut history = watched();
+        receives(&mut history, events(&[(2, "a", "1")]));
+        stream(&mut history, StreamEvent::Broke(Error::ConnectionClosed));
+        let create = WatchCreateRequest {
+            key: "a".into(),
+            start_revision,
+            ..WatchCreateRequest::default()
+        };
+        stream(
+            &mut history,
+            StreamEvent::Sent(Rc::new(create_watch(create))),
+        );
+        receives(
+            &mut history,
+            WatchResponse {
+                created: true,
+                ..events(&[])
+            },
+        );
+        let event = receives(&mut history, response);
+        if is_right {
+            history.assert_no_violation();
+        } else {
+            history.assert_only_violation(Promise::ReliableWatch, event);
+        }
     }
 }
 

@@ -3,10 +3,11 @@
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::ControlFlow::{self, Break, Continue};
 
-use crate::etcdctl::client::{Client, ClientEvent, Endpoint, SentTo};
+use crate::etcdctl::client::{Client, ClientEvent, SentTo};
 use crate::etcdctl::command_line::ParsedCommand;
 use crate::etcdctl::exit::{BAD_CONNECTION, ERROR};
 use crate::etcdctl::go::time::format_duration;
+use crate::etcdctl::options::Endpoint;
 use crate::etcdctl::print::{EndpointHealth, EndpointResponse, alarm_name};
 use crate::etcdctl::program::{Program, ProgramResult};
 use crate::machines::client_urls;
@@ -148,7 +149,7 @@ impl EachEndpoint {
                 Query::Hash(revision) => Request::HashKv(HashKvRequest { revision }),
                 Query::Defragment => Request::Defragment(DefragmentRequest {}),
             };
-            client.send_to(endpoint.node, request)?;
+            client.connect_and_send(endpoint.node, request)?;
             return Continue(());
         }
         let printer = client.printer();
@@ -209,6 +210,8 @@ impl Program for EachEndpoint {
     fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
         if let Some(endpoints) = self.source.endpoints(&event, client)? {
             self.endpoints = endpoints.into();
+        } else if let ClientEvent::LoginFailed(error, _) = &event {
+            return self.login_failed(error, client);
         } else if let ClientEvent::Response(result, sent) = &event
             && !self.endpoints.is_empty()
         {
@@ -228,7 +231,7 @@ struct HealthCheck {
     /// next, and is stored with the latency of that read.
     checked: BTreeMap<usize, (Endpoint, Option<String>)>,
     results: Vec<EndpointHealth>,
-    /// Set if the login failed. Then no endpoint is healthy.
+    /// Set if the only login has failed, in a run without `Change::LoginAtEachEndpoint`. Then no endpoint is healthy.
     login_error: Option<Error>,
 }
 
@@ -236,18 +239,14 @@ impl HealthCheck {
     fn send_all(&mut self, endpoints: Vec<Endpoint>, client: &mut Client<'_>) -> ControlFlow<i32> {
         for endpoint in endpoints {
             if let Some(error) = &self.login_error {
-                self.results.push(EndpointHealth {
-                    endpoint: endpoint.text,
-                    took: String::new(),
-                    error: error.to_string(),
-                });
+                self.results.push(without_login(endpoint, error));
                 continue;
             }
             let read = RangeRequest {
                 key: "health".into(),
                 ..RangeRequest::default()
             };
-            let number = client.send_to(endpoint.node, Request::Range(read))?;
+            let number = client.connect_and_send(endpoint.node, Request::Range(read))?;
             self.checked.insert(number, (endpoint, None));
         }
         Continue(())
@@ -305,6 +304,15 @@ impl HealthCheck {
     }
 }
 
+/// The health of an endpoint at which the login has failed.
+fn without_login(endpoint: Endpoint, error: &Error) -> EndpointHealth {
+    EndpointHealth {
+        endpoint: endpoint.text,
+        took: String::new(),
+        error: error.to_string(),
+    }
+}
+
 /// What makes an endpoint with these alarms unhealthy. Empty if nothing does.
 fn alarm_error(result: &Result<Response, Error>) -> String {
     match result {
@@ -333,6 +341,10 @@ impl Program for HealthCheck {
     fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
         if let Some(endpoints) = self.source.endpoints(&event, client)? {
             self.send_all(endpoints, client)?;
+        } else if let ClientEvent::LoginFailed(error, sent) = &event
+            && let Some((endpoint, _)) = self.checked.remove(&sent.number)
+        {
+            self.results.push(without_login(endpoint, error));
         } else if let ClientEvent::Response(result, sent) = event {
             self.handle_response(&result, sent, client)?;
         } else {

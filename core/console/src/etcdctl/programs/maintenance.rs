@@ -98,7 +98,7 @@ impl MoveLeader {
     fn ask_next(&self, client: &mut Client<'_>) -> ControlFlow<i32> {
         match self.endpoints.front() {
             Some(node) => {
-                client.send_to(*node, Request::Status(StatusRequest {}))?;
+                client.connect_and_send(*node, Request::Status(StatusRequest {}))?;
                 Continue(())
             }
             None => {
@@ -111,6 +111,9 @@ impl MoveLeader {
 
 impl Program for MoveLeader {
     fn next(&mut self, event: ClientEvent, client: &mut Client<'_>) -> ControlFlow<i32> {
+        if let ClientEvent::LoginFailed(error, _) = &event {
+            return self.login_failed(error, client);
+        }
         let ClientEvent::Response(result, sent) = event else {
             let endpoints = client.endpoints().iter();
             self.endpoints = endpoints.map(|endpoint| endpoint.node).collect();

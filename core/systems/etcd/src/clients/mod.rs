@@ -6,12 +6,16 @@
 //! requests about leases and alarms. It never repeats a write that may have been executed
 //! (`client/v3/retry.go`). But any request is repeated if the node has not even found a leader to propose it to.
 //!
-//! A client and its node are on the same machine, so requests and responses take no time.
+//! A client with several endpoints makes each further attempt at the next one that is ready (`balancer.rs`). Requests and responses
+//! take no time, and no partition separates a client from a node.
 //!
 //! The clients of a [`glassraft_world::Workload`] generate requests by themselves. Clients outside of the
 //! simulation ([`glassraft_world::Action::External`]) have deadlines too, but repeat nothing.
 
+mod balancer;
+mod connection;
 mod pending_requests;
+mod pings;
 mod requests;
 mod responses;
 mod state;
@@ -19,6 +23,7 @@ mod streams;
 mod workload;
 
 pub(super) use pending_requests::Caller;
+pub(crate) use pings::on_ping_timer;
 pub(crate) use requests::{
     check_cancel_request, check_request, disconnect_requests, give_up_request, on_request_deadline,
     on_request_retry, start_request,

@@ -7,6 +7,8 @@ use glassraft_base::etcd_api::{Code, Error, Request};
 use glassraft_base::{Behaviour, Change, Micros, NodeId, RequestId};
 use glassraft_world::EventId;
 
+use super::connection::{Connection, Endpoints};
+
 /// The limit of requests that have not ended.
 pub(crate) const MAX_REQUESTS: usize = 10_000;
 
@@ -17,7 +19,7 @@ const CONNECT_PAUSE_GROWTH_TENTHS: Micros = 16;
 const MAX_CONNECT_PAUSE_US: Micros = 120_000_000;
 
 /// The pause before a request is repeated (`client/v3/options.go`, `defaultBackoffWaitBetween`).
-const RETRY_PAUSE_US: Micros = 25_000;
+pub(crate) const RETRY_PAUSE_US: Micros = 25_000;
 
 /// The maximum number of attempts to send a request (`client/v3/options.go`, `defaultUnaryMaxRetries`).
 const MAX_ATTEMPTS: u32 = 100;
@@ -37,6 +39,9 @@ pub(crate) struct Caller {
     pub(crate) is_external: bool,
     /// Whether the client wants an error if the node knows no leader.
     pub(crate) requires_leader: bool,
+    pub(crate) endpoints: Endpoints,
+    /// The broken stream that waits for this request, which is a login.
+    pub(crate) logs_in_for: Option<RequestId>,
 }
 
 #[derive(Clone, Debug)]
@@ -53,8 +58,7 @@ pub(crate) struct PendingRequest {
     /// Whether an earlier attempt may have been executed.
     has_unknown_attempt: bool,
     failed_attempts: u32,
-    /// Whether the next attempt is at another node, if the client knows any.
-    pub(super) leaves_node: bool,
+    pub(super) connection: Connection,
     connect_pause_us: Micros,
 }
 
@@ -75,7 +79,7 @@ impl PendingRequest {
             is_sent: false,
             has_unknown_attempt: false,
             failed_attempts: 0,
-            leaves_node: false,
+            connection: Connection::default(),
             connect_pause_us: FIRST_CONNECT_PAUSE_US,
         }
     }
@@ -120,8 +124,7 @@ impl PendingRequest {
             // The time limit of the member, not of the client. The member reports it only if nothing was executed.
             Code::DeadlineExceeded | Code::Canceled => true,
             Code::Unavailable => self.request.is_repeatable(),
-            // The clients of the workload know other nodes.
-            _ => *error == Error::NotSupportedForLearner && self.client.is_some(),
+            _ => *error == Error::NotSupportedForLearner && self.caller.endpoints.are_several(),
         };
         is_repeated && self.failed_attempts + 1 < MAX_ATTEMPTS
     }
@@ -159,15 +162,12 @@ impl ClientRequests {
         self.pending.get(&id)
     }
 
-    pub(crate) fn remove(&mut self, id: RequestId) -> Option<PendingRequest> {
-        self.pending.remove(&id)
+    pub(crate) fn get_mut(&mut self, id: RequestId) -> Option<&mut PendingRequest> {
+        self.pending.get_mut(&id)
     }
 
-    pub(crate) fn redirect(&mut self, id: RequestId, node: NodeId) {
-        if let Some(request) = self.pending.get_mut(&id) {
-            request.node = node;
-            request.leaves_node = false;
-        }
+    pub(crate) fn remove(&mut self, id: RequestId) -> Option<PendingRequest> {
+        self.pending.remove(&id)
     }
 
     pub(crate) fn mark_sent(&mut self, id: RequestId) {
@@ -209,7 +209,9 @@ impl ClientRequests {
         request.has_unknown_attempt |= error.outcome_unknown();
         request.is_sent = false;
         request.failed_attempts += 1;
-        request.leaves_node = behaviour.has(Change::ClientRetries);
+        if behaviour.has(Change::ClientRetries) {
+            request.connection.fail(&error);
+        }
         Some(RetryDecision::RetryAfter(RETRY_PAUSE_US))
     }
 

@@ -3,12 +3,12 @@
 use std::rc::Rc;
 
 use crate::Etcd;
-use crate::member::Member;
 use glassraft_base::etcd_api::{Error, Request};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::{ActionError, EventKind, ScheduledEvent, World, ensure};
+use glassraft_world::{ActionError, CallKind, EventKind, ScheduledEvent, World, ensure};
 
-use super::pending_requests::{MAX_REQUESTS, PendingRequest};
+use super::balancer::{Call, connect, ready_endpoints};
+use super::pending_requests::{Caller, MAX_REQUESTS, PendingRequest};
 use super::responses::{end_request, fail_request, retry_to_connect};
 use super::state::{ClientMessage, ClientTimer};
 
@@ -19,11 +19,13 @@ pub(crate) fn start_request(
     request: Request,
     timeout_us: Micros,
     client: Option<u32>,
+    caller: Caller,
 ) -> RequestId {
+    let ready = ready_endpoints(world, &caller.endpoints, node, false);
+    let node = ready.first().copied().unwrap_or(node);
     let environment = &mut world.environment;
     let request = Rc::new(request);
     let id = environment.clients.requests.next_id();
-    let caller = environment.clients.caller.clone();
     let requested = environment.emit(EventKind::Requested {
         id,
         node,
@@ -46,20 +48,40 @@ pub(crate) fn start_request(
     id
 }
 
-/// Sends a request to its node, or schedules the next attempt if the node is unreachable.
+/// Connects a request to the first of its endpoints that is ready, and returns that node.
+fn connect_request(world: &mut World<Etcd>, id: RequestId) -> Option<NodeId> {
+    let pending = world.environment.clients.requests.get(id)?;
+    let call = Call {
+        id,
+        kind: CallKind::Request,
+        endpoints: pending.caller.endpoints.clone(),
+        node: pending.node,
+        failure: pending.connection.failure,
+    };
+    let ready = ready_endpoints(world, &call.endpoints, call.node, call.failure.is_some());
+    let node = *ready.first()?;
+    let connection = connect(&mut world.environment, &call, node);
+    let connected = world.environment.clients.requests.get_mut(id)?;
+    connected.node = node;
+    connected.connection = connection;
+    Some(node)
+}
+
+/// Sends a request, or schedules the next attempt if no endpoint is ready.
 fn send_request(world: &mut World<Etcd>, id: RequestId) {
-    redirect_from_failed_node(world, id);
-    let environment = &mut world.environment;
-    let Some(pending) = environment.clients.requests.get(id) else {
+    let Some(pending) = world.environment.clients.requests.get(id) else {
         return;
     };
-    let node = pending.node;
-    let (request, caller) = (Rc::clone(&pending.request), pending.caller.clone());
+    let request = Rc::clone(&pending.request);
+    let caller = pending.caller.clone();
+    let Some(node) = connect_request(world, id) else {
+        retry_to_connect(&mut world.environment, id);
+        return;
+    };
+    let environment = &mut world.environment;
     let token = caller.token;
     let member = &mut world.members[node.index()];
-    if !member.serves_clients() {
-        retry_to_connect(environment, id);
-    } else if let Some(backlog) = &mut environment.node(node).backlog {
+    if let Some(backlog) = &mut environment.node(node).backlog {
         // The node is paused, so the request waits until it resumes.
         if backlog.request(ClientMessage::Request(id, request, token)) {
             environment.clients.requests.mark_sent(id);
@@ -125,28 +147,15 @@ pub(crate) fn disconnect_requests(world: &mut World<Etcd>, node: NodeId) {
     }
 }
 
-/// Redirects a workload request to the next node that serves clients, if its own does not or has failed it.
-fn redirect_from_failed_node(world: &mut World<Etcd>, id: RequestId) {
-    let Some(pending) = world.environment.clients.requests.get(id) else {
+/// Closes the connection of a request whose node is paused. The node still finds the request when it resumes, so a write fails with an
+/// unknown outcome.
+pub(super) fn abandon_request_connection(world: &mut World<Etcd>, id: RequestId) {
+    let environment = &mut world.environment;
+    let Some(pending) = environment.clients.requests.get(id) else {
         return;
     };
-    let serves = world.members[pending.node.index()].serves_clients();
-    if pending.client.is_none() || serves && !pending.leaves_node {
-        return;
+    if let Some(backlog) = &mut environment.nodes[pending.node.index()].backlog {
+        backlog.end(ClientMessage::Cancel(id));
     }
-    let next = NodeId::new(pending.node.number() + 1).expect("numbers start at 1");
-    if let Some(next) = next_serving_node(world, next) {
-        world.environment.clients.requests.redirect(id, next);
-    }
-}
-
-/// The first node from `first` on that serves clients, with n1 after the last.
-pub(super) fn next_serving_node(world: &World<Etcd>, first: NodeId) -> Option<NodeId> {
-    let count = u8::try_from(world.members.len()).ok()?;
-    let from_first = NodeId::first(count).skip(first.index());
-    let mut nodes = from_first.chain(NodeId::first(count).take(first.index()));
-    nodes.find(|node| {
-        let member = world.members.get(node.index());
-        member.is_some_and(Member::serves_clients)
-    })
+    fail_request(environment, id, Error::ConnectionClosed);
 }

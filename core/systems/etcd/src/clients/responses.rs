@@ -11,11 +11,14 @@ use glassraft_world::{Environment, EventKind, ScheduledEvent};
 
 use super::pending_requests::RetryDecision;
 use super::state::ClientTimer;
-use super::streams::{on_keepalive_response, on_stream_response};
+use super::streams::{on_keepalive_response, on_login, on_stream_response};
 
 /// Ends a client's request. A keep-alive on a lease stream is answered here, too, with the
 /// stream's number.
 pub(crate) fn respond(host: &mut Host<'_>, request: RequestId, result: Result<Response, Error>) {
+    if host.environment.clients.has_left(request, host.node()) {
+        return;
+    }
     if host.environment.clients.streams.contains_key(&request) {
         on_keepalive_response(host.environment, request, result);
         return;
@@ -32,7 +35,9 @@ pub(crate) fn respond_on_stream(
     stream: RequestId,
     result: Result<StreamResponse, Error>,
 ) {
-    on_stream_response(host.environment, stream, result);
+    if !host.environment.clients.has_left(stream, host.node()) {
+        on_stream_response(host.environment, stream, result);
+    }
 }
 
 pub(super) fn retry_to_connect(environment: &mut Environment<Etcd>, id: RequestId) {
@@ -72,6 +77,9 @@ pub(super) fn end_request(
     let error = result.as_ref().err();
     let unknown =
         error.is_some_and(|error| pending.has_unknown_outcome(error, environment.behaviour));
+    if let Some(stream) = pending.caller.logs_in_for {
+        on_login(environment, stream, pending.node, &result);
+    }
     let answered = environment.emit(EventKind::Responded {
         id,
         node: pending.node,

@@ -2,9 +2,11 @@
 
 use std::rc::Rc;
 
-use glassraft_base::RequestId;
 use glassraft_base::etcd_api::{Request, StreamRequest};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_world::Dial;
 
+use super::connection::Endpoints;
 use super::pending_requests::{Caller, ClientRequests};
 use super::streams::ClientStreams;
 
@@ -14,6 +16,33 @@ pub(crate) struct Clients {
     pub(crate) streams: ClientStreams,
     /// The client of the request or stream that is being started.
     pub(crate) caller: Caller,
+    /// The configuration for the user's next call.
+    pub(crate) dial: Option<Dial>,
+}
+
+impl Clients {
+    /// The client of the call that the user is starting. An external client chooses its endpoints by itself.
+    pub(crate) fn take_caller(&mut self) -> Caller {
+        let mut caller = self.caller.clone();
+        if let Some(dial) = self.dial.take()
+            && !caller.is_external
+        {
+            caller.endpoints = Endpoints::Listed(Rc::new(dial));
+        }
+        caller
+    }
+
+    /// Whether a client has given up its connection to a node. A node that was paused answers before it finds that out.
+    pub(crate) fn has_left(&self, id: RequestId, node: NodeId) -> bool {
+        if let Some(stream) = self.streams.get(&id) {
+            let is_there = stream.is_connected && stream.node == node;
+            return stream.caller.endpoints.dial().is_some() && !is_there;
+        }
+        self.requests.get(id).is_some_and(|request| {
+            let is_there = request.is_sent() && request.node == node;
+            request.caller.endpoints.dial().is_some() && !is_there
+        })
+    }
 }
 
 /// What a client does at a later time.
@@ -25,6 +54,8 @@ pub(crate) enum ClientTimer {
     Deadline(RequestId),
     /// The client reconnects a stream, keeps leases alive, or gives up the stream.
     Stream(RequestId),
+    /// The client checks whether the node of a request or stream still answers.
+    Ping(RequestId),
 }
 
 /// What a client sends to its node. Requests come with the client's auth token.

@@ -1,10 +1,8 @@
-//! The choice of the node for requests of the workload.
-//!
-//! A client of the workload sends its requests to the running nodes in turn, like the balancer
-//! of etcd's client (gRPC's `round_robin`). When it repeats a request, it takes the next one. A paused process keeps
-//! its connections, so its clients wait for it. Requests of the user stay at the node that the user chose.
+//! The requests of the workload, whose clients know all nodes and ask them in turn.
 
-use super::requests::{next_serving_node, start_request};
+use super::connection::Endpoints;
+use super::pending_requests::Caller;
+use super::requests::start_request;
 use crate::Etcd;
 use glassraft_base::NodeId;
 use glassraft_base::etcd_api::{PutRequest, RangeRequest, Request};
@@ -33,8 +31,11 @@ pub(crate) fn send_workload_request(world: &mut World<Etcd>, client: u32) {
     let index = sequence % world.members.len() as u64;
     let index = u8::try_from(index).expect("there are at most 15 nodes");
     let first = NodeId::new(index + 1).expect("numbers start at 1");
-    let node = next_serving_node(world, first).unwrap_or(first);
-    start_request(world, node, request, timeout_us, Some(client));
+    let caller = Caller {
+        endpoints: Endpoints::All,
+        ..Caller::default()
+    };
+    start_request(world, first, request, timeout_us, Some(client), caller);
 }
 
 fn request_of(operation: Operation) -> Request {

@@ -4,8 +4,9 @@
 //! and that a notification of progress means "no change up to here is missing". Here the next response of a watcher has
 //! to have exactly the changes that follow, with their previous values, and a notification none that is missing.
 //!
-//! A watcher is judged from the response that creates it to the end of its connection. The client
-//! then creates it again, with the revision after the last one that it has received, and it is judged from there.
+//! A watcher is judged from the response that creates it. After a broken connection, its client creates it again, perhaps at another
+//! member, and it must continue exactly where it was. If the client was paused or has cancelled a watcher, the events do not tell
+//! where that is, so the watcher is judged from the revision that the client asks for.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -37,6 +38,10 @@ struct Stream {
     requested: Vec<(Micros, WatchCreateRequest)>,
     /// The watchers, by watch ID.
     watchers: BTreeMap<i64, Watcher>,
+    /// The next revision of each watcher that has yet to be created again, by watch ID.
+    interrupted: BTreeMap<i64, i64>,
+    /// Whether a watcher has been cancelled, so that its ID may have passed to another.
+    has_cancelled: bool,
 }
 
 /// The watchers of all clients.
@@ -75,6 +80,11 @@ impl WatchChecker {
                     let stream = self.streams.entry(id).or_default();
                     stream.requested.push((now, create.clone()));
                 }
+                if let StreamRequest::Watch(request) = &**request
+                    && let Some(WatchRequestUnion::Cancel(_)) = &request.request
+                {
+                    self.streams.entry(id).or_default().has_cancelled = true;
+                }
             }
             StreamEvent::Received(response) => {
                 if let StreamResponse::Watch(watched) = &**response
@@ -94,8 +104,13 @@ impl WatchChecker {
                     report.violation(Promise::ReliableWatch, evidence);
                 }
             }
-            StreamEvent::Broke(_) => {
+            StreamEvent::Broke(_) if self.paused.contains(&id) => {
                 self.streams.remove(&id);
+            }
+            StreamEvent::Broke(_) => {
+                if let Some(stream) = self.streams.get_mut(&id) {
+                    stream.interrupt();
+                }
             }
             StreamEvent::Closed(_) => {
                 self.paused.remove(&id);
@@ -106,6 +121,16 @@ impl WatchChecker {
 }
 
 impl Stream {
+    /// Remembers where each watcher has to continue. One that is amid the fragments of a response receives them all again.
+    fn interrupt(&mut self) {
+        self.requested.clear();
+        for (id, watcher) in std::mem::take(&mut self.watchers) {
+            if watcher.received == 0 {
+                self.interrupted.insert(id, watcher.next);
+            }
+        }
+    }
+
     /// Whether the check of a response needs revisions that are no longer remembered.
     fn needs_forgotten(&self, response: &WatchResponse, revisions: &RevisionLog) -> bool {
         let is_behind = |watcher: &Watcher| revisions.has_forgotten(watcher.next);
@@ -129,13 +154,16 @@ impl Stream {
         revisions: &RevisionLog,
     ) -> Option<i64> {
         let header = response.header.as_ref()?;
+        self.has_cancelled |= response.canceled;
+        let interrupted_at = self.interrupted.remove(&response.watch_id);
         if response.created
             && !response.canceled
             && let Some(create) = self.created(now, resumed_at)
         {
-            let next = match create.start_revision {
-                0 => header.revision + 1,
-                revision => revision,
+            let next = match interrupted_at {
+                Some(revision) if !self.has_cancelled => revision,
+                _ if create.start_revision == 0 => header.revision + 1,
+                _ => create.start_revision,
             };
             let watcher = Watcher {
                 create,

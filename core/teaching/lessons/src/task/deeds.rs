@@ -11,8 +11,8 @@ use glassraft_run::{Memo, systems};
 use glassraft_run::{RecordedAction, Recording};
 use glassraft_share::Position;
 use glassraft_world::{
-    Action, ClockChange, DiskChange, KeyAccess, LinkChange, MessageFault, NewCluster, Outcome,
-    Output, ProgramAction, SystemKind, TimeoutRange,
+    Action, ClockChange, Dial, DiskChange, KeyAccess, LinkChange, MessageFault, NewCluster,
+    Outcome, Output, ProgramAction, SystemKind, TimeoutRange,
 };
 
 use super::prepare::PreparedTask;
@@ -115,7 +115,7 @@ impl Teller {
                 StreamRequest::Watch(_) => format!("watch at {node}"),
                 StreamRequest::LeaseKeepAlive(_) => format!("renew a lease at {node}"),
             },
-            _ if Memo::of(action).is_some() => return None,
+            _ if Memo::of(action).is_some() || Dial::of(action).is_some() => return None,
             Action::StartProgram { node, words } => return self.start_program(*node, words),
             Action::Program { program, input } => {
                 let node = self.sessions.get(program);

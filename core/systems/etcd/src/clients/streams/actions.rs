@@ -3,13 +3,16 @@
 use std::rc::Rc;
 
 use crate::Etcd;
+use crate::clients::balancer::{Call, connect};
 use crate::clients::state::ClientMessage;
 use glassraft_base::etcd_api::{Error, StreamRequest, WatchRequestUnion};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{
-    Action, ActionError, ProgramEvent, Simulation as _, StreamEvent, World, ensure, ensure_valid,
+    Action, ActionError, CallKind, ProgramEvent, Simulation as _, StreamEvent, World, ensure,
+    ensure_valid,
 };
 
+use super::connecting::{choose_node, has_room, reconnect};
 use super::responses::{
     emit_stream_event, end_stream, interrupt_stream, on_stream_response, schedule_stream_timer,
 };
@@ -20,10 +23,8 @@ const MAX_AUTH_TOKEN_BYTES: usize = 100;
 
 pub(crate) fn check_open_stream(world: &World<Etcd>, node: NodeId) -> Result<(), ActionError> {
     world.member(node)?;
-    let streams = world.environment.clients.streams.values();
-    let count = streams.filter(|stream| stream.node == node).count();
     let error = ActionError::TooManyStreams(node, MAX_STREAMS);
-    ensure(count < MAX_STREAMS, error)
+    ensure(has_room(world, node), error)
 }
 
 pub(crate) fn check_send_on_stream(
@@ -85,16 +86,28 @@ pub(crate) fn open_stream(
     node: NodeId,
     request: StreamRequest,
 ) -> RequestId {
+    let id = world.environment.clients.requests.next_id();
+    let caller = world.environment.clients.take_caller();
+    let mut call = Call {
+        id,
+        kind: match request {
+            StreamRequest::Watch(_) => CallKind::Watch,
+            StreamRequest::LeaseKeepAlive(_) => CallKind::KeepAlive,
+        },
+        endpoints: caller.endpoints.clone(),
+        node,
+        failure: None,
+    };
+    let ready = choose_node(world, &call);
+    call.node = ready.unwrap_or(node);
     let environment = &mut world.environment;
     let request = Rc::new(request);
-    let id = environment.clients.requests.next_id();
     let event = StreamEvent::Opened(Rc::clone(&request));
-    let opened = emit_stream_event(environment, id, node, event);
+    let opened = emit_stream_event(environment, id, call.node, event);
     let now = environment.now;
-    let caller = environment.clients.caller.clone();
-    let mut stream = ClientStream::new(node, caller, now, opened, &request);
-    if world.members[node.index()].serves_clients() {
-        stream.on_connect();
+    let mut stream = ClientStream::new(call.node, caller, now, opened, &request);
+    if ready.is_some() {
+        stream.on_connect(call.node, connect(environment, &call, call.node));
     } else {
         stream.schedule_reconnect(now);
     }
@@ -123,8 +136,7 @@ fn refusal_of_external_stream(world: &World<Etcd>, id: RequestId) -> Option<Erro
     }
 }
 
-/// Counts the checks at which the node of an external stream has known no leader, and ends the
-/// stream after several.
+/// Counts the checks at which the node of a stream has known no leader, and breaks the stream after several.
 fn check_stream_leader(world: &mut World<Etcd>, id: RequestId) {
     let now = world.now();
     let Some(stream) = world.environment.clients.streams.get_mut(&id) else {
@@ -140,7 +152,7 @@ fn check_stream_leader(world: &mut World<Etcd>, id: RequestId) {
         schedule_stream_timer(&mut world.environment, id);
     } else {
         close_stream_at_node(world, id);
-        end_stream(&mut world.environment, id, Some(Error::NoLeader));
+        interrupt_stream(&mut world.environment, id, Error::NoLeader, true);
     }
 }
 
@@ -252,7 +264,7 @@ pub(crate) fn on_stream_timer(world: &mut World<Etcd>, id: RequestId) {
     }
     stream.timer_at = None;
     environment.cause = Some(stream.cause);
-    if stream.caller.is_external {
+    if stream.is_leader_check_due(now) {
         check_stream_leader(world, id);
         return;
     }
@@ -262,19 +274,31 @@ pub(crate) fn on_stream_timer(world: &mut World<Etcd>, id: RequestId) {
         end_stream(&mut world.environment, id, error);
         return;
     }
-    let requests = if !stream.should_reconnect(now) {
-        stream.due_requests(now)
-    } else if world.members[stream.node.index()].serves_clients() {
-        stream.on_connect();
-        stream.resume_requests(now)
+    let requests = if stream.should_reconnect(now) {
+        reconnect(world, id).unwrap_or_default()
     } else {
-        stream.schedule_reconnect(now);
-        Vec::new()
+        stream.due_requests(now)
     };
     for request in requests {
         send_stream_request(world, id, request);
     }
     schedule_stream_timer(&mut world.environment, id);
+}
+
+/// Closes the connection of a stream whose node is paused. The node will not act on the stream's unread requests.
+pub(crate) fn abandon_stream_connection(world: &mut World<Etcd>, id: RequestId) {
+    let environment = &mut world.environment;
+    let Some(stream) = environment.clients.streams.get(&id) else {
+        return;
+    };
+    environment.cause = Some(stream.cause);
+    if let Some(backlog) = &mut environment.nodes[stream.node.index()].backlog {
+        backlog.discard_requests(
+            |input| matches!(input, ClientMessage::StreamRequest(of, ..) if *of == id),
+        );
+    }
+    close_stream_at_node(world, id);
+    interrupt_stream(&mut world.environment, id, Error::ConnectionClosed, false);
 }
 
 /// Breaks the connections of all streams to a stopped node.

@@ -7,13 +7,13 @@
 //! and in order. Unlike etcd's client, which hides the watch IDs of the server, it asks for
 //! the same IDs again.
 //!
-//! As with requests, client and node are on the same machine, and messages on a stream take
-//! no time. A paused process keeps its connections. gRPC's keep-alive pings, by which
-//! `etcdctl` notices a dead server after 8 s, are not simulated.
+//! A client with several endpoints restores its stream at the next one that is ready. Revisions are the same at all members, and
+//! any member passes a renewal on to the leader, so neither watches nor leases depend on the node.
 //!
 //! The stream of a client outside of the simulation ends when its connection breaks.
 
 mod actions;
+mod connecting;
 mod lease_keepalive;
 mod responses;
 mod state;
@@ -23,8 +23,9 @@ pub use lease_keepalive::{ClientLease, ClientLeases};
 pub use watchers::{ClientWatcher, ClientWatchers};
 
 pub(crate) use actions::{
-    check_close_stream, check_external, check_open_stream, check_send_on_stream, check_token,
-    close_stream, disconnect_streams, on_stream_timer, open_stream, pause_stream, send_on_stream,
+    abandon_stream_connection, check_close_stream, check_external, check_open_stream,
+    check_send_on_stream, check_token, close_stream, disconnect_streams, on_stream_timer,
+    open_stream, pause_stream, send_on_stream,
 };
-pub(crate) use responses::{on_keepalive_response, on_stream_response};
+pub(crate) use responses::{on_keepalive_response, on_login, on_stream_response};
 pub(super) use state::ClientStreams;

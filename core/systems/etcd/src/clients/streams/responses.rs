@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use crate::Etcd;
+use crate::clients::pending_requests::RETRY_PAUSE_US;
 use crate::clients::state::ClientTimer;
-use glassraft_base::etcd_api::{Error, Response, StreamResponse};
+use glassraft_base::etcd_api::{Code, Error, Response, StreamResponse};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_world::{Environment, EventId, EventKind, ScheduledEvent, StreamEvent};
 
@@ -92,6 +93,29 @@ pub(crate) fn on_keepalive_response(
     }
 }
 
+/// Lets a broken stream connect, now that its login has ended. A login that has timed out is repeated. After a refusal, the client goes
+/// on with its old token, so that the node reports the error on the stream.
+pub(crate) fn on_login(
+    environment: &mut Environment<Etcd>,
+    id: RequestId,
+    node: NodeId,
+    result: &Result<Response, Error>,
+) {
+    let Some(stream) = environment.clients.streams.get_mut(&id) else {
+        return;
+    };
+    if let Ok(Response::Authenticate(response)) = result {
+        stream.caller.token = Some(response.token.as_str().into());
+    }
+    let is_temporary =
+        |error: &Error| matches!(error.code(), Code::Unavailable | Code::DeadlineExceeded);
+    if !result.as_ref().is_err_and(is_temporary) {
+        stream.logged_in_at = Some(node);
+    }
+    stream.reconnect_at = Some(environment.now + RETRY_PAUSE_US);
+    schedule_stream_timer(environment, id);
+}
+
 /// Breaks the connection of a stream. A simulated client will connect again.
 pub(super) fn interrupt_stream(
     environment: &mut Environment<Etcd>,
@@ -107,9 +131,10 @@ pub(super) fn interrupt_stream(
         return;
     }
     let node = stream.node;
-    let broke = emit_stream_event(environment, id, node, StreamEvent::Broke(error));
+    let broke = emit_stream_event(environment, id, node, StreamEvent::Broke(error.clone()));
     let now = environment.now;
     if let Some(broken) = environment.clients.streams.get_mut(&id) {
+        broken.connection.fail(&error);
         broken.on_disconnect(now, broke, is_node_reachable);
     }
     schedule_stream_timer(environment, id);

@@ -2,10 +2,13 @@
 
 use std::collections::BTreeMap;
 
-use crate::clients::pending_requests::{Caller, FIRST_CONNECT_PAUSE_US, next_connect_pause};
+use crate::clients::connection::Connection;
+use crate::clients::pending_requests::{
+    Caller, FIRST_CONNECT_PAUSE_US, RETRY_PAUSE_US, next_connect_pause,
+};
 use glassraft_base::etcd_api::{Code, Error, StreamRequest, StreamResponse};
 use glassraft_base::{Micros, NodeId, RequestId};
-use glassraft_world::EventId;
+use glassraft_world::{CallKind, EventId};
 
 use super::lease_keepalive::CHECK_INTERVAL_US;
 use super::{ClientLeases, ClientWatchers};
@@ -35,11 +38,15 @@ pub(crate) struct ClientStream {
     /// The cause of the client's next reconnection or keep-alive request.
     pub(crate) cause: EventId,
     pub(crate) is_connected: bool,
+    pub(crate) connection: Connection,
+    /// The node at which the client has logged in since the stream broke.
+    pub(crate) logged_in_at: Option<NodeId>,
     /// What arrived since the client's process paused; `None` while it runs.
     pub(crate) backlog: Option<Vec<Result<StreamResponse, Error>>>,
     /// The time of the valid timer in the queue. Timers for other times are obsolete.
     pub(crate) timer_at: Option<Micros>,
-    reconnect_at: Option<Micros>,
+    /// When the client tries to connect; `None` while it is connected or logs in.
+    pub(crate) reconnect_at: Option<Micros>,
     reconnect_pause_us: Micros,
     /// When the member checks next whether it knows a leader, if the client requires one.
     leader_check_at: Option<Micros>,
@@ -64,6 +71,8 @@ impl ClientStream {
             caller,
             cause: opened,
             is_connected: false,
+            connection: Connection::default(),
+            logged_in_at: None,
             backlog: None,
             timer_at: None,
             reconnect_at: None,
@@ -72,6 +81,13 @@ impl ClientStream {
                 StreamRequest::Watch(_) => StreamState::Watch(ClientWatchers::default()),
                 StreamRequest::LeaseKeepAlive(_) => StreamState::KeepAlive(ClientLeases::new(now)),
             },
+        }
+    }
+
+    pub(crate) fn kind(&self) -> CallKind {
+        match self.state {
+            StreamState::Watch(_) => CallKind::Watch,
+            StreamState::KeepAlive(_) => CallKind::KeepAlive,
         }
     }
 
@@ -99,6 +115,10 @@ impl ClientStream {
             StreamState::Watch(_) => false,
             StreamState::KeepAlive(leases) => leases.contains(lease),
         }
+    }
+
+    pub(crate) fn is_leader_check_due(&self, now: Micros) -> bool {
+        self.leader_check_at.is_some_and(|at| at <= now)
     }
 
     /// Records a check of the member for a leader. Returns whether the stream stays open.
@@ -142,6 +162,7 @@ impl ClientStream {
         received: EventId,
         response: &StreamResponse,
     ) -> bool {
+        self.connection.heard_at = now;
         match (&mut self.state, response) {
             (StreamState::Watch(watchers), StreamResponse::Watch(response)) => {
                 watchers.on_response(response);
@@ -157,32 +178,52 @@ impl ClientStream {
 
     /// Whether an error of the node ends the stream. A watching client connects again only
     /// after temporary errors (`client/v3/watch.go`, `isHaltErr`), a client that keeps leases
-    /// alive after every error. (Both would ask a learner for ever, with the same result.)
+    /// alive after every error. (If its only endpoint is a learner, etcd's client asks that in vain until the lease has expired.)
     pub(crate) fn is_fatal(&self, error: &Error) -> bool {
         match self.state {
-            _ if self.caller.is_external || *error == Error::NotSupportedForLearner => true,
+            _ if self.caller.is_external => true,
+            _ if *error == Error::NotSupportedForLearner => {
+                self.kind() == CallKind::Watch || !self.caller.endpoints.are_several()
+            }
             StreamState::Watch(_) => error.code() != Code::Unavailable,
             StreamState::KeepAlive(_) => false,
         }
     }
 
-    pub(crate) fn on_connect(&mut self) {
+    pub(crate) fn on_connect(&mut self, node: NodeId, connection: Connection) {
+        self.node = node;
+        self.connection = connection;
+        self.logged_in_at = None;
+        // Renewals require a leader (`NewLeaseFromLeaseClient`), so that a client leaves a member that is cut off.
+        if self.kind() == CallKind::KeepAlive && self.caller.endpoints.are_several() {
+            self.leader_check_at = Some(connection.heard_at);
+            self.leaderless_checks = 0;
+        }
         self.is_connected = true;
         self.reconnect_at = None;
         self.reconnect_pause_us = FIRST_CONNECT_PAUSE_US;
     }
 
-    /// Handles the end of a connection. If the node is still reachable, the client connects
-    /// again at its next check.
+    /// Handles the end of a connection. The client has to wait for gRPC's backoff only if it has lost its only node.
     pub(crate) fn on_disconnect(&mut self, now: Micros, cause: EventId, is_node_reachable: bool) {
         self.cause = cause;
         self.is_connected = false;
+        self.leader_check_at = None;
+        if let Some(unread) = &mut self.backlog
+            && self.caller.endpoints.dial().is_some()
+        {
+            // A paused client would take these for responses on its next connection, which sends the changes again anyway.
+            unread.clear();
+        }
         self.reconnect_pause_us = FIRST_CONNECT_PAUSE_US;
         match &mut self.state {
             StreamState::Watch(watchers) => watchers.on_disconnect(),
             StreamState::KeepAlive(leases) => leases.on_disconnect(),
         }
-        if is_node_reachable {
+        let has_other_nodes = self.caller.endpoints.are_several();
+        if has_other_nodes && self.kind() == CallKind::Watch {
+            self.reconnect_at = Some(now.saturating_add(RETRY_PAUSE_US));
+        } else if has_other_nodes || is_node_reachable {
             self.reconnect_at = Some(now.saturating_add(CHECK_INTERVAL_US));
         } else {
             self.schedule_reconnect(now);
@@ -233,6 +274,9 @@ impl ClientStream {
             StreamState::Watch(_) => None,
             StreamState::KeepAlive(leases) => leases.next_timer_at(self.is_connected),
         };
-        lease_timer_at.into_iter().chain(self.reconnect_at).min()
+        [lease_timer_at, self.reconnect_at, self.leader_check_at]
+            .into_iter()
+            .flatten()
+            .min()
     }
 }

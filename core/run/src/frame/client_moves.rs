@@ -1,0 +1,47 @@
+//! Clients of etcd that move to another endpoint.
+
+use std::rc::Rc;
+
+use glassraft_base::{Micros, NodeId, RequestId};
+
+use super::Frame;
+use super::exchange::Arrival;
+
+/// For how long a move is news, unless the user acts first.
+const MOVE_SHOWN_US: Micros = 3_000_000;
+
+impl Frame {
+    /// The request or stream that has just moved to a node and is still open there, and the node that it has left.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn moved_to(&self, node: NodeId) -> Option<(RequestId, NodeId)> {
+        let Arrival { call, from, at } = *self.exchanges.arrivals.get(&node)?;
+        let is_there = match self.streams.get(&call) {
+            Some(stream) => stream.node == node && !stream.is_broken,
+            None => self.requests.get(&call)?.node == node,
+        };
+        (is_there && self.at < at + MOVE_SHOWN_US).then_some((call, from))
+    }
+
+    pub(super) fn move_client(&mut self, call: RequestId, from: NodeId, to: NodeId) {
+        if let Some(request) = self.requests.get_mut(&call) {
+            request.node = to;
+        } else if let Some(shared) = Rc::make_mut(&mut self.streams).get_mut(&call) {
+            let stream = Rc::make_mut(shared);
+            stream.node = to;
+            stream.is_broken = false;
+        }
+        let exchanges = Rc::make_mut(&mut self.exchanges);
+        exchanges.arrivals.insert(
+            to,
+            Arrival {
+                call,
+                from,
+                at: self.at,
+            },
+        );
+        if let Some(exchange) = exchanges.latest.iter_mut().rfind(|own| own.client == call) {
+            exchange.node = to;
+        }
+    }
+}

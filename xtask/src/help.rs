@@ -72,6 +72,7 @@ Builds, tests and measures Glassraft. The commands are:
   conformance --lines N [--seed S]
                          Compare the output of N random etcdctl commands.
   conformance --faults   Compare each etcdctl command without a quorum, and after an election.
+  conformance --failover Compare clients whose first endpoint fails.
   conformance --client COMMAND
                          Run a client program against both and compare its output.
   help                   Print this help.

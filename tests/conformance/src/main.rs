@@ -12,10 +12,12 @@
 //! them.
 //!
 //! `--client PROGRAM` runs a program that uses a client library (`clients.rs`), and `--faults` compares `etcdctl` during faults.
+//! `--failover` compares clients with several endpoints when the first one fails.
 
 mod clients;
 mod ending;
 mod etcd;
+mod failover;
 mod faults;
 mod here;
 mod lines;
@@ -57,6 +59,8 @@ struct Options {
     count: bool,
     /// Whether to compare the commands of `etcdctl` during faults instead.
     faults: bool,
+    /// Whether to compare clients whose first endpoint fails instead.
+    failover: bool,
     /// If set, only renew the recordings of this part, or all of them if the name is empty.
     record: Option<String>,
     /// The command of a program that uses a client library. It runs instead.
@@ -67,6 +71,9 @@ fn main() -> Result<ExitCode> {
     let options = parse(Parser::from_env())?;
     if let Some(part) = options.record {
         return record::record(&part);
+    }
+    if options.failover {
+        return failover::compare();
     }
     if options.faults {
         return faults::compare();
@@ -160,6 +167,7 @@ fn parse(mut args: Parser) -> Result<Options> {
         lines: None,
         count: false,
         faults: false,
+        failover: false,
         record: None,
         client: Vec::new(),
     };
@@ -169,6 +177,7 @@ fn parse(mut args: Parser) -> Result<Options> {
             Arg::Long("requests") => options.requests = args.value()?.parse()?,
             Arg::Long("grpc") => options.transport = Transport::Grpc,
             Arg::Long("faults") => options.faults = true,
+            Arg::Long("failover") => options.failover = true,
             Arg::Long("count") => options.count = true,
             Arg::Long("lines") => options.lines = Some(args.value()?.parse()?),
             Arg::Long("record") => {

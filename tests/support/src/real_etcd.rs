@@ -16,6 +16,8 @@ pub struct Member {
     pub client: u16,
     /// The port for other members.
     pub peer: u16,
+    /// The port of a proxy in front of `peer`, if the other members are to connect through one.
+    pub peer_proxy: Option<u16>,
 }
 
 impl Member {
@@ -28,7 +30,7 @@ impl Member {
     /// The address for other members.
     #[must_use]
     pub fn peer_url(&self) -> String {
-        format!("http://127.0.0.1:{}", self.peer)
+        format!("http://127.0.0.1:{}", self.peer_proxy.unwrap_or(self.peer))
     }
 }
 
@@ -108,6 +110,34 @@ impl RealEtcd {
         self.processes[place].wait().map(|_| ())
     }
 
+    /// Freezes a member, as a long garbage collection does.
+    ///
+    /// # Errors
+    /// It has ended already.
+    pub fn pause(&self, place: usize) -> io::Result<()> {
+        let line = format!("kill -STOP {}", self.processes[place].id());
+        if Command::new("sh").args(["-c", &line]).status()?.success() {
+            Ok(())
+        } else {
+            Err(io::Error::other(format!("`{line}` has failed")))
+        }
+    }
+
+    /// Starts a member that `etcdctl member add` has announced.
+    ///
+    /// # Errors
+    /// etcd cannot be started.
+    pub fn join(&mut self, member: Member) -> io::Result<()> {
+        // Members that have data ignore this flag when they restart.
+        self.options
+            .push("--initial-cluster-state=existing".to_owned());
+        self.urls.push(member.client_url());
+        self.members.push(member);
+        let process = self.start_member(self.processes.len())?;
+        self.processes.push(process);
+        Ok(())
+    }
+
     /// Starts a member again that was killed.
     ///
     /// # Errors
@@ -142,7 +172,10 @@ impl RealEtcd {
             .arg(self.folder.join(place.to_string()))
             .args(["--listen-client-urls", &self.urls[place]])
             .args(["--advertise-client-urls", &self.urls[place]])
-            .args(["--listen-peer-urls", &member.peer_url()])
+            .args([
+                "--listen-peer-urls",
+                &format!("http://127.0.0.1:{}", member.peer),
+            ])
             .args(["--initial-advertise-peer-urls", &member.peer_url()])
             .args(["--initial-cluster", &all.join(",")])
             .stdin(Stdio::null())
@@ -192,6 +225,7 @@ pub fn free_members(count: usize) -> io::Result<Vec<Member>> {
             name: format!("n{number}"),
             client: pair[0],
             peer: pair[1],
+            peer_proxy: None,
         })
         .collect())
 }

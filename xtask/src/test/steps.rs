@@ -316,6 +316,7 @@ fn conformance(input: &Input<'_>) -> Result<()> {
     check(compare().args(["--grpc", "--programs", by_grpc, "--seed", "2"]))?;
     if input.cases.is_full {
         check(compare().arg("--faults"))?;
+        check(compare().arg("--failover"))?;
     }
     check(compare().args(["--lines", "100"]))
 }

@@ -54,6 +54,7 @@ fn start() -> Result<Etcd> {
         name: "default".to_owned(),
         client: 2379,
         peer: 2380,
+        peer_proxy: None,
     };
     Etcd::start_at(member, &[]).context("the recorder needs the ports 2379 and 2380")
 }

@@ -54,6 +54,7 @@ impl Recorder {
             name: name.to_owned(),
             client: 23_790 + number,
             peer: 23_800 + number,
+            peer_proxy: None,
         };
         let members = match start.members {
             1 => vec![member("one", 5)],

@@ -5,11 +5,13 @@ use std::collections::{BTreeMap, BTreeSet};
 use glassraft_base::Role;
 use glassraft_lessons::scene::Scene;
 use glassraft_run::check::{RunObserver, classify};
-use glassraft_run::soak::{FaultPlan, PlanOptions, SoakOptions, shrink, soak as soak_system};
+use glassraft_run::soak::{
+    FaultPlan, PlanOptions, SoakOptions, check_recovery, shrink, soak as soak_system,
+};
 use glassraft_run::{Recording, Replay, ReplayTarget, Run, systems};
 use glassraft_sample::sample_size;
 use glassraft_tests::chaos::{self, XorShift};
-use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put};
+use glassraft_tests::{CLIENT_TIMEOUT_US, Lab, get, n, put, trace};
 use glassraft_world::promises::{Promise, Verdict};
 use glassraft_world::{
     Action, ActionClass, DiskChange, EventId, EventKind, Exercise, Fault, NodeEvent, Setup,
@@ -103,10 +105,32 @@ fn random_runs_draw_every_tolerated_fault_and_no_other() {
     }
 }
 
+#[test]
+fn random_runs_move_requests_watches_and_leases_to_other_endpoints() {
+    let mut missing = vec!["request-moved", "watch-moved", "keep-alive-moved", "/lock/"];
+    for seed in (2..82).step_by(4) {
+        let recording = soak_system(seed, options(SystemKind::Etcd)).recording;
+        let text = trace(&Run::replay(&recording).unwrap());
+        missing.retain(|sign| !text.contains(sign));
+        if missing.is_empty() {
+            return;
+        }
+    }
+    panic!("20 runs did not reach {missing:?}");
+}
+
 /// In this run, a paused client's connection breaks between two requests for watchers.
 #[test]
 fn a_response_that_waited_for_a_paused_client_is_not_judged_by_a_later_request() {
     assert_eq!(soak_system(501_229, options(SystemKind::Etcd)).broken, None);
+}
+
+/// In this run, a client with several endpoints has unread responses when its connection breaks, because it is paused.
+#[test]
+fn a_paused_client_restores_all_of_its_watchers() {
+    let report = soak_system(310, SoakOptions::of_system(SystemKind::Etcd, 10_000));
+    let standstill = check_recovery(&report.recording).standstill;
+    assert_eq!(standstill.map(|found| found.evidence), None);
 }
 
 /// In this run, a new leader applies the release of a lock together with the end of its session.

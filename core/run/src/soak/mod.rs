@@ -8,6 +8,7 @@
 //! - **A cluster** of one to seven voters, with random latencies and options, and clients that read and write.
 //! - **Disturbances** at random times (`actions.rs`): every [`Fault`](glassraft_world::Fault) (`faults.rs`), requests of
 //!   further clients (`requests.rs`), and the ends of faults (`repairs.rs`), so that clients get answers.
+//! - **Clients with several endpoints** (`endpoints.rs`), in half of the runs of etcd. They watch keys and queue for a lock.
 //! - **Absences** (`absence.rs`), after which a node receives old messages and a read.
 //! - **Other members** (`members.rs`): the cluster shrinks to one voter and grows again, with learners, through
 //!   joint consensus, and with a change while another is pending. New machines take the place of removed ones.
@@ -24,6 +25,8 @@
 mod absence;
 mod actions;
 mod electability;
+mod endpoints;
+mod failover;
 mod fault_plan;
 mod faults;
 mod members;
@@ -51,6 +54,7 @@ use glassraft_world::{
 
 use absence::Absence;
 use actions::random_actions;
+use endpoints::random_client;
 pub use fault_plan::{AWAIT_END, FINISH, FaultClass, FaultPlan, PlanOptions, PlannedFault};
 use faults::strike;
 pub use recovery::{RecoveryReport, Standstill, check_recovery};
@@ -71,6 +75,9 @@ const CHANGES_PER_STRIKE: u32 = 20;
 
 /// On average, one in this many disturbances is an [`Absence`].
 const DISTURBANCES_PER_ABSENCE: u32 = 50;
+
+/// In a run that has clients with several endpoints, one of them acts before one in this many disturbances, on average.
+const DISTURBANCES_PER_CLIENT: u32 = 8;
 
 /// The size of a soak.
 #[derive(Clone, Copy, Debug)]
@@ -227,6 +234,8 @@ impl JudgedRun {
         let mut disturbances = BTreeMap::new();
         let mut next_at = random.gen_range(0..MAX_PAUSE_US);
         let mut absence: Option<Absence> = None;
+        let has_moving_clients = self.run.setup().system_kind() == SystemKind::Etcd
+            && self.run.recording().seed % 4 >= 2;
         while self.run.trace().len() < events && self.observer.first_violation().is_none() {
             let changed = self.advance((self.run.now() + STEP_US).min(next_at));
             if let Some(ongoing) = &mut absence {
@@ -243,6 +252,10 @@ impl JudgedRun {
                 next_at = self.run.now() + random.gen_range(0..MAX_PAUSE_US);
                 if absence.is_none() && random.gen_ratio(1, DISTURBANCES_PER_ABSENCE) {
                     absence = Some(Absence::random(random, &self.run));
+                }
+                if has_moving_clients && random.gen_ratio(1, DISTURBANCES_PER_CLIENT) {
+                    self.act(random_client(random, self.run.frame()));
+                    *disturbances.entry("requests").or_insert(0) += 1;
                 }
                 // Repairs would cut most absences short.
                 if absence.is_some() && random.gen_ratio(4, 5) {

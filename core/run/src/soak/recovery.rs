@@ -2,7 +2,8 @@
 //!
 //! A recording is replayed up to its last action, and up to a few moments in the middle of membership changes. Each time
 //! all faults end, but only a bare majority stays connected, usually without the leader, so that every vote is needed.
-//! If Raft cannot elect any of these nodes (`electability.rs`), the other members return as well.
+//! If Raft cannot elect any of these nodes (`electability.rs`), the other members return as well. Once a write has
+//! succeeded, the clients with several endpoints have to carry on with that majority (`failover.rs`).
 
 use std::rc::Rc;
 
@@ -16,6 +17,7 @@ use glassraft_base::{Configuration, Micros, NodeId, RequestId, Role};
 use glassraft_world::{Action, EventId, EventKind, NodeEvent, SystemKind, Workload};
 
 use super::electability::{has_electable_node, is_quorum};
+use super::failover::stranded_client;
 use super::repairs::{
     release_messages, repair_clocks, repair_disks, repair_links, repair_options, resume_nodes,
 };
@@ -173,10 +175,12 @@ fn members(run: &Run) -> Vec<NodeId> {
         .filter(|node| node.state != NodeState::Removed);
     present
         .map(|node| node.node)
-        // In the paper's Raft, a node may act on a configuration that no other has heard of.
+        // In the paper's Raft and in Consul, a node may act on a configuration that no other has heard of.
         .filter(|node| {
-            run.setup().system_kind() == SystemKind::Raft
-                || configuration.is_voter(*node)
+            matches!(
+                run.setup().system_kind(),
+                SystemKind::Raft | SystemKind::Consul
+            ) || configuration.is_voter(*node)
                 || configuration.learners.contains(node)
         })
         .collect()
@@ -221,7 +225,16 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
         return Outcome::Excused;
     }
     restart(run, connected);
-    let (events, time) = (run.trace().len(), run.now());
+    let events = run.trace().len();
+    let time = run.now();
+    let stuck = |ended: &Run, evidence| {
+        Outcome::Stuck(Box::new(Standstill {
+            recording: ended.recording().clone(),
+            events,
+            time,
+            evidence,
+        }))
+    };
     let mut asked = connected.iter().cycle();
     let mut writes = Vec::new();
     let (mut next_write_at, mut unelectable_us) = (time, 0);
@@ -240,7 +253,10 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
             restart(run, connected);
         }
         if writes.iter().any(|write| has_succeeded(run, *write)) {
-            return Outcome::Recovered;
+            let Some(evidence) = stranded_client(run, connected) else {
+                return Outcome::Recovered;
+            };
+            return stuck(run, evidence);
         }
         if !has_electable_node(run, connected) {
             unelectable_us += STEP_US;
@@ -255,16 +271,12 @@ fn await_write(run: &mut Run, connected: &[NodeId]) -> Outcome {
     } else {
         "completed no write"
     };
-    Outcome::Stuck(Box::new(Standstill {
-        recording: run.recording().clone(),
-        events,
-        time,
-        evidence: format!(
-            "a connected majority ({}) {failure} in the {} s after the faults had stopped",
-            names.join(", "),
-            MAX_WAIT_US / 1_000_000
-        ),
-    }))
+    let evidence = format!(
+        "a connected majority ({}) {failure} in the {} s after the faults had stopped",
+        names.join(", "),
+        MAX_WAIT_US / 1_000_000
+    );
+    stuck(run, evidence)
 }
 
 fn restart(run: &mut Run, nodes: &[NodeId]) {

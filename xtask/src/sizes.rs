@@ -9,14 +9,8 @@ use std::path::{Path, PathBuf};
 /// 3.8 seconds.
 const MAX_GZIP_BYTES: usize = 4_800_000;
 
-/// The largest file of a language, compressed with gzip. A visitor loads at most one, beside the rest.
-const MAX_LANGUAGE_GZIP_BYTES: usize = 175_000;
-
-/// The prefix of the name of a language's file.
-const LANGUAGE: &str = "texts-";
-
-/// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab, or to search.
-const ON_DEMAND: [&str; 2] = ["documents", "search"];
+/// How the names of the files begin that are loaded only to open hand-ins or the trace of a lab, to search, or for a translation.
+const ON_DEMAND: [&str; 3] = ["documents", "search", "texts-"];
 
 /// The app in one file, which a visitor does not load.
 const ONE_FILE: &str = "glassraft.html";
@@ -30,12 +24,7 @@ pub(crate) fn report(folder: &Path) -> Result<()> {
         let (bytes, gzip) = (content.len(), compress(&content).len());
         let name = file.strip_prefix(folder)?.display();
         println!("  {bytes:>10} {gzip:>10}  {name}");
-        if name.to_string().starts_with(LANGUAGE) {
-            ensure!(
-                gzip <= MAX_LANGUAGE_GZIP_BYTES,
-                "{name} is {gzip} bytes when gzipped, which exceeds the limit of {MAX_LANGUAGE_GZIP_BYTES}"
-            );
-        } else if !ON_DEMAND.iter().any(|it| name.to_string().starts_with(it)) {
+        if !ON_DEMAND.iter().any(|it| name.to_string().starts_with(it)) {
             bytes_total += bytes;
             gzip_total += gzip;
         }

@@ -18,6 +18,8 @@ mod features;
 mod items;
 mod layers;
 mod manifests;
+mod pasting;
+mod shell_blocks;
 mod sources;
 mod style;
 mod tidy;
@@ -180,6 +182,11 @@ fn every_dependency_has_a_reason() {
 #[test]
 fn paths_in_documents_exist() {
     expect_none(&documents::missing_paths(&Sources::tracked(), &root()));
+}
+
+#[test]
+fn shell_blocks_can_be_pasted_at_a_prompt() {
+    expect_none(&shell_blocks::unsafe_to_paste(&Sources::tracked()));
 }
 
 #[test]

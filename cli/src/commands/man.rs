@@ -36,10 +36,12 @@ pub(crate) fn completions_command() -> Command {
             .help("Print the script for this shell."),
     )
     .after_help(
-        "Load the script from your shell's startup file:
-  source <(glassraft completions bash)   in ~/.bashrc
-  source <(glassraft completions zsh)    in ~/.zshrc, after compinit
-  glassraft completions fish | source    in ~/.config/fish/config.fish",
+        "To load the script, add this line to ~/.bashrc:
+  source <(glassraft completions bash)
+For zsh, add this to ~/.zshrc, after compinit:
+  source <(glassraft completions zsh)
+For fish, add this to ~/.config/fish/config.fish:
+  glassraft completions fish | source",
     )
 }
 

@@ -49,7 +49,7 @@ impl Topic {
 
     fn examples(&self, most: usize) -> String {
         let shown = self.examples.iter().take(most);
-        let lines = shown.map(|(purpose, line)| format!("  # {purpose}\n  {line}\n"));
+        let lines = shown.map(|(purpose, line)| format!("  {purpose}:\n    {line}\n"));
         format!("Examples:\n{}", lines.collect::<String>())
     }
 

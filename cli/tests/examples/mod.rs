@@ -15,6 +15,8 @@
 
 mod inputs;
 mod page;
+#[path = "../../../tests/structure/pasting.rs"]
+mod pasting;
 mod shell;
 
 use std::fs;
@@ -68,7 +70,9 @@ fn each_help_has_examples_that_work_and_a_page_that_exists() {
         let (_, end) = whole.split_once("\nExamples:\n").expect(name);
         let (examples, _) = end.split_once("\nManual:\n").expect(name);
         assert!(examples.contains(&format!("glassraft {name}")));
+        assert!(!examples.contains(" # "), "{examples}");
         for command in commands(examples) {
+            assert_eq!(pasting::hazard(&command), None, "{command}");
             let has = |words: &[&str]| words.iter().any(|word| command.contains(word));
             results.push(if has(&NEEDS_OTHER_SOFTWARE) {
                 without_running(&command)

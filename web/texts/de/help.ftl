@@ -106,5 +106,8 @@ lesson = Lektion: { $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = Das ist gerade nicht zu sehen.
 
+# other-system = This describes a different system from the one on the screen.
+other-system = Das beschreibt ein anderes System als das gezeigte.
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter lässt diesen Knoten abstürzen oder neu starten, ↓ liest oder schreibt bei ihm, und Umschalt+Enter öffnet sein Menü.

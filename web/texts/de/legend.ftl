@@ -2,7 +2,7 @@
 etcd = etcd
 
 # etcd-about = etcd keeps copies of one catalog on several computers, so that it can do without one of them. In technical terms, it is a key-value store that replicates its data with Raft.
-etcd-about = etcd hält Kopien eines Katalogs auf mehreren Rechnern, damit einer ausfallen darf. Es ist ein Key-Value-Store, der seine Daten mit Raft repliziert.
+etcd-about = etcd hält Kopien eines Katalogs auf mehreren Rechnern, damit einer davon ausfallen darf. Fachlich gesagt ist es ein Key-Value-Store, der seine Daten mit Raft repliziert.
 
 # etcd-forms = etcd
 etcd-forms = etcd
@@ -64,20 +64,20 @@ follower-forms = Follower, Followers, Followern
 # primary = Primary (Redis)
 primary = Primary (Redis)
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = Der Primary führt die Writes aus. Er antwortet dem Client sofort und gibt jede Änderung danach an die Replikate weiter.
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = Der Primary ist der Redis-Server, der Writes ausführt. Er gibt jede Änderung an seine Replikate weiter, antwortet seinem Client aber, ohne auf sie zu warten.
 
 # redis-replica = Replica (Redis)
 redis-replica = Replikat (Redis)
 
 # redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
-redis-replica-about = Ein Replikat hält eine Kopie der Daten des Primarys, die veraltet sein kann. Fällt der Primary aus, befördern die Sentinels ein Replikat.
+redis-replica-about = In Redis hält ein Replikat eine Kopie der Daten des Primarys, die hinterherhinken kann. Fällt der Primary aus, befördern die Sentinels, die ihn überwachen, eines der Replikate.
 
 # looking = Looking for a leader (ZooKeeper)
 looking = Auf Leader-Suche (ZooKeeper)
 
 # looking-about = This ZooKeeper server has no leader, so it serves no clients and exchanges votes with the others until a majority agrees on one.
-looking-about = Dieser Server hat keinen Leader. Er bedient keine Clients und tauscht Stimmen aus, bis sich eine Mehrheit einig ist.
+looking-about = Dieser ZooKeeper-Server hat keinen Leader. Daher bedient er keine Clients und tauscht mit den anderen Stimmen aus, bis sich eine Mehrheit auf einen Leader einigt.
 
 # candidate = Candidate
 candidate = Kandidat
@@ -146,13 +146,13 @@ timer-forms = Timer, Election-Timer, Election-Timeout, Election-Timeouts
 sentinel-timer = Wartezeit eines Sentinels (Redis)
 
 # sentinel-timer-about = Each Redis node has a sentinel, a program that watches the primary. The ring fills while the primary is silent, and once it is full, this sentinel regards the primary as down.
-sentinel-timer-about = Auf jedem Redis-Knoten überwacht ein Sentinel den Primary. Der Ring füllt sich, solange dieser schweigt, und ist er voll, hält der Sentinel ihn für ausgefallen.
+sentinel-timer-about = Jeder Redis-Knoten hat einen Sentinel, ein Programm, das den Primary überwacht. Der Ring füllt sich, solange der Primary schweigt, und sobald er voll ist, hält dieser Sentinel den Primary für ausgefallen.
 
 # silence-timer = A follower's wait (ZooKeeper)
 silence-timer = Wartezeit eines Followers (ZooKeeper)
 
 # silence-timer-about = The ring fills while a ZooKeeper follower hears nothing from its leader. Once it is full, the follower gives up and looks for another leader.
-silence-timer-about = Der Ring füllt sich, solange ein Follower nichts von seinem Leader hört. Ist er voll, sucht der Follower einen anderen Leader.
+silence-timer-about = Der Ring füllt sich, solange ein ZooKeeper-Follower nichts von seinem Leader hört. Sobald der Ring voll ist, gibt der Follower auf und sucht einen anderen Leader.
 
 # votes = Votes
 votes = Stimmen
@@ -164,7 +164,7 @@ votes-about = Die Anzeige zählt die Stimmen eines Kandidaten, und ihr Strich ma
 refused-vote = Verweigerte Stimme
 
 # refused-vote-about = This node has refused a candidate its vote, because its own log is more up-to-date. Frames mark the last entries that it has compared.
-refused-vote-about = Dieser Knoten hat einem Kandidaten die Stimme verweigert, weil sein eigenes Log aktueller ist. Die verglichenen Einträge sind umrahmt.
+refused-vote-about = Dieser Knoten hat einem Kandidaten seine Stimme verweigert, weil sein eigenes Log aktueller ist. Rahmen markieren die letzten Einträge, die er verglichen hat.
 
 # acknowledgements = The leader's count
 acknowledgements = Zählung des Leaders
@@ -176,7 +176,7 @@ acknowledgements-about = Die Anzeige zählt die Knoten, die einen Eintrag oder R
 faulty = Fehlerhafte Platte oder Uhr
 
 # faulty-about = This label says what is wrong with the node's computer. A slow disk takes longer to store a change, a full one cannot store it at all, and a drifting clock makes timers run too fast or too slowly.
-faulty-about = Mit diesem Rechner stimmt etwas nicht. Eine langsame Platte speichert später, eine volle gar nicht, und eine driftende Uhr lässt Timer zu schnell oder zu langsam laufen.
+faulty-about = Diese Beschriftung sagt, was mit dem Rechner des Knotens nicht stimmt. Eine langsame Platte braucht länger, um eine Änderung zu speichern, eine volle kann sie gar nicht speichern, und eine driftende Uhr lässt Timer zu schnell oder zu langsam laufen.
 
 # client = Client
 client = Client
@@ -190,8 +190,8 @@ client-forms = Client, Clients
 # node-menu = A node's menu
 node-menu = Menü eines Knotens
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = Hinter den drei Punkten kannst du einen Knoten zum Beispiel pausieren, ihn isolieren oder ihm die Führung übergeben.
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = Hinter den drei Punkten kannst du einen Knoten zum Beispiel pausieren oder isolieren.
 
 # messages = Lines and messages
 messages = Linien und Nachrichten
@@ -204,6 +204,9 @@ heartbeat = Heartbeat
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. Die kleinen wandernden Punkte sind Heartbeats und die Antworten darauf.
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. In Consul können die kleinen wandernden Punkte auch Gossip sein.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = Heartbeat, Heartbeats
@@ -262,11 +265,17 @@ read-index-about = Bevor ein Follower einen Read beantwortet, fragt er den Leade
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex, Read-Index
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = Gossip und Aufrufe (Consul)
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = Diese Nachricht gehört nicht zu Raft. Consuls Server erkennen Ausfälle auch per Gossip und leiten ganze Reads und Writes an den Leader weiter, der das Ergebnis zurückschickt.
+
 # lost = Lost message
 lost = Verlorene Nachricht
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = Diese Nachricht kommt nicht an, etwa weil ihre Verbindung getrennt oder ihr Empfänger aus ist.
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = Diese Nachricht kommt nicht an, etwa weil ihr Empfänger ausgefallen ist.
 
 # flagged = Held, delayed or duplicated message
 flagged = Festgehaltene, verzögerte oder doppelte Nachricht
@@ -290,7 +299,10 @@ changed-link-about = Diese Verbindung hat eigene Einstellungen, kann also langsa
 cut-link = Getrennte Verbindung
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = Diese Verbindung ist in einer oder beiden Richtungen getrennt, sodass Nachrichten verloren gehen. Im Menü eines Knotens kannst du seine Verbindungen trennen.
+cut-link-about = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen, sodass Nachrichten verloren gehen. Über die drei Punkte neben einem Knoten kannst du eine seiner Verbindungen trennen.
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen. TCP hält ihre Nachrichten zurück, sodass sie noch ankommen können, wenn die Verbindung wiederhergestellt ist.
 
 # partition = Partition
 partition = Partition
@@ -338,7 +350,10 @@ entry-term-about = t1 bedeutet, dass der Eintrag vom Leader von Term 1 stammt, d
 no-op = No-op-Eintrag
 
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
-no-op-about = Ein No-op („no operation“) ist ein Eintrag ohne Befehl und ändert keine Daten. Jeder neue Leader hängt einen an, um abzuschließen, was frühere Leader offen ließen.
+no-op-about = Ein No-op, kurz für „no operation“, ist ein Eintrag ohne Befehl und ändert daher keine Daten. Jeder neue Leader fügt seinem Log einen hinzu, um abzuschließen, was frühere Leader offen ließen.
+
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = Ein No-op, kurz für „no operation“, ist ein Eintrag ohne Befehl und ändert daher keine Daten. Im Raft des Papers hängt ein neuer Leader nur dann einen an, wenn diese Option eingeschaltet ist.
 
 # no-op-forms = no-op
 no-op-forms = No-op, No-op-Eintrag
@@ -348,6 +363,9 @@ uncommitted = Noch nicht committeter Eintrag
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = Ein Eintrag ist nur umrandet, bis dieser Knoten von seinem Commit erfährt. Vorher wendet der Knoten ihn nicht auf seinen Katalog an.
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = Ein Eintrag ist nur umrandet, bis dieser Server von seinem Commit erfährt. Vorher wendet ein ZooKeeper-Server ihn nur an, während er keine Clients bedient.
 
 # unsynced = Entry that is not yet on disk
 unsynced = Eintrag, der noch nicht auf der Platte ist
@@ -392,7 +410,10 @@ subject-about = Ein Rahmen markiert die Einträge, von denen der Text handelt od
 applied = Zuletzt angewendeter Eintrag
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
-applied-about = Der kleine Pfeil markiert den letzten Eintrag, den dieser Knoten angewendet, also in seinen Katalog übernommen hat.
+applied-about = Der kleine Pfeil markiert den letzten Eintrag, dessen Änderung dieser Knoten in seinem Katalog vorgenommen hat. In Raft heißt das, einen committeten Eintrag anzuwenden.
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = Der kleine Pfeil markiert den letzten committeten Eintrag, dessen Änderung dieser Server in seinem Katalog vorgenommen hat.
 
 # applied-forms = apply, applies, applied
 applied-forms = anwenden, anwendet, angewendet, anzuwenden, wendet
@@ -533,7 +554,7 @@ transition-about = Jeder Pfeil sagt, was einen Knoten von einer Rolle zur andere
 views = Die vier Ansichten
 
 # views-about = You can watch the same run in other ways. Logs puts the logs below each other, Sequence draws the messages over time, and Roles shows how a node becomes the leader.
-views-about = Logs stellt die Logs desselben Laufs untereinander, Sequenz zeichnet die Nachrichten über die Zeit, und Rollen zeigt, wie ein Knoten Leader wird.
+views-about = Du kannst denselben Lauf auch anders betrachten. Logs stellt die Logs untereinander, Sequenz zeichnet die Nachrichten über die Zeit, und Rollen zeigt, wie ein Knoten Leader wird.
 
 # form = Add or change a book
 form = Buch hinzufügen oder ändern

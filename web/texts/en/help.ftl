@@ -42,4 +42,5 @@ hint = Point at a part of the picture to learn what it means, or click the quest
 legend = Legend
 lesson = Lesson: { $title }
 not-on-screen = It is not on the screen at the moment.
+other-system = This describes a different system from the one on the screen.
 node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.

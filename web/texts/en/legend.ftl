@@ -2,6 +2,7 @@
 #
 # Each has a name under its id in `#mark=ID`, and a sentence or two under `ID-about`. A term of the glossary repeats the beginning of its
 # definition there. `ID-forms` lists the words that lead to it from a caption or a lesson, with all their inflections.
+# Other messages, such as `ID-in-consul`, replace the explanation in the systems that work differently.
 
 ## Words
 
@@ -30,7 +31,7 @@ follower = Follower
 follower-about = A follower is a node that takes its entries from the leader, like an assistant who copies the head librarian's changes.
 follower-forms = follower, followers
 primary = Primary (Redis)
-primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
+primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
 redis-replica = Replica (Redis)
 redis-replica-about = In Redis, a replica keeps a copy of the primary's data, which can lag behind. If the primary fails, the sentinels that watch it promote one of the replicas.
 looking = Looking for a leader (ZooKeeper)
@@ -72,7 +73,7 @@ client = Client
 client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
 client-forms = client, clients
 node-menu = A node's menu
-node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
+node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 
 ## Between the nodes
 
@@ -80,6 +81,7 @@ messages = Lines and messages
 messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
 heartbeat = Heartbeat
 heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
+heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
 heartbeat-forms = heartbeat, heartbeats
 append = AppendEntries
 append-about = AppendEntries is the message with which a leader replicates entries, which means that it sends copies of them to a follower.
@@ -99,8 +101,10 @@ proposal-about = A proposal is a client's write that a follower forwards, becaus
 read-index = Question to the leader
 read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
 read-index-forms = ReadIndex
+outside-raft = Gossip and calls (Consul)
+outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
 lost = Lost message
-lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
+lost-about = This message does not arrive, for example because its receiver is down.
 flagged = Held, delayed or duplicated message
 flagged-about = Two bars mark a message that is being held, a clock marks one that is delayed, and a plus sign marks a duplicate.
 queue = Waiting messages
@@ -109,6 +113,7 @@ changed-link = Changed link
 changed-link-about = This connection has its own settings, so it may be slower or lose more messages than the others.
 cut-link = Cut link
 cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
+cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 partition = Partition
 partition-about = A partition is a network fault that separates groups of nodes, so that they cannot hear each other. Drag a node away from the others to make one.
 partition-forms = partition, partitioned
@@ -128,9 +133,11 @@ entry-term = An entry's term
 entry-term-about = The label t1 means that the leader of term 1, the period that began with the first election, created the entry. Each term has its own colour.
 no-op = No-op entry
 no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
+no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
 no-op-forms = no-op
 uncommitted = Entry that is not yet committed
 uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
+uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
 unsynced = Entry that is not yet on disk
 unsynced-about = A hatched entry is only in the node's memory, so a crash would erase it.
 doomed = Conflicting entry
@@ -146,6 +153,7 @@ subject = Framed entry
 subject-about = A frame marks the entries that the text is about, or that a node is comparing.
 applied = Last applied entry
 applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
+applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
 applied-forms = apply, applies, applied
 
 ## Catalogs

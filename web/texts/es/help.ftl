@@ -106,5 +106,8 @@ lesson = Lección: { $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = Ahora no está en pantalla.
 
+# other-system = This describes a different system from the one on the screen.
+other-system = Esto describe un sistema distinto del que está en pantalla.
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter tumba o reinicia este nodo, ↓ lee o escribe en él y Mayús+Enter abre su menú.

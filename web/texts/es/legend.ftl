@@ -64,8 +64,8 @@ follower-forms = seguidor, seguidores
 # primary = Primary (Redis)
 primary = Primario (Redis)
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = El primario es el servidor de Redis que ejecuta las escrituras. Responde a su cliente de inmediato y después pasa cada cambio a sus réplicas.
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = El primario es el servidor de Redis que ejecuta las escrituras. Pasa cada cambio a sus réplicas, pero responde a su cliente sin esperarlas.
 
 # redis-replica = Replica (Redis)
 redis-replica = Réplica (Redis)
@@ -190,8 +190,8 @@ client-forms = cliente, clientes
 # node-menu = A node's menu
 node-menu = Menú de un nodo
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = Los tres puntos abren más acciones sobre un nodo, como pausarlo, aislarlo o cederle el liderazgo.
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = Los tres puntos abren más acciones sobre un nodo, como pausarlo o aislarlo.
 
 # messages = Lines and messages
 messages = Líneas y mensajes
@@ -204,6 +204,9 @@ heartbeat = Latido
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. Los puntitos que se mueven son latidos y sus respuestas.
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. En Consul, los puntitos que se mueven también pueden ser gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = latido, latidos
@@ -262,11 +265,17 @@ read-index-about = Antes de responder a una lectura, un seguidor pregunta al lí
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = Gossip y llamadas (Consul)
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = Este mensaje no forma parte de Raft. Los servidores de Consul también usan gossip para detectar fallos y reenvían lecturas y escrituras completas al líder, que devuelve el resultado.
+
 # lost = Lost message
 lost = Mensaje perdido
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = Este mensaje no llega, por ejemplo porque su enlace está cortado o su destinatario está caído.
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = Este mensaje no llega, por ejemplo porque su destinatario está caído.
 
 # flagged = Held, delayed or duplicated message
 flagged = Mensaje retenido, retrasado o duplicado
@@ -291,6 +300,9 @@ cut-link = Enlace cortado
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 cut-link-about = Esta conexión está rota en uno o ambos sentidos, así que los mensajes se pierden en ella. Los tres puntos junto a un nodo permiten cortar uno de sus enlaces.
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = Esta conexión está rota en uno o ambos sentidos. TCP retiene sus mensajes, así que aún pueden llegar cuando se restablezca el enlace.
 
 # partition = Partition
 partition = Partición
@@ -340,6 +352,9 @@ no-op = Entrada no-op
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-about = Una entrada no-op («ninguna operación») no lleva comando, así que no cambia ningún dato. Cada líder nuevo añade una a su log para resolver lo que los anteriores dejaron pendiente.
 
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = Una entrada no-op («ninguna operación») no lleva comando, así que no cambia ningún dato. En el Raft del artículo, un líder nuevo solo añade una si esa opción está activada.
+
 # no-op-forms = no-op
 no-op-forms = no-op
 
@@ -348,6 +363,9 @@ uncommitted = Entrada aún sin confirmar
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = Una entrada solo tiene contorno hasta que este nodo sabe que está confirmada. Antes de eso, el nodo no la aplica a su catálogo.
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = Una entrada solo tiene contorno hasta que este servidor sabe que está confirmada. Un servidor de ZooKeeper solo la aplica antes mientras no atiende a clientes.
 
 # unsynced = Entry that is not yet on disk
 unsynced = Entrada que aún no está en disco
@@ -393,6 +411,9 @@ applied = Última entrada aplicada
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-about = La flechita marca la última entrada cuyo cambio ha hecho este nodo en su catálogo. En Raft, eso se llama aplicar una entrada confirmada.
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = La flechita marca la última entrada confirmada cuyo cambio ha hecho este servidor en su catálogo.
 
 # applied-forms = apply, applies, applied
 applied-forms = aplicar, aplica, aplican, aplicó, aplicado, aplicada, aplicadas

@@ -106,5 +106,8 @@ lesson = Leçon : { $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = Cet élément n’est pas à l’écran pour le moment.
 
+# other-system = This describes a different system from the one on the screen.
+other-system = Ceci décrit un autre système que celui à l’écran.
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Entrée met ce nœud en panne ou le redémarre, ↓ permet d’y lire ou d’y écrire, et Maj+Entrée ouvre son menu.

@@ -64,8 +64,8 @@ follower-forms = suiveur, suiveurs
 # primary = Primary (Redis)
 primary = Primaire (Redis)
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = Le primaire est le serveur Redis qui exécute les écritures. Il répond aussitôt à son client, et transmet ensuite chaque modification à ses réplicas.
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = Le primaire est le serveur Redis qui exécute les écritures. Il transmet chaque modification à ses réplicas, mais répond à son client sans les attendre.
 
 # redis-replica = Replica (Redis)
 redis-replica = Réplica (Redis)
@@ -190,8 +190,8 @@ client-forms = client, clients
 # node-menu = A node's menu
 node-menu = Menu d’un nœud
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = Les trois points offrent d’autres actions sur un nœud, comme le mettre en pause, l’isoler ou lui passer la main.
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = Les trois points offrent d’autres actions sur un nœud, comme le mettre en pause ou l’isoler.
 
 # messages = Lines and messages
 messages = Lignes et messages
@@ -204,6 +204,9 @@ heartbeat = Heartbeat
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Les petits points mobiles sont les heartbeats et leurs réponses.
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Dans Consul, les petits points mobiles peuvent aussi être du gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = heartbeat, heartbeats
@@ -262,11 +265,17 @@ read-index-about = Avant de répondre à une lecture, un suiveur demande au lead
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = Gossip et appels (Consul)
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = Ce message ne fait pas partie de Raft. Les serveurs de Consul détectent aussi les pannes par gossip et transmettent des lectures et des écritures entières au leader, qui renvoie le résultat.
+
 # lost = Lost message
 lost = Message perdu
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = Ce message n’arrive pas, par exemple parce que son lien est coupé ou que son destinataire est en panne.
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = Ce message n’arrive pas, par exemple parce que son destinataire est en panne.
 
 # flagged = Held, delayed or duplicated message
 flagged = Message retenu, retardé ou dupliqué
@@ -291,6 +300,9 @@ cut-link = Lien coupé
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 cut-link-about = Cette connexion est rompue dans un sens ou dans les deux, si bien que des messages s’y perdent. Les trois points à côté d’un nœud permettent de couper l’un de ses liens.
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = Cette connexion est rompue dans un sens ou dans les deux. TCP retient ses messages, qui peuvent donc encore arriver une fois le lien rétabli.
 
 # partition = Partition
 partition = Partition
@@ -340,6 +352,9 @@ no-op = Entrée no-op
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-about = Une no-op, pour « no operation », est une entrée sans commande, qui ne modifie aucune donnée. Chaque nouveau leader en ajoute une à son journal pour régler ce que ses prédécesseurs ont laissé inachevé.
 
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = Une no-op, pour « no operation », est une entrée sans commande, qui ne modifie aucune donnée. Dans le Raft de l’article, un nouveau leader n’en ajoute une que si cette option est activée.
+
 # no-op-forms = no-op
 no-op-forms = no-op
 
@@ -348,6 +363,9 @@ uncommitted = Entrée pas encore validée
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = Une entrée n’a qu’un contour tant que ce nœud ne la sait pas validée. D’ici là, il ne l’applique pas à son catalogue.
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = Une entrée n’a qu’un contour tant que ce serveur ne la sait pas validée. Un serveur ZooKeeper ne l’applique plus tôt que lorsqu’il ne sert aucun client.
 
 # unsynced = Entry that is not yet on disk
 unsynced = Entrée pas encore sur disque
@@ -393,6 +411,9 @@ applied = Dernière entrée appliquée
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-about = La petite flèche signale la dernière entrée dont ce nœud a reporté la modification dans son catalogue. Dans Raft, cela s’appelle appliquer une entrée validée.
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = La petite flèche signale la dernière entrée validée dont ce serveur a reporté la modification dans son catalogue.
 
 # applied-forms = apply, applies, applied
 applied-forms = appliquer, applique, appliquent, appliqué, appliquée, appliquées

@@ -106,5 +106,8 @@ lesson = レッスン：{ $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = 今は画面に表示されていません。
 
+# other-system = This describes a different system from the one on the screen.
+other-system = これは、表示中のものとは別のシステムについての説明です。
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enterでこのノードをクラッシュまたは再起動、↓で読み書き、Shift+Enterでメニューを開きます。

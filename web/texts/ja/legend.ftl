@@ -64,8 +64,8 @@ follower-forms = フォロワー
 # primary = Primary (Redis)
 primary = プライマリ（Redis）
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = プライマリは、書き込みを実行するRedisサーバーです。クライアントにすぐ応答し、変更は後からレプリカに伝えます。
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = プライマリは、書き込みを実行するRedisサーバーです。変更はレプリカに伝えますが、レプリカを待たずにクライアントに応答します。
 
 # redis-replica = Replica (Redis)
 redis-replica = レプリカ（Redis）
@@ -190,8 +190,8 @@ client-forms = クライアント
 # node-menu = A node's menu
 node-menu = ノードのメニュー
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = 3つの点から、一時停止、孤立、リーダーの引き継ぎなどの操作を選べます。
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = 3つの点から、一時停止や孤立などの操作を選べます。
 
 # messages = Lines and messages
 messages = 線とメッセージ
@@ -204,6 +204,9 @@ heartbeat = ハートビート
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。動く小さな点が、ハートビートとその応答です。
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。Consulでは、動く小さな点がゴシップの場合もあります。
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = ハートビート
@@ -262,11 +265,17 @@ read-index-about = フォロワーは読み取りに答える前に、どこま�
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = ゴシップと呼び出し（Consul）
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = このメッセージはRaftのものではありません。Consulのサーバーはゴシップで障害を検出するほか、読み取りや書き込みをそのままリーダーに転送し、リーダーが結果を返します。
+
 # lost = Lost message
 lost = 消失したメッセージ
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = リンクの切断や宛先のダウンなどで、このメッセージは届きません。
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = 宛先のダウンなどで、このメッセージは届きません。
 
 # flagged = Held, delayed or duplicated message
 flagged = 保留、遅延、重複したメッセージ
@@ -291,6 +300,9 @@ cut-link = 切断されたリンク
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 cut-link-about = この接続は片方向または双方向で切れていて、メッセージが失われます。ノード横の3つの点から、そのリンクを切断できます。
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = この接続は片方向または双方向で切れています。TCPがメッセージを保留するので、リンクの復旧後に届くことがあります。
 
 # partition = Partition
 partition = 分断
@@ -340,6 +352,9 @@ no-op = no-opエントリ
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-about = no-op（no operationの略）はコマンドのないエントリで、データを変更しません。新しいリーダーは、以前のリーダーのやり残しを片付けるために、これをログに追加します。
 
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = no-op（no operationの略）はコマンドのないエントリで、データを変更しません。論文のRaftでは、そのオプションが有効な場合にだけ、新しいリーダーがこれを追加します。
+
 # no-op-forms = no-op
 no-op-forms = no-op
 
@@ -348,6 +363,9 @@ uncommitted = 未コミットのエントリ
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = コミット済みだとこのノードが知るまで、エントリは輪郭だけで示され、カタログにも適用されません。
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = コミット済みだとこのサーバーが知るまで、エントリは輪郭だけで示されます。ZooKeeperのサーバーがそれより前に適用するのは、クライアントへのサービスを止めている間だけです。
 
 # unsynced = Entry that is not yet on disk
 unsynced = ディスクに未保存のエントリ
@@ -393,6 +411,9 @@ applied = 最後に適用したエントリ
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-about = 小さな矢印は、このノードがカタログに反映した最後のエントリを示します。Raftでは、これをコミット済みエントリの適用と呼びます。
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = 小さな矢印は、このサーバーがカタログに反映した最後のコミット済みエントリを示します。
 
 # applied-forms = apply, applies, applied
 applied-forms = 適用

@@ -106,5 +106,8 @@ lesson = Lição: { $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = Não está na tela no momento.
 
+# other-system = This describes a different system from the one on the screen.
+other-system = Isto descreve um sistema diferente do que está na tela.
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter derruba ou reinicia este nó, ↓ lê ou escreve nele e Shift+Enter abre seu menu.

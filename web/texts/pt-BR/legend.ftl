@@ -64,8 +64,8 @@ follower-forms = seguidor, seguidores
 # primary = Primary (Redis)
 primary = Primário (Redis)
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = O primário é o servidor Redis que executa as escritas. Ele responde ao cliente na hora e só depois repassa cada mudança às suas réplicas.
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = O primário é o servidor Redis que executa as escritas. Ele repassa cada mudança às suas réplicas, mas responde ao cliente sem esperar por elas.
 
 # redis-replica = Replica (Redis)
 redis-replica = Réplica (Redis)
@@ -190,8 +190,8 @@ client-forms = cliente, clientes
 # node-menu = A node's menu
 node-menu = Menu de um nó
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = Os três pontos abrem mais ações para um nó, como pausá-lo, isolá-lo ou passar a liderança a ele.
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = Os três pontos abrem mais ações para um nó, como pausá-lo ou isolá-lo.
 
 # messages = Lines and messages
 messages = Linhas e mensagens
@@ -204,6 +204,9 @@ heartbeat = Heartbeat
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. Os pontinhos em movimento são heartbeats e suas respostas.
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. No Consul, os pontinhos em movimento também podem ser gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = heartbeat, heartbeats
@@ -262,11 +265,17 @@ read-index-about = Antes de responder a uma leitura, o seguidor pergunta ao líd
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = Gossip e chamadas (Consul)
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = Esta mensagem não faz parte do Raft. Os servidores do Consul também usam gossip para detectar falhas e encaminham leituras e escritas inteiras ao líder, que devolve o resultado.
+
 # lost = Lost message
 lost = Mensagem perdida
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = Esta mensagem não chega, por exemplo porque o enlace está cortado ou o destinatário está fora do ar.
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = Esta mensagem não chega, por exemplo porque o destinatário está fora do ar.
 
 # flagged = Held, delayed or duplicated message
 flagged = Mensagem retida, atrasada ou duplicada
@@ -291,6 +300,9 @@ cut-link = Enlace cortado
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 cut-link-about = Esta conexão está rompida em um ou nos dois sentidos, então as mensagens se perdem nela. Os três pontos ao lado de um nó permitem cortar um dos seus enlaces.
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = Esta conexão está rompida em um ou nos dois sentidos. O TCP retém as mensagens, então elas ainda podem chegar quando o enlace for restabelecido.
 
 # partition = Partition
 partition = Partição
@@ -340,6 +352,9 @@ no-op = Entrada no-op
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-about = Uma entrada no-op (“nenhuma operação”) não tem comando, então não altera dados. Todo novo líder acrescenta uma ao seu log para resolver o que os anteriores deixaram pendente.
 
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = Uma entrada no-op (“nenhuma operação”) não tem comando, então não altera dados. No Raft do artigo, um novo líder só acrescenta uma se essa opção estiver ativada.
+
 # no-op-forms = no-op
 no-op-forms = no-op
 
@@ -348,6 +363,9 @@ uncommitted = Entrada ainda não efetivada
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = Uma entrada só tem contorno até este nó saber que ela foi efetivada. Antes disso, o nó não a aplica ao catálogo.
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = Uma entrada só tem contorno até este servidor saber que ela foi efetivada. Um servidor ZooKeeper só a aplica antes disso enquanto não atende clientes.
 
 # unsynced = Entry that is not yet on disk
 unsynced = Entrada que ainda não está em disco
@@ -393,6 +411,9 @@ applied = Última entrada aplicada
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-about = A setinha marca a última entrada cuja alteração este nó fez no seu catálogo. No Raft, isso se chama aplicar uma entrada efetivada.
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = A setinha marca a última entrada efetivada cuja alteração este servidor fez no seu catálogo.
 
 # applied-forms = apply, applies, applied
 applied-forms = aplicar, aplica, aplicam, aplicou, aplicado, aplicada, aplicadas

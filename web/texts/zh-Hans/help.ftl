@@ -106,5 +106,8 @@ lesson = 课程：{ $title }
 # not-on-screen = It is not on the screen at the moment.
 not-on-screen = 它目前不在画面上。
 
+# other-system = This describes a different system from the one on the screen.
+other-system = 这里说的不是画面上的这个系统。
+
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = 按 Enter 使此节点崩溃或重启，按 ↓ 在此读写，按 Shift+Enter 打开菜单。

@@ -64,8 +64,8 @@ follower-forms = 跟随者
 # primary = Primary (Redis)
 primary = 主节点（Redis）
 
-# primary-about = The primary is the Redis server that executes writes. It answers its client at once, and passes each change on to its replicas afterwards.
-primary-about = 主节点是执行写入的 Redis 服务器。它立即答复客户端，之后才把每项变更传给从节点。
+# primary-about = The primary is the Redis server that executes writes. It passes each change on to its replicas, but answers its client without waiting for them.
+primary-about = 主节点是执行写入的 Redis 服务器。它把每项变更传给从节点，但不等待它们就答复客户端。
 
 # redis-replica = Replica (Redis)
 redis-replica = 从节点（Redis）
@@ -190,8 +190,8 @@ client-forms = 客户端
 # node-menu = A node's menu
 node-menu = 节点菜单
 
-# node-menu-about = The three dots open more things to do with a node, such as pausing it, cutting it off or handing it the leadership.
-node-menu-about = 点击三个点可对节点做更多操作，如暂停、隔离或把领导权交给它。
+# node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
+node-menu-about = 点击三个点可对节点做更多操作，如暂停或隔离。
 
 # messages = Lines and messages
 messages = 连线和消息
@@ -204,6 +204,9 @@ heartbeat = 心跳
 
 # heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
 heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。移动的小圆点就是心跳及其回复。
+
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
+heartbeat-in-consul = 心跳是领导者定期发出的消息，让跟随者不发起选举。在 Consul 中，移动的小圆点也可能是 gossip 消息。
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = 心跳
@@ -262,11 +265,17 @@ read-index-about = 跟随者在答复读取前，先问领导者日志提交到�
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
 
+# outside-raft = Gossip and calls (Consul)
+outside-raft = Gossip 与调用（Consul）
+
+# outside-raft-about = This message is not part of Raft. Consul's servers also gossip to detect failures, and forward whole reads and writes to the leader, which sends back the result.
+outside-raft-about = 这条消息不属于 Raft。Consul 的服务器还通过 gossip 检测故障，并把读写请求整个转发给领导者，由它返回结果。
+
 # lost = Lost message
 lost = 丢失的消息
 
-# lost-about = This message does not arrive, for example because its link is cut or its receiver is down.
-lost-about = 这条消息无法送达，比如链路被切断或接收方已宕机。
+# lost-about = This message does not arrive, for example because its receiver is down.
+lost-about = 这条消息无法送达，比如接收方已宕机。
 
 # flagged = Held, delayed or duplicated message
 flagged = 扣留、推迟或重复的消息
@@ -291,6 +300,9 @@ cut-link = 切断的链路
 
 # cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
 cut-link-about = 这条连接单向或双向中断，消息会在这里丢失。点节点旁的三个点，可以切断它的某条链路。
+
+# cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
+cut-link-over-tcp = 这条连接单向或双向中断。TCP 会暂存消息，所以链路恢复后它们仍可能送达。
 
 # partition = Partition
 partition = 分区
@@ -340,6 +352,9 @@ no-op = 空操作条目
 # no-op-about = A no-op, short for “no operation”, is an entry without a command, so it changes no data. Every new leader adds one to its log, in order to settle what earlier leaders have left unfinished.
 no-op-about = 空操作（no-op）是不含命令的条目，不改变数据。每位新领导者都在日志里加上一条，以了结前任未完成的工作。
 
+# no-op-in-paper = A no-op, short for “no operation”, is an entry without a command, so it changes no data. In the paper's Raft, a new leader adds one only if that option is switched on.
+no-op-in-paper = 空操作（no-op）是不含命令的条目，不改变数据。在论文版 Raft 中，只有开启该选项，新领导者才会加上一条。
+
 # no-op-forms = no-op
 no-op-forms = 空操作, no-op
 
@@ -348,6 +363,9 @@ uncommitted = 尚未提交的条目
 
 # uncommitted-about = An entry is only outlined until this node learns that it is committed. Before that, the node does not apply it to its catalog.
 uncommitted-about = 节点得知条目已提交之前，条目只画轮廓，也不会被应用到目录。
+
+# uncommitted-in-zookeeper = An entry is only outlined until this server learns that it is committed. A ZooKeeper server applies it earlier only while it serves no clients.
+uncommitted-in-zookeeper = 服务器得知条目已提交之前，条目只画轮廓。ZooKeeper 服务器只有在不服务客户端时才会提前应用它。
 
 # unsynced = Entry that is not yet on disk
 unsynced = 尚未落盘的条目
@@ -393,6 +411,9 @@ applied = 最后应用的条目
 
 # applied-about = The small arrow marks the last entry whose change this node has made in its catalog. In Raft's words, to apply is to execute a committed entry on the catalog.
 applied-about = 小箭头标出这个节点最后一个已反映到目录里的条目。在 Raft 中，这叫作应用已提交的条目。
+
+# applied-in-zookeeper = The small arrow marks the last committed entry whose change this server has made in its catalog.
+applied-in-zookeeper = 小箭头标出这台服务器最后一个已反映到目录里的已提交条目。
 
 # applied-forms = apply, applies, applied
 applied-forms = 应用到, 已应用, 应用了

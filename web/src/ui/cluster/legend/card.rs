@@ -105,8 +105,12 @@ pub(super) fn Card(props: &CardProps) -> Html {
         <aside class="mark-card" ref={card} data-testid="mark-card" data-explained={mark.id()} aria-label={help::explain()}>
             <div aria-live="polite">
                 <strong>{ mark.name() }</strong>
-                <p>{ mark.about() }</p>
-                if element.is_none() && mark.group() != Group::Words { <p class="aside">{ help::not_on_screen() }</p> }
+                <p>{ mark.about(system) }</p>
+                if !mark.holds_in(system) {
+                    <p class="aside">{ help::other_system() }</p>
+                } else if element.is_none() && mark.group() != Group::Words {
+                    <p class="aside">{ help::not_on_screen() }</p>
+                }
                 if *trigger == Trigger::Focus && mark.group() == Group::Nodes { <p class="aside">{ help::node_keys() }</p> }
             </div>
             { reading_link(*mark) }

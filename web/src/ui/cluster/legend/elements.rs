@@ -14,7 +14,7 @@ const PLACES: &str = ":is(.head, .whole > .views, .playback)";
 const RING: &str = ".timer-track, .timer, .time-left";
 
 /// If an element matches several selectors, the last one counts, so special cases follow the general ones.
-const SELECTORS: &[(Mark, &str)] = &[
+pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Node, ".node"),
     (Mark::Leader, "svg:not(.without-roles) .node.leader"),
     (Mark::Follower, "svg:not(.without-roles) .node.follower"),
@@ -50,12 +50,12 @@ const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Arrow, ".sequence .arrow"),
     (
         Mark::Heartbeat,
-        ".message:has(.heartbeat, .heartbeat-answer), .arrow.beat",
+        ":is(.message:has(.heartbeat, .heartbeat-answer), .arrow.beat):not(.outside-raft)",
     ),
     (Mark::Append, ".message:has(.chip, .append), .arrow.entries"),
     (
         Mark::Acknowledgement,
-        ".pill.of-entry, .message:has(.answer), .arrow.yes",
+        ".pill.of-entry, .message:has(.answer), .arrow.yes:not(.outside-raft)",
     ),
     (Mark::CommitNotice, ".pill.of-commit, .message:has(.tick)"),
     (
@@ -65,6 +65,7 @@ const SELECTORS: &[(Mark, &str)] = &[
     (Mark::Refusal, ".message:has(.no), .arrow.no"),
     (Mark::Proposal, ".message:has(.proposal)"),
     (Mark::ReadIndex, ".message:has(.read)"),
+    (Mark::OutsideRaft, ".outside-raft"),
     (Mark::Lost, ".message.lost, .arrow .loss"),
     (Mark::Flagged, ".message:has(.flag)"),
     (Mark::Queue, ".queue"),

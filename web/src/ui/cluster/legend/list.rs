@@ -13,13 +13,14 @@ use crate::words;
 use crate::words::legend::{Group, Mark, Reading};
 
 /// The terms that every view needs, although they have no shape.
-const WITHOUT_SAMPLE: [Mark; 12] = [
+const WITHOUT_SAMPLE: [Mark; 13] = [
     Mark::Etcd,
     Mark::Raft,
     Mark::Majority,
     Mark::Committed,
     Mark::Node,
     Mark::Term,
+    Mark::OutsideRaft,
     Mark::Log,
     Mark::NoOp,
     Mark::Catalog,
@@ -44,7 +45,7 @@ pub(crate) fn Legend() -> Html {
         let is_listed =
             mark.holds_in(system) && (!shapes.is_empty() || WITHOUT_SAMPLE.contains(mark));
         is_listed.then(|| html! {
-            <div><dt>{ for shapes }{ mark.name() }</dt><dd>{ mark.about() }{ " " }{ reading_link(*mark) }</dd></div>
+            <div><dt>{ for shapes }{ mark.name() }</dt><dd>{ mark.about(system) }{ " " }{ reading_link(*mark) }</dd></div>
         })
     };
     let sections = Group::listed().into_iter().filter_map(|(group, heading)| {

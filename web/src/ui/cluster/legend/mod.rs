@@ -1,7 +1,7 @@
 //! What the marks and terms mean: a card that explains one where it stands, and the list of all.
 
 mod card;
-mod elements;
+pub(crate) mod elements;
 mod explainer;
 mod list;
 mod placement;

@@ -37,14 +37,6 @@ const MESSAGES: [(Mark, MessageKind); 10] = [
     (Mark::ReadIndex, MessageKind::ReadIndexResponse),
 ];
 
-/// The marks that the paper's Raft lacks.
-const EXTENSIONS: [Mark; 4] = [
-    Mark::PreVote,
-    Mark::Learner,
-    Mark::Proposal,
-    Mark::ReadIndex,
-];
-
 pub(crate) fn marks_of_nodes_and_messages(system: SystemKind) -> Vec<(Mark, Html)> {
     let message = |kind| {
         example(kind)
@@ -70,9 +62,6 @@ pub(crate) fn marks_of_nodes_and_messages(system: SystemKind) -> Vec<(Mark, Html
             html! { <><path class="link cut" d="M-17 0H17" />{ cut_mark() }</> },
         ),
     ]);
-    samples.retain(|(mark, _)| {
-        matches!(system, SystemKind::Etcd | SystemKind::Consul) || !EXTENSIONS.contains(mark)
-    });
     samples
 }
 

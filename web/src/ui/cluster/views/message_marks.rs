@@ -257,8 +257,9 @@ pub(super) fn Mark(props: &MarkProps) -> Html {
     let is_routine =
         !props.paused && !is_notable(*news, *flag) && store.view().frame.is_heartbeat(packet);
     let tabindex = if props.paused { "0" } else { "-1" };
+    let protocol = (packet.label != 0).then_some("outside-raft");
     html! {
-        <g class={classes!("message", lost.map(|_| "lost"))} {tabindex} role="button" {onclick} {onkeydown}
+        <g class={classes!("message", protocol, lost.map(|_| "lost"))} {tabindex} role="button" {onclick} {onkeydown}
             data-testid={format!("message-{}", sent.0)}
             data-flag={flag.map(MessageFlag::name)} aria-label={name.text()}
             aria-hidden={is_routine.then_some("true")}

@@ -5,6 +5,7 @@ use glassraft_lessons::scene::SceneSource;
 use yew::prelude::*;
 
 use crate::browser;
+use crate::session::use_view;
 use crate::words::legend::split_at_terms;
 use crate::words::{Phrase, Piece};
 
@@ -31,11 +32,25 @@ pub(crate) fn caption_html(phrase: &Phrase, leader: Option<NodeId>, has_terms: b
 
 /// Renders a text about Raft, in which the user can point at each term for its explanation.
 pub(crate) fn terms_html(text: &str) -> Html {
+    html! { <Terms text={text.to_owned()} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct TermsProps {
+    text: String,
+}
+
+/// A word such as “lease” means something else outside etcd, so only the terms of the shown system are marked.
+#[component]
+fn Terms(TermsProps { text }: &TermsProps) -> Html {
+    let system = use_view(|view| view.setup.system_kind());
     let pieces = split_at_terms(text)
         .into_iter()
         .map(|(piece, term)| match term {
-            Some(mark) => html! { <span data-mark={mark.id()}>{ piece }</span> },
-            None => piece.into(),
+            Some(mark) if mark.holds_in(system) => {
+                html! { <span data-mark={mark.id()}>{ piece }</span> }
+            }
+            _ => piece.into(),
         });
     pieces.collect()
 }

@@ -1,5 +1,6 @@
 //! The table of all marks.
 
+use glassraft_lessons::scene::Picture;
 use glassraft_world::SystemKind;
 
 use crate::model::{Item, ManualPage};
@@ -35,9 +36,14 @@ impl Group {
 /// The systems of which an explanation is true.
 enum Scope {
     Any,
+    Etcd,
+    Consul,
+    EtcdOrConsul,
     Raft,
     /// The systems that commit entries by a majority, which are those with Raft and ZooKeeper.
     Quorum,
+    /// The systems that have the Roles view.
+    WithRoles,
     Redis,
     ZooKeeper,
 }
@@ -76,8 +82,7 @@ macro_rules! marks {
                 match self { $(Self::$mark => legend::$name(),)+ }
             }
 
-            /// The explanation, in a sentence or two.
-            pub fn about(self) -> &'static str {
+            fn usual_explanation(self) -> &'static str {
                 match self { $(Self::$mark => legend::$about(),)+ }
             }
 
@@ -97,9 +102,9 @@ macro_rules! marks {
 }
 
 marks! {
-    Etcd: "etcd", etcd, etcd_about, Words, Any, lesson("one-value-then-five-copies");
-    Raft: "raft", raft, raft_about, Words, Any, lesson("one-value-then-five-copies");
-    Majority: "majority", majority, majority_about, Words, Any, lesson("why-a-majority");
+    Etcd: "etcd", etcd, etcd_about, Words, Etcd, lesson("one-value-then-five-copies");
+    Raft: "raft", raft, raft_about, Words, Raft, lesson("one-value-then-five-copies");
+    Majority: "majority", majority, majority_about, Words, Quorum, lesson("why-a-majority");
     Committed: "committed", committed, committed_about, Words, Quorum, lesson("parts-of-a-cluster");
     Node: "node", node, node_about, Nodes, Any, lesson("one-value-then-five-copies");
     Leader: "leader", leader, leader_about, Nodes, Quorum, lesson("parts-of-a-cluster");
@@ -108,8 +113,8 @@ marks! {
     RedisReplica: "redis-replica", redis_replica, redis_replica_about, Nodes, Redis, lesson("redis-wait-is-no-promise");
     Looking: "looking", looking, looking_about, Nodes, ZooKeeper, lesson("zookeeper-an-old-read");
     Candidate: "candidate", candidate, candidate_about, Nodes, Raft, lesson("an-election");
-    PreVote: "pre-vote", pre_vote, pre_vote_about, Nodes, Raft, lesson("a-node-asks-first");
-    Learner: "learner", learner, learner_about, Nodes, Raft, lesson("a-node-joins");
+    PreVote: "pre-vote", pre_vote, pre_vote_about, Nodes, Etcd, lesson("a-node-asks-first");
+    Learner: "learner", learner, learner_about, Nodes, EtcdOrConsul, lesson("a-node-joins");
     Outdated: "outdated", outdated, outdated_about, Nodes, Raft, lesson("minority-cannot-write");
     Paused: "paused", paused, paused_about, Nodes, Any, lesson("a-leader-returns");
     Crashed: "crashed", crashed, crashed_about, Nodes, Any, lesson("the-leader-dies");
@@ -131,8 +136,9 @@ marks! {
     CommitNotice: "commit-notice", commit_notice, commit_notice_about, Network, Raft, lesson("a-write-becomes-durable");
     VoteRequest: "vote-request", vote_request, vote_request_about, Network, Raft, lesson("an-election");
     Refusal: "refusal", refusal, refusal_about, Network, Raft, lesson("a-log-is-repaired");
-    Proposal: "proposal", proposal, proposal_about, Network, Raft, lesson("parts-of-a-cluster");
-    ReadIndex: "read-index", read_index, read_index_about, Network, Raft, lesson("a-stale-read");
+    Proposal: "proposal", proposal, proposal_about, Network, Etcd, lesson("parts-of-a-cluster");
+    ReadIndex: "read-index", read_index, read_index_about, Network, Etcd, lesson("a-stale-read");
+    OutsideRaft: "outside-raft", outside_raft, outside_raft_about, Network, Consul, lesson("consul-three-kinds-of-reads");
     Lost: "lost", lost, lost_about, Network, Any, lesson("a-timeout-is-not-a-no");
     Flagged: "flagged", flagged, flagged_about, Network, Any, Reading::Manual(ManualPage::Faults);
     Queue: "queue", queue, queue_about, Network, Any, lesson("a-leader-returns");
@@ -163,15 +169,15 @@ marks! {
     Source: "source", source, source_about, Catalogs, Quorum, lesson("parts-of-a-cluster");
     Newest: "newest", newest, newest_about, Catalogs, Any, lesson("a-stale-read");
     Stale: "stale", stale, stale_about, Catalogs, Any, lesson("a-stale-read");
-    Lease: "lease", lease, lease_about, Catalogs, Raft, lesson("a-lock-outlives-its-holder");
+    Lease: "lease", lease, lease_about, Catalogs, Etcd, lesson("a-lock-outlives-its-holder");
     Timeline: "timeline", timeline, timeline_about, Time, Any, Reading::Manual(ManualPage::Time);
     Election: "election", election, election_about, Time, Raft, lesson("an-election");
     Milestone: "milestone", milestone, milestone_about, Time, Any, Reading::Manual(ManualPage::Time);
     Lane: "lane", lane, lane_about, Time, Any, Reading::Manual(ManualPage::Views);
     CurrentStep: "current-step", current_step, current_step_about, Time, Any, Reading::Manual(ManualPage::Views);
     Wait: "wait", wait, wait_about, Time, Any, Reading::Manual(ManualPage::Views);
-    Transition: "transition", transition, transition_about, Time, Raft, lesson("an-election");
-    Views: "views", views, views_about, Words, Raft, Reading::Manual(ManualPage::Views);
+    Transition: "transition", transition, transition_about, Time, WithRoles, lesson("an-election");
+    Views: "views", views, views_about, Words, WithRoles, Reading::Manual(ManualPage::Views);
     Form: "form", form, form_about, Controls, Any, Reading::Manual(ManualPage::Requests);
     Read: "read", read, read_about, Controls, Any, Reading::Manual(ManualPage::Requests);
     Delete: "delete", delete, delete_about, Controls, Any, Reading::Manual(ManualPage::Requests);
@@ -186,10 +192,26 @@ impl Mark {
         Self::ALL.iter().copied().find(|mark| mark.id() == id)
     }
 
+    /// The explanation while a system is shown, in a sentence or two.
+    pub fn about(self, system: SystemKind) -> &'static str {
+        match (self, system) {
+            (Self::CutLink, _) if system.is_alternative() => legend::cut_link_over_tcp(),
+            (Self::Heartbeat, SystemKind::Consul) => legend::heartbeat_in_consul(),
+            (Self::Uncommitted, SystemKind::ZooKeeper) => legend::uncommitted_in_zookeeper(),
+            (Self::Applied, SystemKind::ZooKeeper) => legend::applied_in_zookeeper(),
+            (Self::NoOp, SystemKind::Raft) => legend::no_op_in_paper(),
+            _ => self.usual_explanation(),
+        }
+    }
+
     /// Whether the explanation is true of a system.
     pub fn holds_in(self, system: SystemKind) -> bool {
         match self.scope() {
             Scope::Any => true,
+            Scope::WithRoles => Picture::Roles.can_show(system),
+            Scope::Etcd => system == SystemKind::Etcd,
+            Scope::Consul => system == SystemKind::Consul,
+            Scope::EtcdOrConsul => matches!(system, SystemKind::Etcd | SystemKind::Consul),
             Scope::Raft => system.has_raft_log(),
             Scope::Quorum => system.has_raft_log() || system == SystemKind::ZooKeeper,
             Scope::Redis => system == SystemKind::Redis,
@@ -215,7 +237,7 @@ mod tests {
             // This panics if the table names a lesson that does not exist.
             mark.reading();
             assert!(
-                mark.about().matches(". ").count() <= 1,
+                mark.usual_explanation().matches(". ").count() <= 1,
                 "{id} has more than two sentences"
             );
         }
@@ -245,7 +267,7 @@ mod tests {
             };
             if let Some(mark) = Mark::ALL.iter().find(|mark| mark.name() == term) {
                 assert!(
-                    mark.about().to_lowercase().contains(&beginning),
+                    mark.usual_explanation().to_lowercase().contains(&beginning),
                     "{term}: {beginning}"
                 );
                 compared += 1;

@@ -69,6 +69,7 @@ pub(super) fn ArrowFigure(props: &ArrowProps) -> Html {
         "arrow",
         line.tone.class(),
         name,
+        line.is_outside_raft.then_some("outside-raft"),
         line.is_current.then_some("current"),
         is_selected.then_some("selected")
     );

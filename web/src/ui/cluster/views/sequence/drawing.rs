@@ -280,6 +280,7 @@ impl Drafter<'_> {
             from,
             to,
             tone: Tone::of(arrow),
+            is_outside_raft: matches!(arrow.content, Content::Packet(packet) if packet.label != 0),
             end,
             is_current: false,
         })

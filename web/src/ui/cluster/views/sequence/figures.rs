@@ -66,6 +66,8 @@ pub(super) struct Line {
     pub(super) from: Point,
     pub(super) to: Point,
     pub(super) tone: Tone,
+    /// Whether the message belongs to another protocol, and only borrows its tone from Raft.
+    pub(super) is_outside_raft: bool,
     pub(super) end: End,
     pub(super) is_current: bool,
 }

@@ -1,13 +1,13 @@
 //! How sentences name an entry of a log or a request.
 
 use glassraft_base::Configuration;
-use glassraft_base::etcd_api::{
-    AlarmAction, Operation, Request, RequestUnion, TxnRequest, lock_name,
-};
+use glassraft_base::etcd_api::{AlarmAction, Operation, Request, RequestUnion, TxnRequest};
 use glassraft_base::kubernetes::ObjectWrite;
 use glassraft_explanation::narration::Subject;
 use glassraft_raft::configuration_of;
 use glassraft_world::raft_log::LogEntry;
+
+use super::marks::element::is_part_of;
 
 /// So many characters of a value are shown.
 const MAX_VALUE_CHARS: usize = 20;
@@ -87,30 +87,46 @@ fn is_command(text: &str, command: &str, term: u64) -> bool {
         "end of a session" => command.starts_with("closeSession "),
         "rejected request" => command.starts_with("refused: "),
         name if name == first => command == "noop",
-        _ => command.contains(text),
+        _ => command.contains(text) || is_shortened_command(text, command),
     }
+}
+
+/// Whether a text has the verb of a command, the label of its key, and the beginning of its further arguments.
+fn is_shortened_command(text: &str, command: &str) -> bool {
+    let [shown, real] = [text, command].map(|line| Vec::from_iter(line.splitn(3, ' ')));
+    shown.len() == real.len()
+        && shown
+            .iter()
+            .zip(real)
+            .enumerate()
+            .all(|(place, (part, whole))| {
+                if place < 2 {
+                    is_part_of(part, whole.as_bytes())
+                } else {
+                    whole.starts_with(part.split('…').next().unwrap_or(part))
+                }
+            })
 }
 
 /// Whether a text names this request, in either voice.
 pub(super) fn is_request(said: &str, request: &Request) -> bool {
     let text = &*without_key(said, &Subject::of_request(request));
-    let key = |key: &[u8]| String::from_utf8_lossy(key).into_owned();
     let [technical, library] = match request {
         Request::Put(put) => {
-            let value = key(&put.value);
+            let value = String::from_utf8_lossy(&put.value);
             let shown: String = value.chars().take(MAX_VALUE_CHARS).collect();
             let sign = if shown == value { "" } else { "…" };
             [format!("{shown}{sign}"), format!("the card {shown}{sign}")]
         }
         Request::DeleteRange(delete) => {
-            let key = key(&delete.key);
+            let key = shown_key(&delete.key, text);
             [
                 format!("the deletion of {key}"),
                 format!("the removal of {key}"),
             ]
         }
         Request::Range(range) => {
-            let key = key(&range.key);
+            let key = shown_key(&range.key, text);
             [format!("get {key}"), format!("the card for {key}")]
         }
         // Kubernetes writes an object by a transaction.
@@ -119,9 +135,7 @@ pub(super) fn is_request(said: &str, request: &Request) -> bool {
             [name.clone(), format!("the card {name}")]
         }
         Request::Txn(txn) => {
-            let of = first_key(txn);
-            // The key of a lock ends with a lease, which says nothing to a reader.
-            let key = shown_key(key(lock_name(of).unwrap_or(of)), text);
+            let key = shown_key(first_key(txn), text);
             [format!("txn {key}"), format!("a transaction on {key}")]
         }
         Request::Compaction(compaction) => {
@@ -152,15 +166,11 @@ pub(super) fn is_request(said: &str, request: &Request) -> bool {
     text == technical || text == library || text == capital(&technical) || text == capital(&library)
 }
 
-/// A key as a text shows it: whole, or as its beginning with its length, if the text has cut it.
-fn shown_key(key: String, text: &str) -> String {
-    let ending = format!("… ({} B)", key.len());
-    let start = text
-        .strip_suffix(&ending)
-        .and_then(|it| it.rsplit(' ').next());
-    match start.filter(|it| !it.is_empty() && key.starts_with(it)) {
-        Some(beginning) => format!("{beginning}{ending}"),
-        None => key,
+/// A key as the last word of a text shows it, or else the whole key.
+fn shown_key(key: &[u8], text: &str) -> String {
+    match text.rsplit(' ').next() {
+        Some(label) if is_part_of(label, key) => label.to_owned(),
+        _ => String::from_utf8_lossy(key).into_owned(),
     }
 }
 
@@ -185,10 +195,7 @@ pub(super) fn without_key(name: &str, subject: &Subject) -> String {
     let (words, key) = before.split_at(before.rfind(' ').map_or(0, |space| space + 1));
     let is_right = subject
         .written_key()
-        .is_some_and(|real| match key.strip_prefix('…') {
-            Some(end) => real.ends_with(end.as_bytes()),
-            None => real == key.as_bytes(),
-        });
+        .is_some_and(|real| is_part_of(key, real));
     if is_right {
         format!("{words}{value}")
     } else {
@@ -199,10 +206,6 @@ pub(super) fn without_key(name: &str, subject: &Subject) -> String {
 /// The key and the value in a text such as `x=5`. With a single key, a caption gives only the value.
 pub(super) fn held_value(text: &str) -> (impl Fn(&[u8]) -> bool, &str) {
     let (named, value) = text.split_once('=').unwrap_or(("…", text));
-    let is_key = move |key: &[u8]| {
-        named
-            .strip_prefix('…')
-            .map_or(key == named.as_bytes(), |end| key.ends_with(end.as_bytes()))
-    };
+    let is_key = move |key: &[u8]| is_part_of(named, key);
     (is_key, value)
 }

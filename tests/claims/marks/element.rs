@@ -3,6 +3,8 @@
 use glassraft_base::NodeId;
 use scraper::{ElementRef, Selector};
 
+use crate::words::key_checksum;
+
 /// The elements inside of another.
 pub(in crate::claims) fn inside<'a>(
     element: ElementRef<'a>,
@@ -40,8 +42,9 @@ pub(in crate::claims) fn node_in(element: ElementRef<'_>, name: &str) -> Option<
     NodeId::new(digits.parse().ok()?)
 }
 
-/// Whether a text is a value, or a part of it with an ellipsis for the rest.
+/// Whether a text is a value, or a part of it with an ellipsis for the rest and perhaps its checksum.
 pub(in crate::claims) fn is_part_of(text: &str, value: &[u8]) -> bool {
+    let text = text.strip_suffix(&key_checksum(value)).unwrap_or(text);
     let value = String::from_utf8_lossy(value);
     match text.split_once('…') {
         None => text == value,

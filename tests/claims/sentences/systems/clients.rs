@@ -87,6 +87,8 @@ fn heard(moment: &Moment<'_>, args: &Args<'_>) -> Option<Option<Outcome>> {
 
 /// Whether a shown text is a whole one, or its beginning and its end.
 fn is_same(shown: &str, whole: &str) -> bool {
+    let checksum = crate::words::key_checksum(whole.as_bytes());
+    let shown = shown.strip_suffix(&checksum).unwrap_or(shown);
     let whole: Rc<str> = whole.replace('\n', "\\n").replace('\t', "\\t").into();
     match shown.split_once('…') {
         Some((start, end)) => whole.starts_with(start) && whole.ends_with(end),

@@ -18,8 +18,8 @@ use crate::words::{self, EntryCopies, shortened};
 const MAX_VALUE_CHARS: usize = 40;
 
 /// How much of its key an entry shows where there is room, and where there is little.
-pub(crate) const LONG_KEY_CHARS: usize = 10;
-pub(crate) const SHORT_KEY_CHARS: usize = 2;
+pub(crate) const LONG_KEY_CHARS: usize = 12;
+pub(crate) const SHORT_KEY_CHARS: usize = 4;
 
 /// The index and term that identify an entry. Two logs that share such an entry are identical up to its index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -55,7 +55,21 @@ pub(crate) fn value(entry: &LogEntry, max_chars: usize) -> String {
             let name = command.split(' ').next().unwrap_or_default();
             shortened(name.as_bytes(), max_chars)
         }
+        (None, Subject::Delete(key)) => operation_on("del", key, max_chars),
+        (None, Subject::Range(key)) => operation_on("get", key, max_chars),
+        (None, Subject::Txn(key)) => operation_on("txn", key, max_chars),
         _ => shortened(operation_text(entry).as_bytes(), max_chars),
+    }
+}
+
+/// An operation with its key, or without it if no label has room.
+pub(crate) fn operation_on(verb: &str, key: &[u8], max_chars: usize) -> String {
+    let room = max_chars.saturating_sub(verb.len() + 1);
+    let label = words::key_label(key, room);
+    if label.chars().count() <= room {
+        format!("{verb} {label}")
+    } else {
+        verb.to_owned()
     }
 }
 
@@ -80,7 +94,7 @@ pub(crate) fn keyed_value(entry: &LogEntry, key_chars: usize, max_chars: usize) 
             words::with_key(subject.written_key(), key_chars, &text)
         }
         (Subject::Command(_), None) => match subject.written_key().or(entry.read_key()) {
-            Some(key) => format!("{text} {}", words::ending(key, key_chars)),
+            Some(key) => format!("{text} {}", words::key_label(key, key_chars)),
             None => text,
         },
         _ => text,

@@ -4,7 +4,7 @@ pub(crate) mod actions;
 pub(crate) mod caption;
 pub(crate) mod client;
 pub(crate) mod embedded;
-mod entry_texts;
+pub(crate) mod entry_texts;
 mod explain;
 pub(crate) mod futures;
 mod in_place_of_view;

@@ -1,13 +1,11 @@
 //! The panel beside the view, with its tables.
 
-use glassraft_base::etcd_api::lock_name;
-use glassraft_base::kubernetes::name_of;
 use glassraft_explanation::narration::Subject;
 use glassraft_world::promises::Promise;
 
 use crate::cluster::kubernetes;
 use crate::model::Tab;
-use crate::shared::user_text::{ending, readable};
+use crate::shared::key_labels::{command_label, key_label};
 use crate::texts;
 
 /// The maximum length of a key in a table.
@@ -67,20 +65,11 @@ pub fn subject(subject: &Subject) -> String {
     match subject {
         Subject::Empty(_) => texts::panel::first_of_term().to_owned(),
         // Most entries are puts, and there is little space.
-        Subject::Put { key, .. } => ending(key, MAX_KEY_CHARS),
-        Subject::Delete(key) => match name_of(key) {
-            Some(name) => format!("delete {name}"),
-            None => format!(
-                "del {}",
-                ending(lock_name(key).unwrap_or(key), MAX_KEY_CHARS)
-            ),
-        },
-        Subject::Range(key) => format!("get {}", readable(key, MAX_KEY_CHARS)),
+        Subject::Put { key, .. } => key_label(key, MAX_KEY_CHARS),
+        Subject::Delete(key) => format!("del {}", key_label(key, MAX_KEY_CHARS)),
+        Subject::Range(key) => format!("get {}", key_label(key, MAX_KEY_CHARS)),
         Subject::Txn(key) => {
-            format!(
-                "txn {}",
-                readable(lock_name(key).unwrap_or(key), MAX_KEY_CHARS)
-            )
+            format!("txn {}", key_label(key, MAX_KEY_CHARS))
         }
         Subject::Object(object) => kubernetes::purpose(object),
         Subject::Compaction(revision) => format!("compact {revision}"),
@@ -91,9 +80,6 @@ pub fn subject(subject: &Subject) -> String {
         Subject::Other(name) => (*name).to_owned(),
         Subject::Members => texts::panel::members().to_owned(),
         Subject::Address => texts::panel::address().to_owned(),
-        Subject::Command(_) => readable(
-            subject.typed().unwrap_or_default().as_bytes(),
-            MAX_KEY_CHARS,
-        ),
+        Subject::Command(_) => command_label(subject, MAX_KEY_CHARS),
     }
 }

@@ -11,6 +11,7 @@ use glassraft_world::{Action, Outcome, Output};
 use crate::cluster::captions::actions;
 use crate::cluster::programs::violation;
 use crate::model::Speed;
+use crate::shared::key_labels::key_label;
 use crate::shared::user_text::readable;
 use crate::texts::numbers::seconds;
 use crate::texts::{self, Voice, phrase};
@@ -99,7 +100,7 @@ pub fn operation(operation: &ClientOperation) -> String {
     let node = operation.node;
     let key = operation
         .key()
-        .map_or("txn".to_owned(), |key| readable(key, MAX_KEY_CHARS));
+        .map_or("txn".to_owned(), |key| key_label(key, MAX_KEY_CHARS));
     let value = |value: &[u8]| readable(value, MAX_KEY_CHARS);
     let appends = operation.appended_text().is_some();
     let request = match &*operation.request {

@@ -8,7 +8,8 @@ use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::cluster::message_fields::Fields;
 use crate::model::{DisplayState, MessageFlag};
-use crate::shared::user_text::{beginning, ending, readable};
+use crate::shared::key_labels::key_label;
+use crate::shared::user_text::{beginning, readable};
 use crate::texts::{
     self, Phrase, Voice, consul, flights, list, messages, nodes, phrase, views, zookeeper,
 };
@@ -67,7 +68,7 @@ pub fn absent(was_deleted: bool) -> &'static str {
 
 /// What a screen reader says of a key in a catalog.
 pub fn spoken_value(key: &[u8], value: &str, is_absent: bool) -> String {
-    let key = ending(key, MAX_KEY_CHARS);
+    let key = key_label(key, MAX_KEY_CHARS);
     if is_absent && value != absent(true) {
         views::no_key(key).text()
     } else {
@@ -213,7 +214,7 @@ pub fn client_status(status: &ClientStatus) -> String {
         ClientStatus::Paused => views::client_paused(),
         ClientStatus::Streams(of) => match of {
             StreamUse::Holds(name) | StreamUse::Queues(name) | StreamUse::Watches(name) => {
-                return readable(name, MAX_NAME_CHARS);
+                return key_label(name, MAX_NAME_CHARS);
             }
             StreamUse::KeepsAlive => views::a_lease(),
             StreamUse::Reconnects => views::reconnects(),

@@ -1,6 +1,7 @@
 //! The words that several destinations need.
 
 pub mod form;
+pub(crate) mod key_labels;
 pub(crate) mod names;
 pub(crate) mod notice;
 pub mod search;

@@ -1,13 +1,12 @@
 //! What sentences name: values, keys and entries.
 
-use glassraft_base::etcd_api::lock_name;
-use glassraft_base::kubernetes::name_of;
 use glassraft_base::markers::{
     CLOSE_SESSION, CREATE_SESSION, REFUSED_WRITE, REGISTER, SERVER_HEALTH,
 };
 use glassraft_explanation::narration::Subject;
 
 use crate::cluster::kubernetes;
+use crate::shared::key_labels::{command_label, key_label};
 use crate::shared::user_text::{beginning, readable};
 use crate::texts::{Phrase, Piece, Voice, common, entries, phrase, whole_paper};
 
@@ -15,9 +14,6 @@ use crate::texts::{Phrase, Piece, Voice, common, entries, phrase, whole_paper};
 const MAX_KEY_CHARS: usize = 24;
 
 const MAX_VALUE_CHARS: usize = 20;
-
-/// The maximum length of an entry without a value.
-const MAX_ENTRY_CHARS: usize = 24;
 
 /// A value as the picture shows it.
 pub(crate) fn value(value: &[u8]) -> Piece {
@@ -31,24 +27,11 @@ pub(crate) fn value(value: &[u8]) -> Piece {
 
 /// A name from a student's program, such as the type of a message.
 pub(crate) fn code(name: &str) -> Piece {
-    key(name.as_bytes())
+    Piece::Code(readable(name.as_bytes(), MAX_KEY_CHARS))
 }
 
 pub(crate) fn key(key: &[u8]) -> Piece {
-    Piece::Code(readable(key, MAX_KEY_CHARS))
-}
-
-/// The key of a lock ends with the identifier of a lease, which says nothing to a reader.
-fn without_lease(key: &[u8]) -> &[u8] {
-    lock_name(key).unwrap_or(key)
-}
-
-/// What a deletion is about: an object of Kubernetes, or a key.
-pub(crate) fn deleted(of: &[u8]) -> Piece {
-    match name_of(of) {
-        Some(name) => Piece::Strong(name.to_owned()),
-        None => key(of),
-    }
+    Piece::Code(key_label(key, MAX_KEY_CHARS))
 }
 
 /// An entry or a request as a sentence names it: by the value that it writes, unless that is made up.
@@ -61,17 +44,17 @@ pub(crate) fn entry(voice: Voice, subject: &Subject) -> Phrase {
         Subject::Object(object) => entries::written(voice, Piece::Strong(object.head.name.clone())),
         Subject::Put { value: written, .. } => entries::written(voice, value(written)),
         Subject::Command(of) => match subject.value() {
-            None | Some([]) => without_value(of),
+            None | Some([]) => without_value(subject, of),
             Some(written) => entries::written(voice, value(written)),
         },
         Subject::Empty(term) => entries::first(voice, *term),
-        Subject::Delete(of) => entries::deletion(voice, deleted(of)),
+        Subject::Delete(of) => entries::deletion(voice, key(of)),
         Subject::Range(of) => phrase!(entries::Read, voice, command = command(), key = key(of)),
         Subject::Txn(of) => phrase!(
             entries::Transaction,
             voice,
             command = command(),
-            key = key(without_lease(of))
+            key = key(of)
         ),
         Subject::Compaction(revision) => {
             phrase!(entries::Compaction, voice, command = command(), revision)
@@ -96,7 +79,7 @@ pub(crate) fn entry(voice: Voice, subject: &Subject) -> Phrase {
 }
 
 /// A command of ZooKeeper or Consul that writes no value.
-fn without_value(command: &str) -> Phrase {
+fn without_value(subject: &Subject, command: &str) -> Phrase {
     match command.split(' ').next() {
         Some("members") if command.contains('+') => whole_paper::joint_entry().into(),
         Some("members") => whole_paper::new_entry().into(),
@@ -106,7 +89,7 @@ fn without_value(command: &str) -> Phrase {
             entries::health(command.split(' ').nth(1).unwrap_or_default())
         }
         Some(REFUSED_WRITE) => entries::refusal().into(),
-        _ => Piece::Code(beginning(command.as_bytes(), MAX_ENTRY_CHARS)).into(),
+        _ => typed(subject).into(),
     }
 }
 
@@ -127,23 +110,17 @@ pub(crate) fn typed(subject: &Subject) -> Piece {
         Subject::Members => return entries::membership(Voice::Technical).into(),
         Subject::Address => return entries::address(Voice::Technical).into(),
         Subject::Object(object) => return kubernetes::purpose(object).into(),
-        Subject::Put { key, .. } => format!("put {}", readable(key, MAX_KEY_CHARS)),
-        Subject::Delete(key) => match name_of(key) {
-            Some(name) => format!("delete {name}"),
-            None => format!("del {}", readable(without_lease(key), MAX_KEY_CHARS)),
-        },
-        Subject::Range(key) => format!("get {}", readable(without_lease(key), MAX_KEY_CHARS)),
-        Subject::Txn(key) => format!("txn {}", readable(without_lease(key), MAX_KEY_CHARS)),
+        Subject::Put { key, .. } => format!("put {}", key_label(key, MAX_KEY_CHARS)),
+        Subject::Delete(key) => format!("del {}", key_label(key, MAX_KEY_CHARS)),
+        Subject::Range(key) => format!("get {}", key_label(key, MAX_KEY_CHARS)),
+        Subject::Txn(key) => format!("txn {}", key_label(key, MAX_KEY_CHARS)),
         Subject::Compaction(revision) => format!("compaction {revision}"),
         Subject::Grant(ttl) => format!("lease grant {ttl}"),
         Subject::Revoke(lease) => format!("lease revoke {}", lease_id(*lease)),
         Subject::Alarm(false) => "alarm".to_owned(),
         Subject::Alarm(true) => "alarm disarm".to_owned(),
         Subject::Other(name) => (*name).to_owned(),
-        Subject::Command(_) => readable(
-            subject.typed().unwrap_or_default().as_bytes(),
-            MAX_KEY_CHARS,
-        ),
+        Subject::Command(_) => command_label(subject, MAX_KEY_CHARS),
     };
     Piece::Code(command)
 }

@@ -40,18 +40,17 @@ pub fn beginning(value: &[u8], max_chars: usize) -> String {
     shorten(&text, max_chars)
 }
 
-/// The end of a key, where keys usually differ. In a key that is not UTF-8 each byte counts as a
-/// character.
-pub fn ending(key: &[u8], max_chars: usize) -> String {
-    let from = match str::from_utf8(key) {
+/// The end of a value. In one that is not UTF-8, each byte counts as a character.
+pub fn ending(value: &[u8], max_chars: usize) -> String {
+    let from = match str::from_utf8(value) {
         Ok(text) => {
             let places = text.char_indices().rev().take(max_chars);
-            places.last().map_or(key.len(), |(place, _)| place)
+            places.last().map_or(value.len(), |(place, _)| place)
         }
-        Err(_) => key.len().saturating_sub(max_chars),
+        Err(_) => value.len().saturating_sub(max_chars),
     };
     let sign = if from > 0 { "…" } else { "" };
-    format!("{sign}{}", readable(&key[from..], max_chars))
+    format!("{sign}{}", readable(&value[from..], max_chars))
 }
 
 /// A value, shortened in the middle, where it matters least.
@@ -73,20 +72,6 @@ pub fn shortened(bytes: &[u8], max_chars: usize) -> String {
     let start: String = chars[..kept.div_ceil(2)].iter().collect();
     let end: String = chars[chars.len() - kept / 2..].iter().collect();
     format!("{start}…{end}")
-}
-
-/// A write as in the Raft paper: `x←5`. A long key keeps its last `key_chars`, and 0 leaves it out.
-pub fn with_key(key: Option<&[u8]>, key_chars: usize, value: &str) -> String {
-    let Some(key) = key.filter(|_| key_chars > 0 && !value.is_empty()) else {
-        return value.to_owned();
-    };
-    // The sign of a cut is as wide as two letters.
-    let chars = if key.len() <= key_chars + 2 {
-        key.len()
-    } else {
-        key_chars
-    };
-    format!("{}←{value}", ending(key, chars))
 }
 
 /// A line, cut if it is very long.
@@ -141,7 +126,7 @@ mod tests {
     }
 
     #[test]
-    fn a_long_key_is_cut_at_its_beginning() {
+    fn a_long_value_can_be_cut_at_its_beginning() {
         assert_eq!(ending(b"/shelf/4", 8), "/shelf/4");
         assert_eq!(ending(b"/registry/pods/default", 7), "…default");
         assert_eq!(ending("/ü4".as_bytes(), 2), "…ü4");

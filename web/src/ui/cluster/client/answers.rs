@@ -5,8 +5,9 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{self, ask, phrase};
+use crate::ui::shared::widgets::clipped_key;
 use crate::words::ask::MAX_KEY_CHARS;
-use crate::words::{beginning, ending};
+use crate::words::{beginning, key_label};
 
 /// The maximum number of characters shown of a value.
 const MAX_CHARS: usize = 40;
@@ -20,7 +21,7 @@ fn shown(value: &[u8]) -> String {
 }
 
 fn line(exchange: &Exchange) -> Html {
-    let key = ending(&exchange.key, MAX_KEY_CHARS);
+    let key = key_label(&exchange.key, MAX_KEY_CHARS);
     let request = match &exchange.asked {
         Asked::Write(value) => phrase!(ask::SentWrite, key, value = shown(value)),
         Asked::Read => phrase!(ask::SentRead, key, node = exchange.node),
@@ -42,7 +43,8 @@ fn line(exchange: &Exchange) -> Html {
         Told::Refused(error) => ("refused", error.clone()),
         Told::NoAnswer => ("doubtful", ask::no_answer().to_owned()),
     };
-    html! { <li><span title={request.text()}>{ request.text() }</span>{ " " }<b {class} title={answer.clone()}>{ answer }</b></li> }
+    let label = clipped_key(&request.text(), &exchange.key);
+    html! { <li><span title={request.text()}>{ label }</span>{ " " }<b {class} title={answer.clone()}>{ answer }</b></li> }
 }
 
 #[component]

@@ -10,8 +10,8 @@ use yew::prelude::*;
 
 use crate::session::{ThrottledView, use_view};
 use crate::texts::{self, numbers::seconds, phrase};
-use crate::ui::shared::widgets::{PtrEq, column_headers};
-use crate::words::readable;
+use crate::ui::shared::widgets::{PtrEq, clipped_key, column_headers};
+use crate::words::key_label;
 
 /// The maximum number of listed leases, and of listed watches.
 const MAX_LISTED: usize = 200;
@@ -27,7 +27,7 @@ const MAX_KEY_CHARS: usize = 48;
 struct Lease {
     /// The lease's timer; `None` without a leader, because the leader counts the time.
     timer: Option<LeaseTimer>,
-    keys: Vec<String>,
+    keys: Vec<Vec<u8>>,
     /// The nodes through which clients keep the lease alive.
     kept_alive_at: Vec<String>,
 }
@@ -45,7 +45,7 @@ fn leases(frame: &Frame) -> BTreeMap<i64, Lease> {
     for version in newest.iter().flat_map(|node| node.keyspace.values()) {
         if version.kv.lease != 0 {
             let lease = leases.entry(version.kv.lease).or_default();
-            lease.keys.push(readable(&version.kv.key, MAX_KEY_CHARS));
+            lease.keys.push(version.kv.key.to_vec());
         }
     }
     for (_, stream) in frame.streams.iter() {
@@ -158,7 +158,7 @@ fn lease_row(id: i64, lease: &Lease, now: Micros) -> Html {
             <th scope="row">{ hex }</th>
             <td class="left">{ left.unwrap_or_else(|| html! { { texts::watches::unknown_time() } }) }</td>
             <td class="lease-keys">
-                { for lease.keys.iter().take(MAX_KEYS).map(|key| html! { <div title={key.clone()}>{ key }</div> }) }{ more }
+                { for lease.keys.iter().take(MAX_KEYS).map(|key| leased_key(key)) }{ more }
             </td>
             <td>{ lease.kept_alive_at.join(" ") }</td>
         </tr>
@@ -228,10 +228,15 @@ fn watch_row(watch: &Watch) -> Html {
     }
 }
 
+fn leased_key(key: &[u8]) -> Html {
+    let label = key_label(key, MAX_KEY_CHARS);
+    html! { <div title={label.clone()}>{ clipped_key(&label, key) }</div> }
+}
+
 /// The watched keys.
 fn range(create: &WatchCreateRequest) -> String {
     let (key, end) = (&create.key, &create.range_end);
-    let name = |bytes: &[u8]| readable(bytes, MAX_KEY_CHARS);
+    let name = |bytes: &[u8]| key_label(bytes, MAX_KEY_CHARS);
     match &end[..] {
         b"" => name(key),
         b"\0" if matches!(&key[..], b"" | b"\0") => texts::watches::every_key().to_owned(),

@@ -268,7 +268,7 @@ impl<'a> Layout<'a> {
         let pairs = keys.iter().rev().enumerate().map(|(place, key)| {
             let text = format!(
                 "{} = {}",
-                words::ending(key, 8),
+                words::key_label(key, 8),
                 words::shortened(&own.held(key).unwrap_or_default(), 8)
             );
             line(

@@ -2,6 +2,7 @@
 
 mod button;
 mod callback;
+mod clipped_key;
 mod column_headers;
 mod copy_button;
 mod density;
@@ -28,6 +29,7 @@ mod visible_rows;
 
 pub(crate) use button::Button;
 pub(crate) use callback::callback;
+pub(crate) use clipped_key::clipped_key;
 pub(crate) use column_headers::column_headers;
 pub(crate) use copy_button::CopyButton;
 pub(crate) use density::density_class;

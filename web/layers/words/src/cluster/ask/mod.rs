@@ -7,7 +7,8 @@ use glassraft_world::{Setup, SystemKind};
 
 use crate::cluster::systems::write_line;
 use crate::model::DraftError;
-use crate::shared::user_text::{ending, readable};
+use crate::shared::key_labels::key_label;
+use crate::shared::user_text::readable;
 use crate::texts::{Phrase, Piece, ask, lecture, phrase};
 
 /// The longest key in a label.
@@ -37,8 +38,8 @@ impl KeyRequest {
 
     pub fn label(self, node: NodeId, key: &[u8]) -> Phrase {
         match self {
-            Self::Read => ask::read(ending(key, MAX_KEY_CHARS)),
-            Self::ReadOwnCopy => phrase!(ask::ReadOwn, node, key = ending(key, MAX_KEY_CHARS)),
+            Self::Read => ask::read(key_label(key, MAX_KEY_CHARS)),
+            Self::ReadOwnCopy => phrase!(ask::ReadOwn, node, key = key_label(key, MAX_KEY_CHARS)),
             Self::Delete => ask::delete().into(),
         }
     }
@@ -85,7 +86,7 @@ impl Asked<'_> {
                     .rsplit_once('/')
                     .filter(|_| self.setup.system_kind() == SystemKind::ZooKeeper)?;
                 (parent.starts_with('/') && self.is_new(parent))
-                    .then(|| ask::needs_parent(ending(parent.as_bytes(), MAX_KEY_CHARS)))
+                    .then(|| ask::needs_parent(key_label(parent.as_bytes(), MAX_KEY_CHARS)))
             }
         }
     }

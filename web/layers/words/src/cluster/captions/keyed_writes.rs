@@ -3,11 +3,11 @@
 use glassraft_explanation::narration::{Sentence, Situation, Subject, recent_keys};
 use glassraft_run::{Frame, RaftStep};
 
+use crate::shared::key_labels::{key_label, with_key};
 use crate::shared::names::value;
-use crate::shared::user_text::{ending, with_key};
 use crate::texts::{Phrase, Piece};
 
-const MAX_KEY_CHARS: usize = 12;
+const MAX_KEY_CHARS: usize = 18;
 
 /// A sentence about a step names only entries among this many at the end of a log.
 const MAX_ENTRIES: usize = 16;
@@ -64,7 +64,7 @@ pub fn held(mut phrase: Phrase, key: &[u8], values: &[&[u8]]) -> Phrase {
             .any(|own| !own.is_empty() && value(own) == *piece)
             && let Piece::Strong(text) = piece
         {
-            *text = format!("{}={text}", ending(key, MAX_KEY_CHARS));
+            *text = format!("{}={text}", key_label(key, MAX_KEY_CHARS));
         }
     }
     phrase

@@ -8,6 +8,7 @@ use glassraft_run::check::{Client, ClientOperation, Explanation, Heard, LostWrit
 use glassraft_world::promises::Promise;
 
 use crate::cluster::promises;
+use crate::shared::key_labels::key_label;
 use crate::shared::names::{code, value};
 use crate::shared::user_text::{beginning, readable};
 use crate::texts::{Phrase, Piece, list, phrase, violation};
@@ -173,13 +174,17 @@ fn led(leaders: &[(NodeId, u64)], without: Option<Piece>) -> Phrase {
 pub(crate) fn request(operation: &ClientOperation) -> String {
     let text = |bytes: &[u8]| beginning(bytes, MAX_CHARS);
     match &*operation.request {
-        Request::Put(put) => format!("write {} {}", text(&put.key), text(&put.value)),
+        Request::Put(put) => format!(
+            "write {} {}",
+            key_label(&put.key, MAX_CHARS),
+            text(&put.value)
+        ),
         Request::Range(range) => {
             let found = operation
                 .kvs()
                 .and_then(|kvs| kvs.first())
                 .map_or(violation::no_value().to_owned(), |kv| text(&kv.value));
-            format!("read {} → {found}", text(&range.key))
+            format!("read {} → {found}", key_label(&range.key, MAX_CHARS))
         }
         Request::Txn(txn) => {
             let compared = txn.compare.first();
@@ -191,7 +196,7 @@ pub(crate) fn request(operation: &ClientOperation) -> String {
                 Some(RequestUnion::Put(put)) => Some(text(&put.value)),
                 _ => None,
             });
-            let key = compared.map(|compare| text(&compare.key));
+            let key = compared.map(|compare| key_label(&compare.key, MAX_CHARS));
             let words = [Some("cas".to_owned()), key, from, to];
             words.into_iter().flatten().collect::<Vec<_>>().join(" ")
         }

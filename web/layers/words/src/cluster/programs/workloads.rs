@@ -7,7 +7,7 @@ use glassraft_maelstrom::transactions::Dependency;
 use glassraft_run::check::spread::{Novelty, Party, Telling};
 use glassraft_world::{ServiceMessage, Staleness};
 
-use crate::shared::names::code;
+use crate::shared::names::{code, key};
 use crate::texts::numbers::{decimal, grouped, seconds};
 use crate::texts::{Argument, Phrase, Piece, phrase, workloads};
 
@@ -22,7 +22,8 @@ pub(crate) fn service(node: NodeId, call: &ServiceMessage) -> Phrase {
 }
 
 pub(crate) fn stale(node: NodeId, stale: &Staleness) -> Phrase {
-    let (key, newest) = (code(&stale.key), code(&stale.newest));
+    let key = key(stale.key.as_bytes());
+    let newest = code(&stale.newest);
     match &stale.seen {
         Some(seen) => phrase!(workloads::Stale, node, key, seen = code(seen), newest),
         None => phrase!(workloads::StaleMissing, node, key, newest),

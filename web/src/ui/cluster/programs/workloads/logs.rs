@@ -12,7 +12,7 @@ use crate::model::Inspection;
 use crate::session::{SessionCommand, Store, use_store, use_view};
 use crate::texts::{Phrase, Piece, phrase, workloads};
 use crate::ui::shared::widgets::{inspection_head, phrase_html};
-use crate::words::readable;
+use crate::words::{key_label, readable};
 
 const MAX_LOGS: usize = 6;
 
@@ -107,7 +107,7 @@ impl Excerpt {
         });
         html! {
             <div key={self.key.clone()} class="kafka-log">
-                <h3>{ workloads::log(readable(self.key.as_bytes(), MAX_CHARS)).text() }</h3><ol>{ for cells }</ol>
+                <h3>{ workloads::log(key_label(self.key.as_bytes(), MAX_CHARS)).text() }</h3><ol>{ for cells }</ol>
             </div>
         }
     }

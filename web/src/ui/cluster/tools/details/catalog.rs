@@ -14,8 +14,8 @@ use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::kept_state::use_kept_state;
-use crate::ui::shared::widgets::{callback, density_class, use_rows};
-use crate::words::{self, ending, readable, shortened};
+use crate::ui::shared::widgets::{callback, clipped_key, density_class, use_rows};
+use crate::words::{self, key_label, readable, shortened};
 
 use super::node_header::head;
 
@@ -186,7 +186,7 @@ fn row(node_keys: &[NodeKeys], newest: &Version, index: usize) -> Html {
     let key = readable(&kv.key, MAX_TITLE_CHARS);
     let name = match Head::read(&kv.key, &kv.value) {
         Some(head) => words::kubernetes::name(&head),
-        None => ending(&kv.key, MAX_CELL_CHARS),
+        None => key_label(&kv.key, MAX_CELL_CHARS),
     };
     let value = fact(kv).unwrap_or_else(|| readable(&kv.value, MAX_CELL_CHARS));
     let lease = (kv.lease != 0).then(|| {
@@ -195,7 +195,7 @@ fn row(node_keys: &[NodeKeys], newest: &Version, index: usize) -> Html {
     });
     html! {
         <tr key={row_key(kv)} data-key={key.clone()} aria-rowindex={(index + 2).to_string()}>
-            <th class="key" scope="row" title={key} data-testid="key"><bdi>{ name }</bdi></th>
+            <th class="key" scope="row" title={key} data-testid="key"><bdi>{ clipped_key(&name, &kv.key) }</bdi></th>
             <td class="value" title={title_of(kv)}>{ lease }{ value }</td>
             { for node_keys.iter().map(|node| cell(node, newest)) }
         </tr>

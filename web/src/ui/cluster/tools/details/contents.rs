@@ -6,8 +6,8 @@ use yew::prelude::*;
 use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts;
-use crate::ui::shared::widgets::density_class;
-use crate::words::shortened;
+use crate::ui::shared::widgets::{clipped_key, density_class};
+use crate::words::{key_label, shortened};
 
 use super::node_header::head;
 
@@ -107,9 +107,18 @@ fn row(holders: &[Holder], name: &str, values: &[Option<String>]) -> Html {
             </td>
         }
     };
+    let is_key = holders
+        .iter()
+        .filter_map(|holder| holder.contents.as_ref())
+        .any(|contents| contents.value(name).is_some());
+    let label = if is_key {
+        clipped_key(&key_label(name.as_bytes(), MAX_CELL_CHARS), name.as_bytes())
+    } else {
+        shortened(name.as_bytes(), MAX_CELL_CHARS).into()
+    };
     html! {
         <tr key={name.to_owned()} data-fact={name.to_owned()}>
-            <th class="key" scope="row">{ shortened(name.as_bytes(), MAX_CELL_CHARS) }</th>
+            <th class="key" scope="row" title={name.to_owned()}>{ label }</th>
             { for holders.iter().zip(values).map(cell) }
         </tr>
     }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Role;
+use glassraft_explanation::narration::Subject;
 use glassraft_run::{LinkOverrides, NodeFrame};
 use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
@@ -12,7 +13,9 @@ use crate::model::DisplayState;
 use crate::session::{View, use_view};
 use crate::texts::{self, Argument, Voice, phrase};
 use crate::ui::cluster::entry_texts::{EntryId, EntryStatus, command, copies, is_doomed};
-use crate::ui::shared::widgets::{Meter, VisibleRows, callback, density_class, use_rows};
+use crate::ui::shared::widgets::{
+    Meter, VisibleRows, callback, clipped_key, density_class, use_rows,
+};
 use crate::words;
 
 use super::node_header::head;
@@ -250,7 +253,7 @@ fn row(
     let mut texts: Vec<String> = alike.map(command).collect();
     texts.dedup();
     let text = texts.join(" ≠ ");
-    let what = entry.map(|entry| what(logs, EntryId::of(entry), &text, on_ask));
+    let what = entry.map(|entry| what(logs, entry, &text, on_ask));
     html! {
         <tr key={format!("{index} {}", term.unwrap_or(0))} aria-rowindex={(place + 2).to_string()}>
             <th class="index" scope="row">{ index }</th>
@@ -261,7 +264,14 @@ fn row(
 }
 
 /// The text of an entry. If it is not committed, the meter shows its copies, and a click tells why.
-fn what(logs: &Logs, entry: EntryId, text: &str, on_ask: &Callback<EntryId>) -> Html {
+fn what(logs: &Logs, logged: &LogEntry, command: &str, on_ask: &Callback<EntryId>) -> Html {
+    let entry = EntryId::of(logged);
+    let subject = Subject::of_entry(logged);
+    // Any argument of an unknown command may be a key.
+    let key = subject
+        .written_key()
+        .or(logged.as_command().map(str::as_bytes));
+    let text = clipped_key(command, key.unwrap_or_default());
     let copies = copies(&logs.nodes, &logs.links, entry);
     let Some(copies) = copies.filter(|copies| !copies.is_committed) else {
         return html! { <code>{ text }</code> };

@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::texts::{self, catalog};
 use crate::ui::cluster::views::data::{Freshness, ShownValue};
-use crate::words::readable;
+use crate::words::key_label;
 
 use super::content::Content;
 
@@ -20,7 +20,7 @@ pub(super) fn spoken_table(content: &Content) -> Html {
                     data-entry={value.source.map(|source| source.index.to_string())}>{ spoken(value) }</td>
             }
         });
-        let key = readable(&row.key, MAX_CHARS);
+        let key = key_label(&row.key, MAX_CHARS);
         html! { <tr data-key={key.clone()}><th scope="row">{ key }</th>{ for cells }</tr> }
     });
     let names = content

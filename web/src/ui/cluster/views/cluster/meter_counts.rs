@@ -60,7 +60,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
         Subject::Empty(_) => texts::views::first_entry().to_owned(),
         // An empty value is known by its key.
         subject if subject.value() == Some(&[]) => {
-            words::ending(subject.written_key().unwrap_or_default(), MAX_CHARS)
+            words::key_label(subject.written_key().unwrap_or_default(), MAX_CHARS)
         }
         // The meter has room only for a short key.
         subject

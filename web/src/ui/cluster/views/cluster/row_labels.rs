@@ -8,7 +8,7 @@ use crate::texts;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::shared::widgets::px;
-use crate::words::{self, readable};
+use crate::words::{self, ListedKey, distinct_labels, readable};
 
 use super::content::{CardRow, Content, LogRow};
 use super::layout::{Layout, Row};
@@ -73,8 +73,9 @@ fn names(layout: &Layout, content: &Content, row: &Row, asking: Option<&Asking>)
         .rows
         .iter()
         .filter_map(|own| index(layout, row, own));
-    let keys = content.keys.rows.iter().map(|key| {
-        let name = key_name(layout, row, key);
+    let labelled = content.keys.rows.iter().zip(key_labels(layout, content));
+    let keys = labelled.map(|(key, label)| {
+        let name = key_name(layout, row, key, &label);
         let Some(open) = asking.map(|it| it.open_history(&key.key)) else {
             return name;
         };
@@ -117,26 +118,66 @@ fn index(layout: &Layout, nodes: &Row, row: &LogRow) -> Option<Html> {
     })
 }
 
-/// The name of a key in as many lines as it needs and its row has. The kind of an object stands above it if there is room.
-fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
-    let (measures, x, room) = (&layout.measures, right_edge(layout), room(layout));
+fn key_labels(layout: &Layout, content: &Content) -> Vec<String> {
+    let rows = &content.keys.rows;
+    let listing = &content.keys.listing;
+    let listed = Vec::from_iter(rows.iter().map(|row| ListedKey {
+        key: &row.key,
+        name: &row.name,
+    }));
+    distinct_labels(&listed, listing.shown == listing.total, |place, label| {
+        let set = typeset(layout, &rows[place], label);
+        set.lines.len() <= set.max_lines
+    })
+}
+
+/// A label in as many lines as it needs.
+struct Typeset<'a> {
+    style: &'static str,
+    font: f64,
+    lines: Vec<&'a str>,
+    /// The number of lines for which its row has room.
+    max_lines: usize,
+}
+
+fn typeset<'a>(layout: &Layout, key: &CardRow, label: &'a str) -> Typeset<'a> {
+    let measures = &layout.measures;
+    let room = room(layout);
     let (style, em): (_, fn(&str) -> f64) = match key.kind {
         _ if layout.is_narrow() => ("slim", text_em),
         Some(_) => ("object", bold_em),
         None => ("", |text| texts::width(text) as f64 * KEY_LETTER_EM),
     };
-    let name = readable(&key.name, MAX_TITLE_CHARS);
     let height = measures.catalog_height * (key.span.1 - key.span.0);
-    let font = (room / em(&name))
+    let font = (room / em(label))
         .clamp(measures.key * 0.78, measures.key)
         .min(height / LINE_EM)
         .max(measures.least);
     let max_lines = (2..=MAX_LINES)
         .rfind(|count| *count as f64 * font * LINE_EM <= height)
         .unwrap_or(1);
-    let lines = broken(&name, max_lines, |text| {
+    let lines = broken(label, max_lines, |text| {
         em(text.trim_end()) * font <= room + 0.1
     });
+    Typeset {
+        style,
+        font,
+        lines,
+        max_lines,
+    }
+}
+
+/// The label of a key. The kind of an object stands above it if there is room.
+fn key_name(layout: &Layout, row: &Row, key: &CardRow, label: &str) -> Html {
+    let measures = &layout.measures;
+    let x = right_edge(layout);
+    let room = room(layout);
+    let Typeset {
+        style,
+        font,
+        lines,
+        max_lines,
+    } = typeset(layout, key, label);
     let kind = key
         .kind
         .as_deref()
@@ -154,7 +195,7 @@ fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
         px(middle + font * (0.36 + LINE_EM * (line + (above + 1.0 - lines.len() as f64) / 2.0)))
     };
     let spans = lines.iter().enumerate().map(
-        |(place, line)| html! { <tspan x={px(x)} y={baseline(place as f64)}>{ line }</tspan> },
+        |(place, line)| html! { <tspan x={px(x)} y={baseline(place as f64)}>{ *line }</tspan> },
     );
     html! {
         <g>
@@ -168,29 +209,24 @@ fn key_name(layout: &Layout, row: &Row, key: &CardRow) -> Html {
     }
 }
 
-/// Breaks a name into lines, between its parts if possible. A name that is too long loses its beginning, because keys
-/// usually differ at their ends.
-fn broken(name: &str, max_lines: usize, fits: impl Fn(&str) -> bool) -> Vec<String> {
-    let (mut lines, mut rest) = (Vec::new(), name);
-    while !rest.is_empty() && lines.len() < max_lines {
-        let is_last = lines.len() + 1 == max_lines;
-        let sign = if is_last && !fits(rest) { "…" } else { "" };
-        let line = |start: usize| format!("{sign}{}", &rest[start..]);
-        let starts: Vec<usize> = rest
-            .char_indices()
-            .rev()
-            .map(|(start, _)| start)
-            .take_while(|start| fits(&line(*start)))
-            .collect();
-        let is_joint =
-            |start: &&usize| **start == 0 || rest[**start..].starts_with(['/', '-', '(']);
-        let joint = starts.iter().rfind(is_joint).filter(|_| !is_last);
+/// Breaks a label into lines from its end, between its parts if possible. Whatever exceeds `max_lines` becomes one further line.
+fn broken(label: &str, max_lines: usize, fits: impl Fn(&str) -> bool) -> Vec<&str> {
+    let mut lines = Vec::new();
+    let mut rest = label;
+    while lines.len() < max_lines && !fits(rest) {
+        let places = rest.char_indices().rev().map(|(start, _)| start);
+        let starts = Vec::from_iter(places.take_while(|start| fits(&rest[*start..])));
+        let joint = starts
+            .iter()
+            .rfind(|start| rest[**start..].starts_with(['/', '-', '(']));
         let Some(&start) = joint.or(starts.last()) else {
             break;
         };
-        lines.insert(0, line(start));
+        lines.push(&rest[start..]);
         rest = &rest[..start];
     }
+    lines.push(rest);
+    lines.reverse();
     lines
 }
 
@@ -199,10 +235,10 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_key_is_broken_before_it_is_cut() {
+    fn a_label_is_broken_between_its_parts_and_loses_nothing() {
         let fits = |text: &str| text.chars().count() <= 6;
         assert_eq!(broken("/lock", 2, fits), ["/lock"]);
         assert_eq!(broken("/shelf/4", 2, fits), ["/shelf", "/4"]);
-        assert_eq!(broken("/shelf/4", 1, fits), ["…elf/4"]);
+        assert_eq!(broken("/a/shelf/4", 1, fits), ["/a/shelf", "/4"]);
     }
 }

@@ -17,6 +17,9 @@ use super::services::Instance;
 /// The minimum number of characters to which a value is shortened.
 const MIN_CHARS: usize = 2;
 
+/// How many digits of its lease the label of a lock shows.
+const LEASE_DIGITS: usize = 2;
+
 /// How much of a value a screen reader says.
 const MAX_SPOKEN_CHARS: usize = 80;
 
@@ -132,7 +135,7 @@ impl<'a> WholeValues<'a> {
         let (kind, name) = if frame.has_kubernetes() {
             label_of_object(key, &held)
         } else {
-            (None, label(key))
+            (None, label(key, &held))
         };
         let shown = held.iter().zip(freshness(frame, &held));
         let mut values: Vec<_> = shown
@@ -197,9 +200,16 @@ pub(in crate::ui::cluster::views) fn more_keys(count: usize, room_em: f64) -> St
         .unwrap_or_else(|| format!("+{count}"))
 }
 
-/// What the label of a key says. The key of a lock ends with the identifier of a lease, which says nothing to a reader.
-fn label(key: &[u8]) -> Rc<[u8]> {
-    lock_name(key).unwrap_or(key).into()
+/// What the label of a key says. The key of a lock has no value and ends with a lease, of which the last digits say enough.
+fn label(key: &[u8], held: &[Held<'_>]) -> Rc<[u8]> {
+    match lock_name(key) {
+        Some(name) if held.iter().flatten().all(|value| value.is_empty()) => {
+            [name, "/…".as_bytes(), &key[key.len() - LEASE_DIGITS..]]
+                .concat()
+                .into()
+        }
+        _ => key.into(),
+    }
 }
 
 /// The kind and the name of an object of Kubernetes.
@@ -211,7 +221,8 @@ fn label_of_object(key: &[u8], held: &[Held<'_>]) -> (Option<Rc<str>>, Rc<[u8]>)
         // A deleted object has left its key.
         None => (
             None,
-            kubernetes::name_of(key).map_or_else(|| label(key), |name| name.as_bytes().into()),
+            kubernetes::name_of(key)
+                .map_or_else(|| label(key, held), |name| name.as_bytes().into()),
         ),
     }
 }

@@ -8,7 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 use crate::model::is_made_up;
 use crate::texts;
 use crate::ui::cluster::entry_texts::{keyed_value, spells, value};
-use crate::words::ending;
+use crate::words::key_label;
 
 use super::super::text_width::text_em;
 use super::columns::GAP_EM;
@@ -45,7 +45,7 @@ pub(super) fn label(
                 && frame.nodes.iter().any(|node| node.has_paper_raft())
                 && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) =>
         {
-            let key = ending(subject.written_key()?, MAX_VALUE_CHARS);
+            let key = key_label(subject.written_key()?, MAX_VALUE_CHARS);
             Some(format!("{key}←{}", value(entry, MAX_VALUE_CHARS)))
         }
         _ if named.indexes.contains(&entry.index()) => {

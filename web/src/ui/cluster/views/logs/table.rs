@@ -13,7 +13,7 @@ use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::shared::widgets::px;
-use crate::words::{ending, readable};
+use crate::words::{ListedKey, distinct_labels, readable};
 
 use super::super::appearance::{NodeAppearance, is_outdated, role, state_class};
 use super::super::data::{Freshness, ShownValue, more_keys};
@@ -163,11 +163,14 @@ fn catalog_headings(layout: &Layout) -> Option<Html> {
     } else {
         (end.left + end.width / 2.0, heights.header_line(false))
     };
-    let keys = columns.iter().map(|(placed, key, name)| {
-        let chars = letters(placed.width, heights.small).saturating_sub(1);
+    let listed = Vec::from_iter(columns.iter().map(|(_, key, name)| ListedKey { key, name }));
+    let labels = distinct_labels(&listed, hidden == 0, |place, text| {
+        texts::width(text) <= letters(columns[place].0.width, heights.small)
+    });
+    let keys = columns.iter().zip(labels).map(|((placed, key, _), label)| {
         html! {
             <text class="key" x={px(placed.left + placed.width / 2.0)} y={px(heights.header_line(false))} dy="0.36em">
-                <title>{ readable(key, MAX_TITLE_CHARS) }</title>{ ending(name, chars) }
+                <title>{ readable(key, MAX_TITLE_CHARS) }</title>{ label }
             </text>
         }
     });

@@ -51,16 +51,22 @@ pub(super) fn Badges(BadgesProps { layout, terms }: &BadgesProps) -> Html {
     </> }
 }
 
-/// The longest form of a key or a value that stays clear of the lanes. `cut` gives that with so many characters.
-fn shortened(layout: &Layout, cut: impl Fn(usize) -> String) -> String {
+/// Whether a key or a value stays clear of the lanes.
+fn has_room(layout: &Layout, text: &str) -> bool {
     let room = if layout.has_values {
         layout.left - layout.roles
     } else {
         layout.values + layout.em * 0.8
     };
-    let mut forms = (2..=MAX_VALUE_CHARS).rev().map(&cut);
+    text_em(text) * 1.1 * layout.least <= room
+}
+
+/// The longest beginning of a value that has room.
+fn shortened(layout: &Layout, value: &[u8]) -> String {
+    let cut = |chars| words::beginning(value, chars);
+    let mut forms = (2..=MAX_VALUE_CHARS).rev().map(cut);
     forms
-        .find(|text| text_em(text) * 1.1 * layout.least <= room)
+        .find(|text| has_room(layout, text))
         .unwrap_or_else(|| cut(1))
 }
 
@@ -111,7 +117,7 @@ fn Values(props: &ValuesProps) -> Html {
     let running = view.frame.nodes.iter().filter(|node| node.role().is_some());
     let values = running.filter_map(|node| {
         let held = node.held(&key)?;
-        let value = shortened(layout, |chars| words::beginning(&held, chars));
+        let value = shortened(layout, &held);
         let y = layout.y(Party::Node(node.node))? + below;
         let (x, font) = fitted(layout, &value, middle, room);
         let said = words::views::spoken_value(&key, &value, false);
@@ -120,7 +126,14 @@ fn Values(props: &ValuesProps) -> Html {
                 data-node={node.node.number().to_string()}><title>{ said }</title>{ value }</text>
         })
     });
-    let name = shortened(layout, |chars| words::ending(&key, chars));
+    let listed = words::ListedKey {
+        key: &key,
+        name: &key,
+    };
+    let name = words::distinct_labels(&[listed], !view.names_keys(), |_, text| {
+        has_room(layout, text)
+    })
+    .concat();
     let (x, font) = fitted(layout, &name, middle, room);
     html! {
         <g class="held-values">

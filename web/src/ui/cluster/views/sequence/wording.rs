@@ -7,6 +7,7 @@ use glassraft_world::{MessageKind, Packet, SystemKind};
 
 use crate::model::{DisplayState, members_label};
 use crate::texts::{self, Voice, list, phrase, sequence};
+use crate::ui::cluster::entry_texts::operation_on;
 use crate::words::{self, beginning};
 
 /// The longest value in a label, and the longest command.
@@ -244,7 +245,7 @@ fn request(payload: &Payload, key_chars: usize) -> Vec<String> {
             vec![sequence::serializable_get().to_owned(), "get".to_owned()]
         }
         (Subject::Range(key), _) if key_chars > 0 => {
-            vec![format!("get {}", words::ending(key, key_chars))]
+            vec![format!("get {}", words::key_label(key, key_chars))]
         }
         (Subject::Range(_), _) => vec!["get".to_owned()],
         (Subject::Put { .. }, _) => vec![format!("put {value}"), value],
@@ -254,6 +255,14 @@ fn request(payload: &Payload, key_chars: usize) -> Vec<String> {
             let short = [format!("txn {value}"), value.clone()];
             revision.map(condition).into_iter().chain(short).collect()
         }
+        (Subject::Delete(key), _) => vec![
+            operation_on("del", key, MAX_COMMAND_CHARS),
+            "del".to_owned(),
+        ],
+        (Subject::Txn(key), _) => vec![
+            operation_on("txn", key, MAX_COMMAND_CHARS),
+            "txn".to_owned(),
+        ],
         (subject, _) => {
             let whole = words::panel::subject(subject);
             let verb = whole.split(' ').next().unwrap_or_default().to_owned();

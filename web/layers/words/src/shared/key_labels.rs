@@ -1,0 +1,285 @@
+//! Labels that tell keys apart, however much they are shortened.
+//!
+//! A key is shown whole if it fits. Otherwise its label has a part of it and a checksum of all of it, as in `…/profile~k3x9`.
+//! That needs no knowledge of the other keys, so it costs the same in a catalog of any size, and a reader finds the same checksum
+//! in a caption, a log and a catalog. Only [`distinct_labels`] knows the other keys, and can leave the checksum out.
+
+use std::fmt::Write as _;
+
+use glassraft_base::etcd_api::lock_name;
+use glassraft_base::{cut, shorten};
+use glassraft_explanation::narration::Subject;
+
+use crate::shared::user_text::readable;
+
+const CHECKSUM_DIGITS: u32 = 4;
+
+/// The length of the ellipsis, the tilde and the checksum.
+const OVERHEAD_CHARS: usize = CHECKSUM_DIGITS as usize + 2;
+
+/// The length up to which a checksum would save too little room.
+const MIN_LABEL_CHARS: usize = OVERHEAD_CHARS + 2;
+
+/// The most characters of a key that a catalog shows.
+const MAX_LISTED_CHARS: usize = 96;
+
+/// A prime below 36⁴, chosen so that keys which differ only within five adjacent decimal digits never have the same checksum.
+const MODULUS: u64 = 1_679_599;
+
+/// How the app's own keys begin in each system, with an abbreviation. No other key gets that in a log, so `…/4` needs no checksum.
+const SHELVES: [(&str, &str); 4] = [
+    ("/shelf/", "…/"),
+    ("shelf:", "…:"),
+    ("/shelf-", "…-"),
+    ("shelf/", "…f/"),
+];
+
+/// A key in about `max_chars` characters.
+pub fn key_label(key: &[u8], max_chars: usize) -> String {
+    if key.len() > max_chars
+        && let Some(label) = shelf_label(key)
+    {
+        return label;
+    }
+    let room = max_chars.max(MIN_LABEL_CHARS);
+    let whole = excerpt(key, room);
+    // A key with an ellipsis of its own gets a checksum too, or it could pass for the label of another.
+    if whole.contains('…') {
+        excerpt(key, room - OVERHEAD_CHARS) + &key_checksum(key)
+    } else {
+        whole
+    }
+}
+
+/// A write as in the Raft paper: `x←5`. With `key_chars` of 0, the key is left out.
+pub fn with_key(key: Option<&[u8]>, key_chars: usize, value: &str) -> String {
+    match key {
+        Some(key) if key_chars > 0 && !value.is_empty() => {
+            format!("{}←{value}", key_label(key, key_chars))
+        }
+        _ => value.to_owned(),
+    }
+}
+
+/// The command of another system than etcd. Its key gets up to `max_chars`, and the further arguments get what remains.
+pub(crate) fn command_label(subject: &Subject, max_chars: usize) -> String {
+    let command = subject.typed().unwrap_or_default();
+    let Some((verb, arguments)) = command.split_once(' ') else {
+        return readable(command.as_bytes(), max_chars);
+    };
+    let key_bytes = subject
+        .written_key()
+        .map(<[u8]>::len)
+        .or_else(|| arguments.find(' '));
+    let (key, rest) = arguments.split_at(key_bytes.unwrap_or(arguments.len()));
+    let start = format!("{verb} {}", key_label(key.as_bytes(), max_chars));
+    let room = max_chars
+        .saturating_sub(start.chars().count())
+        .max(MIN_LABEL_CHARS);
+    let label = start + &readable(shorten(rest, room).as_bytes(), room + 1);
+    // Unless they are a value, the lost arguments may be further keys.
+    if subject.value().is_none() && cut(rest, room).is_some() {
+        label + &key_checksum(rest.as_bytes())
+    } else {
+        label
+    }
+}
+
+/// A key in a list.
+pub struct ListedKey<'a> {
+    pub key: &'a [u8],
+    /// What the label should say: the key, or a name that several keys may share, such as that of an object of Kubernetes.
+    pub name: &'a [u8],
+}
+
+/// The longest labels that fit at their places in a list. No two are equal, even if their checksums collide.
+///
+/// If the list `is_complete`, no key is out of sight, so only labels that would be equal get checksums.
+pub fn distinct_labels(
+    keys: &[ListedKey<'_>],
+    is_complete: bool,
+    fits: impl Fn(usize, &str) -> bool,
+) -> Vec<String> {
+    let longest = |place: usize, suffix: &str| {
+        longest_label(keys[place].name, suffix, |text| fits(place, text))
+    };
+    let plain = Vec::from_iter((0..keys.len()).map(|place| longest(place, "")));
+    let mut labels = Vec::new();
+    for (place, (listed, own)) in keys.iter().zip(&plain).enumerate() {
+        let is_unique = plain.iter().filter(|other| *other == own).count() == 1;
+        if is_unique && (is_complete || !own.contains('…') || shelf_label(listed.key).is_some()) {
+            labels.push(own.clone());
+            continue;
+        }
+        let first = checksum(listed.key);
+        let mut candidates = (first..first + MODULUS).map(|sum| longest(place, &suffix(sum)));
+        let free = candidates.find(|label| !labels.contains(label) && !plain.contains(label));
+        labels.push(free.expect("a list on the screen has fewer keys than there are checksums"));
+    }
+    labels
+}
+
+/// The checksum with which the label of a shortened key ends, such as `~k3x9`.
+pub fn key_checksum(key: &[u8]) -> String {
+    suffix(checksum(key))
+}
+
+fn checksum(key: &[u8]) -> u64 {
+    key.chunks(4).fold(1, |sum, chunk| {
+        chunk
+            .iter()
+            .fold(sum, |number, byte| (number << 8) | u64::from(*byte))
+            % MODULUS
+    })
+}
+
+fn suffix(checksum: u64) -> String {
+    let digit = |place| char::from_digit((checksum / 36_u64.pow(place) % 36) as u32, 36);
+    std::iter::once('~')
+        .chain((0..CHECKSUM_DIGITS).filter_map(digit))
+        .collect()
+}
+
+fn shelf_label(key: &[u8]) -> Option<String> {
+    let (start, abbreviation) = SHELVES
+        .iter()
+        .find(|(start, _)| key.starts_with(start.as_bytes()))?;
+    let number = &key[start.len()..];
+    let is_short_number = number.len() <= 3 && number.iter().all(u8::is_ascii_digit);
+    is_short_number.then(|| format!("{abbreviation}{}", number.escape_ascii()))
+}
+
+fn longest_label(name: &[u8], suffix: &str, fits: impl Fn(&str) -> bool) -> String {
+    let label = |chars| excerpt(name, chars) + suffix;
+    let whole = label(MAX_LISTED_CHARS);
+    if fits(&whole) {
+        return whole;
+    }
+    let lengths = Vec::from_iter(1..name.len().min(MAX_LISTED_CHARS));
+    label(lengths.partition_point(|chars| fits(&label(*chars))))
+}
+
+/// So many characters of a key, with an ellipsis for the others. Keys usually differ at their ends, so it keeps the end,
+/// unless that is a long number such as the lease of a lock, which says less than the name before it.
+fn excerpt(key: &[u8], chars: usize) -> String {
+    if last_chars(key, chars).len() == key.len() {
+        return escaped(key);
+    }
+    match lock_name(key) {
+        Some(name) if name.len() <= chars => {
+            format!(
+                "{}…{}",
+                escaped(name),
+                escaped(last_chars(key, chars - name.len()))
+            )
+        }
+        _ => format!("…{}", escaped(last_chars(key, chars))),
+    }
+}
+
+/// The last characters of a key. Each byte that is not UTF-8 counts as one.
+fn last_chars(key: &[u8], chars: usize) -> &[u8] {
+    let mut start = key.len();
+    for _ in 0..chars.min(key.len()) {
+        let is_character = |bytes: &usize| str::from_utf8(&key[start - bytes..start]).is_ok();
+        start = start.saturating_sub((1..=start.min(4)).find(is_character).unwrap_or(1));
+    }
+    &key[start..]
+}
+
+/// Like [`readable`], but also escapes backslashes and the spaces that a browser would not show.
+fn escaped(key: &[u8]) -> String {
+    let parts = key
+        .split(|byte| *byte == b'\\')
+        .map(|part| readable(part, usize::MAX));
+    let text = Vec::from_iter(parts).join(r"\\");
+    let mut shown = String::new();
+    for (at, sign) in text.char_indices() {
+        let separates_words = sign == ' ' && at > 0 && at + 1 < text.len() && !shown.ends_with(' ');
+        if sign.is_whitespace() && !separates_words {
+            let _ = write!(shown, "{}", sign.escape_unicode());
+        } else {
+            shown.push(sign);
+        }
+    }
+    shown
+}
+
+#[cfg(test)]
+mod tests {
+    use std::collections::BTreeSet;
+
+    use super::*;
+
+    fn listed(keys: &[&str], is_complete: bool) -> Vec<String> {
+        let rows = keys.iter().map(|key| ListedKey {
+            key: key.as_bytes(),
+            name: key.as_bytes(),
+        });
+        distinct_labels(&Vec::from_iter(rows), is_complete, |_, text| {
+            text.chars().count() <= 8
+        })
+    }
+
+    #[test]
+    fn only_a_shortened_key_has_a_checksum() {
+        assert_eq!(key_label(b"/shelf/4", 8), "/shelf/4");
+        assert_eq!(key_label(b"/shelf/4", 4), "…/4");
+        assert_eq!(key_label("書架書架".as_bytes(), 4), "書架書架");
+        for (key, start) in [
+            ("/users/ada/profile", "…rofile"),
+            ("/door/694d77aa9e38260f", "/door…f"),
+        ] {
+            assert_eq!(
+                key_label(key.as_bytes(), 12),
+                start.to_owned() + &key_checksum(key.as_bytes())
+            );
+        }
+    }
+
+    #[test]
+    fn numbered_keys_never_share_a_checksum() {
+        let sums =
+            (0..100_000).map(|number| checksum(format!("/users/{number:05}/name").as_bytes()));
+        assert_eq!(BTreeSet::from_iter(sums).len(), 100_000);
+    }
+
+    #[test]
+    fn a_key_cannot_pass_for_another_that_is_escaped_or_shortened() {
+        let label = key_label(b"/users/ada/profile", 4);
+        let pairs: [[&[u8]; 2]; 6] = [
+            [b"a\n", br"a\n"],
+            [b"\xff", br"\xff"],
+            [b"a", b"a "],
+            [b"a b", b"a  b"],
+            [b"/shelf/4", "…/4".as_bytes()],
+            [b"/users/ada/profile", label.as_bytes()],
+        ];
+        for pair in pairs {
+            let [one, other] = pair.map(|key| key_label(key, 4));
+            assert!(one.split_whitespace().ne(other.split_whitespace()), "{one}");
+        }
+    }
+
+    #[test]
+    fn a_list_has_checksums_where_another_key_could_have_the_same_label() {
+        let keys = ["/a/profile", "/b/profile", "/a/address", "/a"];
+        for (is_complete, expected) in [
+            (true, [true, true, false, false]),
+            (false, [true, true, true, false]),
+        ] {
+            let labels = listed(&keys, is_complete);
+            assert!(
+                labels.iter().map(|label| label.contains('~')).eq(expected),
+                "{labels:?}"
+            );
+        }
+    }
+
+    #[test]
+    fn a_list_tells_keys_with_the_same_checksum_apart() {
+        let keys = ["/ayaa/profile", "/gaxv/profile"];
+        assert_eq!(checksum(keys[0].as_bytes()), checksum(keys[1].as_bytes()));
+        assert_eq!(BTreeSet::from_iter(listed(&keys, true)).len(), 2);
+    }
+}

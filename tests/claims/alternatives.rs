@@ -25,11 +25,11 @@ const FRAME_MS: u32 = 100;
 const STORIES_PER_RUN: usize = 5;
 
 /// Runs that have to come to rest. In ZooKeeper's, a server applies entries after a snapshot. In Consul's, gossip stays wrong, no
-/// node runs, a candidate has an old term, and a server without a leader holds a call.
+/// node runs, a candidate has an old term, a server without a leader holds a call, and a resumed one finds requests for its vote.
 fn pinned(system: SystemKind) -> &'static [u64] {
     match system {
         SystemKind::ZooKeeper => &[56],
-        SystemKind::Consul => &[238, 72, 77, 154],
+        SystemKind::Consul => &[238, 72, 77, 154, 0],
         _ => &[],
     }
 }
@@ -85,7 +85,7 @@ fn read_line(system: SystemKind, key: &str) -> String {
 fn points_of_demo(system: SystemKind) -> [&'static str; 6] {
     match system {
         SystemKind::Redis => [
-            "answers OK at once | Only now | Each replica | is on 3 of 3 servers",
+            "answers OK at once | still on their way | Each replica | is on 3 of 3 servers",
             "from its own copy | reads ubik",
             "wait 30 s | regards n1 as down | a quorum | elects | picks | is promoted | is now the primary | survived",
             "still acts as a primary | becomes a replica | discards all | up to date",
@@ -103,10 +103,10 @@ fn points_of_demo(system: SystemKind) -> [&'static str; 6] {
         _ => [
             "sends copies of ubik | acknowledge | receives OK | applies ubik",
             "from its own copy | reads ubik",
-            "heartbeats have stopped | Through gossip | becomes the leader | now leads | survived",
-            "alive again | up to date",
-            "steps down | now leads | Only the side",
-            "up to date",
+            "heartbeats have stopped | Through gossip | becomes the leader | Autopilot removes | now leads | survived | two of two",
+            "alive again | without a vote | a voter again | up to date | two of three",
+            "steps down | Autopilot removes | now leads | Only the side",
+            "without a vote | a voter again | up to date",
         ],
     }
 }
@@ -211,6 +211,46 @@ fn a_restart_of_all_nodes_empties_only_redis() {
             caption(&store)
         );
     }
+}
+
+/// Five servers of Consul shrink to two, get stuck although the removed ones run again, and grow back. Every stop on the way is true.
+#[test]
+fn the_quorum_of_consul_follows_its_autopilot() {
+    let mut findings = Findings::default();
+    for seed in sampled_seeds(1, 0..12) {
+        let store = at_rest(SystemKind::Consul, 5, seed);
+        for (line, point) in [
+            (
+                "kill n4 n5",
+                "removed n4 and n5, so a quorum is now two of three",
+            ),
+            (
+                "partition n3 | rest",
+                "removed n3, so a quorum is now two of two",
+            ),
+            ("kill n2", "1 of 2 voters"),
+            ("restart n4 n5", "1 of 2 voters"),
+            (
+                "restart n2",
+                "n4 and n5 vote again, so a quorum is now three of four",
+            ),
+            ("heal", "n3 vote again, so a quorum is now three of five"),
+        ] {
+            let at = format!("seed {seed}: {line}");
+            store.type_still(leader(&store), line);
+            while store.view().can_skip() {
+                println!("{:6} {}", store.view().frame.at / 1_000, caption(&store));
+                check_shown(&store, &SCREENS[..1], &at, &mut findings);
+                store.step_still(true);
+            }
+            check_shown(&store, &SCREENS[..1], &at, &mut findings);
+            let outcome = whole_caption(&store);
+            if !outcome.contains(point) {
+                findings.add(line, format!("{at} ends with “{outcome}”"));
+            }
+        }
+    }
+    conclude("Autopilot", findings);
 }
 
 /// The primary crashes before one of its replicas has connected for the first time.

@@ -30,3 +30,9 @@ pub const REGISTER: &str = "register";
 
 /// What follows the node in Consul's `register` entry if the entry records the health of a server.
 pub const SERVER_HEALTH: &str = "consul serfHealth=";
+
+/// The first word of an entry with a configuration, in the paper's Raft and in Consul. The voters follow it.
+pub const MEMBERS: &str = "members";
+
+/// The word between the voters and the other servers in a configuration of Consul.
+pub const NON_VOTERS: &str = "non-voters";

@@ -35,7 +35,7 @@ pub(crate) fn described_log(node: &NodeFrame) -> String {
 
 /// The logs, terms, votes, commit indexes, leaders and crashed nodes of a frame as a table. It names only the settings
 /// that differ from a table's defaults. Long logs begin at a later index if the entries before it are committed on
-/// all nodes. A table of the paper's Raft also has its candidates, snapshots and configurations.
+/// all nodes. A table of the paper's Raft also has its candidates, snapshots and configurations, and one of Consul the latter.
 ///
 /// # Errors
 /// The system has no Raft log, or the cluster does not fit the limits of a table.
@@ -53,7 +53,8 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
         ));
     }
     let is_paper = system == SystemKind::Raft;
-    if let Some(node) = non_voter(frame).filter(|_| !is_paper) {
+    let has_configurations = system != SystemKind::Etcd;
+    if !has_configurations && let Some(node) = non_voter(frame) {
         return Err(wording!(
             "All nodes of a table are voters, but {node} is not.",
             node = node
@@ -85,7 +86,7 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
     let table_of = |rows: &[Row]| {
         let table =
             Table::of_rows(rows.to_vec(), first_index).map_err(|error| error.wording().clone())?;
-        if is_paper {
+        if has_configurations {
             with_membership(&table, frame)
         } else {
             Ok(table)
@@ -101,7 +102,7 @@ pub fn current_table(system: SystemKind, frame: &Frame) -> Result<Table, Wording
             .map(|(at, (node, row))| with_differences(row, node, defaults.get(at), first_index));
         let next: Vec<Row> = named.collect();
         if next == rows {
-            return if is_paper {
+            return if has_configurations {
                 Ok(table)
             } else {
                 with_fixed_members(table, frame)
@@ -189,7 +190,9 @@ fn with_membership(plain: &Table, frame: &Frame) -> Result<Table, Wording> {
             let is_idle = node.last_index() == 0
                 && !own.is_voter(node.node)
                 && !node.configuration.is_voter(node.node);
-            own != *node.configuration && node.role().is_some() && !is_idle
+            let used = &node.configuration;
+            let is_same = own.voters == used.voters && own.outgoing == used.outgoing;
+            !is_same && node.role().is_some() && !is_idle
         })
     };
     match frame.nodes.iter().find(|node| differs(node)) {

@@ -21,10 +21,10 @@ pub(crate) fn is_up(frame: &Frame, node: NodeId) -> bool {
 /// Whether a node reaches a majority of its voters, without which it can neither win an election nor commit.
 #[must_use]
 pub fn has_quorum(frame: &Frame, node: NodeId) -> bool {
-    let configuration = frame.node(node).map(|own| &own.configuration);
     is_up(frame, node)
-        && configuration.is_some_and(|own| {
-            !own.voters.is_empty() && has_majority(own, |voter| reaches(frame, node, voter))
+        && frame.node(node).is_some_and(|own| {
+            let counts = |voter| reaches(frame, node, voter) && !frame.excludes(voter, own);
+            !own.configuration.voters.is_empty() && has_majority(&own.configuration, counts)
         })
 }
 

@@ -65,4 +65,10 @@ pub enum Milestone {
     MemberFailed(NodeId),
     /// The node's Consul agent regards this failed member as alive again.
     MemberReturned(NodeId),
+    /// The Autopilot of this leader of Consul has appended a configuration without this failed server.
+    ServerRemoved(NodeId),
+    /// This leader of Consul has appended a configuration in which this removed server is a non-voter.
+    ServerAdded(NodeId),
+    /// The Autopilot of this leader of Consul has appended a configuration in which this non-voter is a voter.
+    ServerPromoted(NodeId),
 }

@@ -109,7 +109,7 @@ fn check_side(
                 node.role() == Some(glassraft_base::Role::Leader),
                 node.last_index(),
             );
-            if node.has_paper_raft() && !leads {
+            if node.configures_on_append() && !leads {
                 (false, node.term_at(last), last)
             } else {
                 (leads, Some(node.term), 0)

@@ -172,6 +172,9 @@ pub(super) fn judge(shown: &[Rule], deciding: Option<Rule>, facts: &Facts<'_>) -
 }
 
 fn is_made(rule: Rule, f: &Facts<'_>) -> bool {
+    if rule == Rule::Latest {
+        return f.is.configures_on_append() && f.was.configuration != f.is.configuration;
+    }
     let own = f.is_paper().then(|| is_made_in_paper(rule, f)).flatten();
     own.unwrap_or_else(|| is_made_anywhere(rule, f))
 }
@@ -190,7 +193,6 @@ fn is_made_in_paper(rule: Rule, f: &Facts<'_>) -> Option<bool> {
         Rule::KeepLog => restores,
         Rule::Install => restores && f.own_term(f.index()) != Some(f.log_term()),
         Rule::Recover => was.role().is_none() && is.snapshot_index > 0,
-        Rule::Latest => was.configuration != is.configuration,
         Rule::OneChange => {
             let mut open = (was.commit + 1..=was.last_index()).filter_map(|index| was.entry(index));
             f.led() && open.all(|entry| configuration_of(entry).is_none())

@@ -218,6 +218,22 @@ fn each_step_of_a_leader_with_a_stalled_disk_is_explained() {
 }
 
 #[test]
+fn each_step_of_consul_is_explained_while_its_servers_change() {
+    let mut verdicts = Verdicts::default();
+    for seed in seeds(4) {
+        verdicts.judge_run(&runs::with_autopilot(seed), &format!("seed {seed}"));
+    }
+    verdicts.conclude("Autopilot");
+    verdicts.assert_met([Rule::Latest]);
+    for words in ["gives no vote", "starts no election"] {
+        assert!(
+            verdicts.sentences.iter().any(|said| said.contains(words)),
+            "{words}"
+        );
+    }
+}
+
+#[test]
 fn each_step_of_consul_is_explained() {
     let mut verdicts = Verdicts::default();
     for seed in seeds(12) {

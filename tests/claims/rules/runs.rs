@@ -229,3 +229,25 @@ pub(super) fn with_echoes(seed: u64) -> Run {
     }
     run
 }
+
+/// Consul removes two servers. One returns and loses its leader while it has no vote, and the other returns as a candidate.
+pub(super) fn with_autopilot(seed: u64) -> Run {
+    let mut setup = Setup::of_system(SystemKind::Consul);
+    setup.nodes = 5;
+    let mut run = Run::new(setup, seed).expect("the setup is valid");
+    let mut console = Console::new();
+    let prompt = run.frame().nodes[0].node;
+    run.advance(20_000_000);
+    for (line, seconds) in [
+        ("kill n5", 0),
+        ("cut n4", 60),
+        ("restart n5", 2),
+        ("kill leader", 60),
+        ("heal", 60),
+        ("restart all", 60),
+    ] {
+        console.submit(&mut run, prompt, line);
+        run.advance(run.now() + seconds * 1_000_000);
+    }
+    run
+}

@@ -15,7 +15,9 @@ pub(super) fn talks(frame: &Frame, one: NodeId, other: NodeId) -> bool {
 }
 
 pub(super) fn can_win(frame: &Frame, node: &NodeFrame) -> bool {
-    is_majority(&node.configuration, |voter| talks(frame, node.node, voter))
+    is_majority(&node.configuration, |voter| {
+        talks(frame, node.node, voter) && !frame.excludes(voter, node)
+    })
 }
 
 pub(super) fn is_stuck(moment: &Moment<'_>) -> bool {

@@ -9,3 +9,30 @@ loyal = { $node } não vota em { $candidate }, pois considera { $leader } seu l�
 
 # health = health
 health = saúde
+
+# about = Raft: dead servers lose their vote
+about = Raft: quem cai perde o voto
+
+# removes = { $node }'s Autopilot removes the failed server { $member } from the configuration, which etcd would leave to an operator.
+removes = O Autopilot de { $node } remove da configuração o servidor falho { $member }, o que o etcd deixaria para um operador.
+
+# adds = Because { $member } is alive again, { $node } adds it to the configuration, at first without a vote.
+adds = Como { $member } voltou a estar ativo, { $node } o adiciona à configuração, a princípio sem voto.
+
+# promotes = { $member } has been healthy for at least 10 s, so { $node }'s Autopilot makes it a voter again.
+promotes = { $member } está saudável há pelo menos 10 s, então o Autopilot de { $node } volta a torná-lo votante.
+
+# removed = Autopilot has removed { $nodes }, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+removed = O Autopilot removeu { $nodes }, então o quórum agora é { $needed } de { $of }.
+
+# restored = Autopilot lets { $nodes } vote again, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
+restored = O Autopilot devolveu o voto a { $nodes }, então o quórum agora é { $needed } de { $of }.
+
+# stranger = { $node } gives no vote, because { $candidate } is not in its configuration.
+stranger = { $node } não dá seu voto, pois { $candidate } não está em sua configuração.
+
+# does-not-stand = { $node } gives up on its silent leader, but starts no election, because it is not a voter.
+does-not-stand = { $node } desiste de esperar seu líder, mas não inicia eleição, pois não é votante.
+
+# voters = { $node }'s configuration gives a vote to { $nodes }.
+voters = A configuração de { $node } dá voto a { $nodes }.

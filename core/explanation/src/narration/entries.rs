@@ -98,7 +98,7 @@ pub(super) fn narrate_sync(node: &NodeFrame, index: u64, after: &Frame) -> Optio
     let unaware = after.leader().filter(|leader| {
         is_counted
             && copies.count >= copies.majority()
-            && (leader.configuration == node.configuration || !node.has_paper_raft())
+            && (leader.configuration == node.configuration || !node.configures_on_append())
             && leader.term == entry.term()
             && leader.commit < index
             && leader.node != node.node

@@ -217,7 +217,7 @@ impl Narrator {
                 changes_nothing,
             } => self.narrate_applied(is, index, changes_nothing, event.at),
             // A configuration counts as soon as a node has appended it.
-            Fact::Configured(_) if is.has_paper_raft() => {
+            Fact::Configured(_) if is.configures_on_append() => {
                 let is_new = is.synced < is.last_index()
                     && !is.log.is_empty()
                     && was.configuration != is.configuration;

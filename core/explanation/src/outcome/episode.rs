@@ -8,6 +8,7 @@ use glassraft_raft::has_majority;
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
 use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, SystemKind};
 
+use super::consul::changed_voters;
 use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
@@ -182,10 +183,12 @@ impl Episode {
         };
         let has_new_leader = self.leader != leadership.present;
         let is_healed = self.has_changed_links && !is_cut(frame);
-        let new_members = leadership
-            .members
-            .as_ref()
-            .filter(|now| self.members.as_ref().is_some_and(|before| before != *now));
+        // What Autopilot changes is a side effect, which does not replace the other findings.
+        let (new_members, by_autopilot) = match (&self.members, &leadership.members) {
+            (Some(before), Some(now)) if leader.has_consul() => (None, changed_voters(before, now)),
+            (Some(before), Some(now)) if before != now => (Some(now), Vec::new()),
+            _ => (None, Vec::new()),
+        };
         let sides = if new_members.is_none() && self.should_name_sides(&answers) {
             sides(frame, leader)
         } else {
@@ -237,6 +240,7 @@ impl Episode {
             findings.push(Finding::NothingDiscarded);
         }
         findings.extend(answers);
+        findings.extend(by_autopilot);
         findings
     }
 

@@ -69,6 +69,10 @@ pub enum Finding {
     Snapshot,
     /// The membership has changed, and there are now these voters and learners.
     Members(Vec<NodeId>, Vec<NodeId>),
+    /// Consul's Autopilot has removed these servers, which leaves this many voters.
+    VotersRemoved(Vec<NodeId>, usize),
+    /// Consul's Autopilot has made these servers voters again, so that there are this many.
+    VotersRestored(Vec<NodeId>, usize),
     /// Writes with the same fate, and whether none of their clients has had an answer.
     Writes {
         subjects: Vec<Subject>,

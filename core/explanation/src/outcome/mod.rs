@@ -12,6 +12,7 @@
 //! - `summary.rs`: which of these findings an outcome has in each system;
 //! - `outcomes.rs`: the episodes of a run.
 
+mod consul;
 mod episode;
 mod failed_elections;
 mod finding;

@@ -1,7 +1,6 @@
 //! Whether a cluster is at rest: it has either done all that it can, or it is stuck.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_consul::{ConsulContents, Liveness};
 use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
@@ -51,29 +50,6 @@ pub(super) fn leaderless<'a>(
     frame.nodes.iter().map(|own| &**own).filter(move |own| {
         is_up(frame, own.node) && leader.is_none_or(|it| !reaches(frame, it.node, own.node))
     })
-}
-
-/// Whether a leader of Consul has found out which members have failed, and which are back. Other systems have no gossip.
-pub(super) fn is_gossip_settled(frame: &Frame, leader: &NodeFrame) -> bool {
-    let contents = leader
-        .contents
-        .as_ref()
-        .and_then(|own| own.get::<ConsulContents>());
-    contents
-        .into_iter()
-        .flat_map(|own| &own.members)
-        .all(|&(member, liveness)| {
-            if reaches(frame, leader.node, member) {
-                liveness == Liveness::Alive
-            } else {
-                // A third node can vouch for a member.
-                liveness == Liveness::Failed
-                    || frame.nodes.iter().any(|third| {
-                        reaches(frame, leader.node, third.node)
-                            && reaches(frame, third.node, member)
-                    })
-            }
-        })
 }
 
 fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) -> bool {
@@ -172,6 +148,12 @@ pub(super) fn obstacle(frame: &Frame) -> Option<Finding> {
         .nodes
         .iter()
         .max_by_key(|own| (is_up(frame, own.node), own.applied, own.last_index()))?;
+    // The servers of Consul that still run may all have been removed without knowing it.
+    let newest = if newest.has_consul() {
+        frame.nodes.iter().max_by_key(|own| own.end_of_log())?
+    } else {
+        newest
+    };
     let groups = [&newest.configuration.voters, &newest.configuration.outgoing];
     let mut running = groups
         .into_iter()
@@ -188,7 +170,13 @@ pub(super) fn is_cut(frame: &Frame) -> bool {
 
 /// Which running members a leader cannot reach.
 pub(super) fn sides(frame: &Frame, leader: &NodeFrame) -> Vec<Finding> {
-    let (near, far): (Vec<_>, Vec<_>) = members(frame, leader)
+    // A server that Autopilot has removed is still on the other side.
+    let nodes = if leader.has_consul() {
+        frame.nodes.iter().map(|own| own.node).collect()
+    } else {
+        members(frame, leader)
+    };
+    let (near, far): (Vec<_>, Vec<_>) = nodes
         .into_iter()
         .filter(|peer| is_up(frame, *peer))
         .partition(|peer| reaches(frame, leader.node, *peer));

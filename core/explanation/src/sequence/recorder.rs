@@ -393,8 +393,9 @@ impl Recorder {
                 Some(Remark::Snapshot(snapshot))
             }
             Fact::Configured(configuration) => {
-                let leads =
-                    |own: &&Rc<NodeFrame>| own.has_paper_raft() && own.role() == Some(Role::Leader);
+                let leads = |own: &&Rc<NodeFrame>| {
+                    own.configures_on_append() && own.role() == Some(Role::Leader)
+                };
                 self.frame
                     .node(node)
                     .filter(leads)

@@ -106,6 +106,11 @@ impl Change<'_> {
         }
     }
 
+    /// Whether a leader of Consul appends a configuration, which its milestone tells better than Raft's sentences would.
+    pub(super) fn is_by_autopilot(&self) -> bool {
+        self.is.has_consul() && self.leads() && self.was.configuration != self.is.configuration
+    }
+
     /// Finds a read that a server of Consul has answered by itself. The client prints its result in a step of its own, so only the time
     /// tells that no other node was asked.
     pub(super) fn immediate_read_in_consul(&self) -> Option<Highlight> {

@@ -322,7 +322,7 @@ impl Change<'_> {
                 .map(Subject::of_entry)
         };
         let configures = |indexes: RangeInclusive<u64>| {
-            self.is.has_paper_raft()
+            self.is.configures_on_append()
                 && indexes
                     .filter_map(|index| self.is.entry(index).or(self.was.entry(index)))
                     .any(is_configuration)

@@ -87,8 +87,12 @@ impl Change<'_> {
             let is_ignored = request.kind == MessageKind::VoteRequest
                 && u64::from(request.term) > self.is.term
                 && answer_to(self.trace, id, &request).is_none();
+            let known = &self.is.configuration;
+            let is_removed = self.is.has_consul()
+                && !known.is_voter(request.from)
+                && !known.learners.contains(&request.from);
             match self.is.leader {
-                Some(leader) if is_ignored => Some(Highlight::Ignored {
+                Some(leader) if is_ignored && !is_removed => Some(Highlight::Ignored {
                     candidate: request.from,
                     leader,
                 }),

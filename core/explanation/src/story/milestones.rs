@@ -50,7 +50,9 @@ pub(super) fn begins_election(node: NodeId, milestone: Milestone, frame: &Frame)
 /// The node whose recovery a milestone is about.
 pub(super) fn concerned(node: NodeId, milestone: Milestone) -> NodeId {
     match milestone {
-        Milestone::FullCopyNeeded(other) | Milestone::MemberReturned(other) => other,
+        Milestone::FullCopyNeeded(other)
+        | Milestone::MemberReturned(other)
+        | Milestone::ServerAdded(other) => other,
         _ => node,
     }
 }

@@ -31,6 +31,17 @@ pub(super) fn has_electable_node(run: &Run, connected: &[NodeId]) -> bool {
         .filter_map(|node| run.frame().node(*node).map(AsRef::as_ref))
         .filter(|node| matches!(node.state, NodeState::Up(_)))
         .collect();
+    if run.setup().system_kind() == SystemKind::Consul {
+        return running.iter().any(|node| {
+            let accepts = |voter| {
+                running
+                    .iter()
+                    .any(|other| other.node == voter && other.end_of_log() <= node.end_of_log())
+                    && !run.frame().excludes(voter, node)
+            };
+            node.configuration.is_voter(node.node) && is_quorum(&node.configuration, accepts)
+        });
+    }
     if run.setup().system_kind() == SystemKind::Raft {
         // Each node uses the latest configuration in its own log (§6).
         let runs = |node| running.iter().any(|other| other.node == node);

@@ -148,9 +148,17 @@ impl NodeContents for ConsulContents {
         Some(self.state.keys.get(key)?.value.to_string())
     }
 
-    /// Whether the leader has registered all nodes, and the server has applied that.
+    /// Whether the leader has registered all nodes that have not failed, and the server has applied that.
     fn is_ready(&self) -> bool {
-        self.leader.is_some() && self.state.catalog.nodes.len() == self.members.len()
+        self.leader.is_some()
+            && self.members.iter().all(|(node, liveness)| {
+                *liveness == Liveness::Failed
+                    || self
+                        .state
+                        .catalog
+                        .nodes
+                        .contains_key(node.to_string().as_str())
+            })
     }
 
     fn equals(&self, other: &dyn NodeContents) -> bool {

@@ -7,7 +7,7 @@
 
 use std::collections::BTreeSet;
 
-use glassraft_base::NodeId;
+use glassraft_base::{Behaviour, Change, NodeId};
 use glassraft_world::Milestone;
 
 use super::address;
@@ -31,6 +31,8 @@ const RECONNECT_MS: u64 = 30_000;
 struct Member {
     liveness: Liveness,
     incarnation: u64,
+    /// Whether the member has been heard since the agent started.
+    is_heard: bool,
     suspected_at_ms: u64,
     suspected_by: BTreeSet<NodeId>,
 }
@@ -47,6 +49,7 @@ struct Probe {
 #[derive(Clone, Debug)]
 pub(super) struct Membership {
     node: NodeId,
+    behaviour: Behaviour,
     /// What the agent knows of each member, by node.
     members: Vec<Member>,
     incarnation: u64,
@@ -59,9 +62,15 @@ pub(super) struct Membership {
 
 impl Membership {
     /// An agent that starts and joins the others.
-    pub(super) fn start(node: NodeId, nodes: u8, effects: &mut Effects<'_>) -> Self {
+    pub(super) fn start(
+        node: NodeId,
+        nodes: u8,
+        behaviour: Behaviour,
+        effects: &mut Effects<'_>,
+    ) -> Self {
         let membership = Self {
             node,
+            behaviour,
             members: vec![Member::default(); nodes.into()],
             incarnation: 0,
             sequence: 0,
@@ -78,6 +87,12 @@ impl Membership {
     /// Whether a node lives, as far as the agent knows.
     pub(super) fn liveness(&self, node: NodeId) -> Liveness {
         self.members[node.index()].liveness
+    }
+
+    /// Whether a node has given a sign of life, and has not failed since. An agent that starts merely assumes that all are alive.
+    pub(super) fn is_known_to_live(&self, node: NodeId) -> bool {
+        node == self.node
+            || self.members[node.index()].is_heard && self.liveness(node) != Liveness::Failed
     }
 
     fn nodes(&self) -> u8 {
@@ -235,6 +250,7 @@ impl Membership {
 
     /// Handles gossip of another agent.
     pub(super) fn deliver(&mut self, from: NodeId, gossip: Gossip, effects: &mut Effects<'_>) {
+        self.members[from.index()].is_heard = true;
         match gossip {
             Gossip::Ping { sequence, origin } => {
                 effects.gossip(from, Gossip::Ack { sequence, origin });
@@ -274,6 +290,16 @@ impl Membership {
                 self.spread(about, effects);
             }
             return;
+        }
+        if self.behaviour.has(Change::ConsulAutopilot) && self.liveness(from) != Liveness::Alive {
+            if about != from {
+                // A cut link has held this back, whereas real gossip would have been lost. It must not cost a healthy server its vote.
+                return;
+            }
+            if incarnation <= self.members[from.index()].incarnation {
+                // The sender can only return once it knows what it has to refute.
+                effects.gossip(from, Gossip::Rumor(self.rumor(from)));
+            }
         }
         let member = &mut self.members[about.index()];
         let is_news = match liveness {

@@ -5,6 +5,7 @@
 //! a client can ask for a majority's consent instead, or for any server's state.
 //!
 //! - `server/`: the Raft library with the calls of clients;
+//! - `configurations.rs`: which servers vote;
 //! - `state/`: what the log's entries change;
 //! - `http/`: the interface to clients;
 //! - `gossip.rs`: which agents live;
@@ -15,7 +16,7 @@
 //!
 //! # Simplifications
 //! The agents use the HTTP ports of a cluster on one machine: 8500 on n1, one more on each further node.
-//! All time limits are the defaults (`raft_multiplier` 5). The servers of a cluster never change. Values
+//! All time limits are the defaults (`raft_multiplier` 5). Only Autopilot changes the servers. Values
 //! are text. Of the checks that an agent makes, only those with a TTL exist: nothing else runs on the
 //! nodes that could be checked. There are no access rules, and one data centre.
 
@@ -23,6 +24,7 @@ mod address;
 mod agent;
 mod call;
 mod clients;
+mod configurations;
 mod contents;
 mod duration;
 mod effects;

@@ -2,7 +2,7 @@
 
 use raft::eraftpb::ConfState;
 
-use glassraft_base::{Clock, LocalTime, Micros, NodeId, Role};
+use glassraft_base::{Change, Clock, LocalTime, Micros, NodeId, Role};
 use glassraft_world::raft_log::{EntryPool, LogStorage};
 use glassraft_world::{
     LazyContents, Node, NodeClock, NodeEvent, NodeHost, Note, Parts, PeerProgress, RandomPurpose,
@@ -15,7 +15,7 @@ use super::clients::{AgentRequest, ClientTimer, Process};
 use super::clients::{close_connections, on_client_timer, on_response, start_operation};
 use super::contents::ConsulContents;
 use super::effects::{Effect, Effects};
-use super::message::{Body, Message};
+use super::message::{Body, Liveness, Message};
 use super::server::Server;
 use super::snapshot::Snapshot;
 
@@ -160,6 +160,13 @@ fn contents_of(server: &Server, time: &LocalTime) -> LazyContents<ConsulContents
     let leadership = server.leadership.as_ref();
     let sessions = leadership.map(|leadership| &leadership.sessions);
     let contact = server.last_contact_ms.filter(|_| !server.is_leader());
+    let liveness = |node| {
+        if server.has_left(node) {
+            Liveness::Failed
+        } else {
+            server.membership.liveness(node)
+        }
+    };
     let unlisted = ConsulContents {
         state: server.state.clone(),
         leader: server.reported.leader,
@@ -172,7 +179,7 @@ fn contents_of(server: &Server, time: &LocalTime) -> LazyContents<ConsulContents
             .map(|(key, at_ms)| (key.to_string(), virtual_time(at_ms)))
             .collect(),
         members: NodeId::first(server.nodes)
-            .map(|node| (node, server.membership.liveness(node)))
+            .map(|node| (node, liveness(node)))
             .collect(),
         blocked_queries: server.calls.blocked.len(),
     };
@@ -195,8 +202,17 @@ impl Node<Consul> for ConsulNode {
         self.tick_us
     }
 
-    /// The agent has timers of its own. A tick only shows that the process runs.
+    /// The agent has timers of its own. A tick only shows that the process runs, and which of a leader's connections work.
     fn tick(&mut self, _: Clock, host: &mut NodeHost<'_, Consul>) {
+        if let Program::Running(server) = &mut self.program
+            && let Some(leadership) = &mut server.leadership
+            && server.behaviour.has(Change::ConsulLeaderLease)
+        {
+            let now_ms = self.clock.time.at(host.now()) / 1_000;
+            leadership
+                .lease
+                .keep_contact(now_ms, |peer| host.connected_since(peer).is_some());
+        }
         self.with_server(host, |_, _| {});
     }
 

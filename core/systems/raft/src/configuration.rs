@@ -1,9 +1,8 @@
 //! Configurations as entries of the log, and their majorities (§6).
 
+use glassraft_base::markers::{MEMBERS, NON_VOTERS};
 use glassraft_base::{Configuration, NodeId};
 use glassraft_world::raft_log::LogEntry;
-
-const PREFIX: &str = "members ";
 
 /// The configuration with exactly these members.
 pub(crate) fn of_members(mut voters: Vec<NodeId>) -> Configuration {
@@ -21,15 +20,19 @@ pub(crate) fn encode(configuration: &Configuration) -> Vec<u8> {
     let plus = is_joint(configuration).then(|| "+".to_owned());
     let new = configuration.voters.iter().map(NodeId::to_string);
     let words: Vec<String> = old.chain(plus).chain(new).collect();
-    format!("{PREFIX}{}", words.join(" ")).into_bytes()
+    format!("{MEMBERS} {}", words.join(" ")).into_bytes()
 }
 
-/// The configuration in the command of an entry, such as `members n1 n2`, if it holds one.
+/// The configuration in the command of an entry, such as `members n1 n2`, if it holds one. Consul's non-voters are left out.
 #[must_use]
 pub fn decode_configuration(command: &[u8]) -> Option<Configuration> {
-    let names = str::from_utf8(command.strip_prefix(PREFIX.as_bytes())?).ok()?;
+    let names = str::from_utf8(command.strip_prefix(MEMBERS.as_bytes())?).ok()?;
     let mut configuration = Configuration::default();
-    for word in names.split(' ') {
+    for word in names
+        .strip_prefix(' ')?
+        .split(' ')
+        .take_while(|word| *word != NON_VOTERS)
+    {
         match word {
             "+" => configuration.outgoing = std::mem::take(&mut configuration.voters),
             _ => configuration.voters.push(NodeId::parse(word)?),
@@ -38,7 +41,7 @@ pub fn decode_configuration(command: &[u8]) -> Option<Configuration> {
     Some(configuration)
 }
 
-/// The configuration in an entry of the paper's Raft, if it holds one.
+/// The configuration in an entry of the paper's Raft or of Consul, if it holds one.
 #[must_use]
 pub fn configuration_of(entry: &LogEntry) -> Option<Configuration> {
     decode_configuration(entry.data())

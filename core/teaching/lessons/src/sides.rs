@@ -137,7 +137,7 @@ impl SideVoters {
         let leader = members.max_by_key(|node| match node.role() {
             Some(Role::Leader) => (true, node.term, 0),
             // The most up-to-date log has the latest configuration.
-            _ if node.has_paper_raft() => (
+            _ if node.configures_on_append() => (
                 false,
                 node.term_at(node.last_index()).unwrap_or(0),
                 node.last_index(),

@@ -43,6 +43,28 @@ pub(super) const OF_TERMS: &[Claim] = &[
         },
     ),
     (
+        "X gives no vote, because Y is not in its configuration.",
+        &[],
+        |f, _| {
+            let known = &f.was.configuration;
+            f.is(Kind::VoteRequest)
+                && f.is_unmoved()
+                && f.answer().is_none()
+                && f.from()
+                    .is_some_and(|from| !known.is_voter(from) && !known.learners.contains(&from))
+        },
+    ),
+    (
+        "X gives up on its silent leader, but starts no election, because it is not a voter.",
+        &[],
+        |f, _| {
+            f.was.leader.is_some()
+                && f.is.leader.is_none()
+                && f.is.term == f.was.term
+                && !f.is.configuration.is_voter(f.node)
+        },
+    ),
+    (
         "X receives the {text} from Y, but does not act on it.",
         &[],
         |f, a| {

@@ -5,7 +5,7 @@ use glassraft_world::{EventKind, MessageKind, NodeEvent};
 
 use crate::claims::claim::Claim;
 use crate::claims::moment::is_majority;
-use crate::claims::sentences::step::has_logged;
+use crate::claims::sentences::step::{has_logged, stop};
 
 /// How long a leader leads without responses of a majority, in µs.
 const LEADER_LEASE_US: Micros = 2_500_000;
@@ -40,6 +40,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| {
             has_logged(moment, args.node(0), "since we have a leader")
                 && moment.node(args.node(0)).leader == Some(args.node(2))
+        },
+    },
+    Claim {
+        // A server that has just resumed puts the request aside, so there is no decision to tell.
+        says: &["{node} receives a RequestVote for term {number} from {node}."],
+        holds: |moment, args| {
+            stop(moment).any(|event| match &event.kind {
+                EventKind::Delivered { packet, .. } => {
+                    packet.kind == MessageKind::VoteRequest
+                        && (packet.to, packet.from) == (args.node(0), args.node(2))
+                        && u64::from(packet.term) == args.number(1)
+                }
+                _ => false,
+            })
         },
     },
     Claim {

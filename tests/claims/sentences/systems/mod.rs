@@ -1,6 +1,7 @@
 //! Redis, ZooKeeper, Consul and the paper's Raft.
 
 mod applying;
+mod autopilot;
 mod clients;
 mod consul;
 mod paper;
@@ -28,7 +29,12 @@ pub(super) fn own(system: SystemKind) -> &'static [&'static [Claim]] {
             zookeeper_stories::CLAIMS,
             requests::CLAIMS,
         ],
-        SystemKind::Consul => &[consul::CLAIMS, requests::CLAIMS, applying::CLAIMS],
+        SystemKind::Consul => &[
+            consul::CLAIMS,
+            autopilot::CLAIMS,
+            requests::CLAIMS,
+            applying::CLAIMS,
+        ],
         SystemKind::Raft => &[paper::CLAIMS, applying::CLAIMS],
         SystemKind::Etcd | SystemKind::Maelstrom => &[],
     }

@@ -1,13 +1,13 @@
 //! The faults in section 7 of the document, in its order, with the times that it computes.
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{Behaviour, NodeId, Role};
 use glassraft_tests::Lab;
 use glassraft_world::promises::Promise;
 use glassraft_world::{Action, DurationRange, NodeEvent, Workload};
 
 use super::lab::{
-    SECOND, assert_promises, cluster, contents, fail, first, followers, isolate, next_event,
-    next_leader, run_line, succeed,
+    SECOND, assert_promises, cluster, cluster_under, contents, fail, first, followers, isolate,
+    next_event, next_leader, run_line, succeed,
 };
 
 /// The longest time between two heartbeats, and so between the last one and a fault.
@@ -114,7 +114,7 @@ fn a_leader_that_is_cut_off_steps_down_after_its_lease() {
         };
         let after = first(&lab.run, since, steps_down).expect("it steps down") - began;
         let lease = 5 * SECOND / 2;
-        let expected = lease - HEARTBEAT..=lease + TOLERANCE;
+        let expected = lease - TOLERANCE..=lease + TOLERANCE;
         assert!(expected.contains(&after), "seed {seed}: {after} µs");
 
         // The side of the minority answers stale reads only.
@@ -179,6 +179,57 @@ fn a_new_leader_needs_two_rounds() {
     assert!(spans[40] <= 25 * SECOND, "{spans:?}");
 }
 
+/// The lease runs from the fault, however the followers fall silent. In earlier runs, it ran from the last heartbeat.
+#[test]
+fn a_leader_outlasts_its_followers_by_its_whole_lease() {
+    let lasts = |behaviour, seed: u64| {
+        let mut lab = cluster_under(behaviour, 3, seed);
+        lab.run_for(seed * SECOND / 7);
+        let others = followers(&mut lab);
+        let began = lab.run.now();
+        lab.crash(others[0]);
+        lab.act(Action::Pause { node: others[1] });
+        lab.until("the leader steps down", |frame| frame.leader().is_none());
+        (lab.run.now() - began).abs_diff(5 * SECOND / 2) <= TOLERANCE
+    };
+    assert!((1..=15).all(|seed| lasts(Behaviour::PRESENT, seed)));
+    assert!(!(1..=15).all(|seed| lasts(Behaviour(12), seed)));
+}
+
+/// A follower that knows a leader refuses only other candidates. In earlier runs, it refused that leader as well.
+#[test]
+fn a_restarted_leader_that_stands_first_wins_at_once() {
+    let wins = |behaviour, seed| {
+        let mut lab = cluster_under(behaviour, 3, seed);
+        lab.run_for(2 * SECOND);
+        let old = lab.leader();
+        lab.crash(old);
+        lab.run_for(SECOND / 10);
+        lab.restart(old);
+        lab.until("a candidate", |frame| {
+            frame
+                .nodes
+                .iter()
+                .any(|node| node.role() == Some(Role::Candidate))
+        });
+        let stands_first = lab.run.frame().nodes[old.index()].role() == Some(Role::Candidate);
+        lab.run_for(SECOND / 10);
+        stands_first.then(|| {
+            lab.run
+                .frame()
+                .leader()
+                .is_some_and(|leader| leader.node == old)
+        })
+    };
+    for (behaviour, expected) in [(Behaviour::PRESENT, true), (Behaviour(12), false)] {
+        let results = Vec::from_iter((1..=30).filter_map(|seed| wins(behaviour, seed)));
+        assert!(
+            results.len() > 3 && results.iter().all(|won| *won == expected),
+            "{results:?}"
+        );
+    }
+}
+
 #[test]
 fn a_follower_with_a_new_disk_copies_the_log() {
     let mut lab = cluster(3, 1);
@@ -199,6 +250,8 @@ fn a_follower_that_was_away_for_long_gets_a_snapshot() {
     let mut lab = cluster(3, 1);
     let follower = followers(&mut lab)[0];
     lab.crash(follower);
+    // The snapshots are taken after Autopilot has removed the follower.
+    lab.run_for(30 * SECOND);
     lab.act(Action::Workload {
         workload: Workload {
             clients: 100,

@@ -1,6 +1,6 @@
 //! A simulated Consul cluster with a console.
 
-use glassraft_base::{Contents, Micros, NodeId, RequestId, Role};
+use glassraft_base::{Behaviour, Contents, Micros, NodeId, RequestId, Role};
 use glassraft_consul::ConsulContents;
 use glassraft_run::Run;
 use glassraft_tests::{Lab, printed};
@@ -13,8 +13,14 @@ pub(crate) const SECOND: Micros = 1_000_000;
 
 /// A cluster whose leader has registered all nodes.
 pub(crate) fn cluster(nodes: u8, seed: u64) -> Lab {
+    cluster_under(Behaviour::PRESENT, nodes, seed)
+}
+
+/// Like [`cluster`], but with the behaviour of a certain release.
+pub(crate) fn cluster_under(behaviour: Behaviour, nodes: u8, seed: u64) -> Lab {
     let mut setup = Setup::of_system(SystemKind::Consul);
     setup.nodes = nodes;
+    setup.behaviour = behaviour;
     let mut lab = Lab::with_setup(setup, seed);
     lab.until("every node is registered", |frame| {
         frame.nodes.iter().all(|node| {

@@ -1,6 +1,7 @@
 //! Consul against its documentation, and under faults.
 
 mod api;
+mod autopilot;
 mod chaos;
 mod clients;
 mod faults;

@@ -80,12 +80,15 @@ pub(super) fn are_in_touch(frame: &Frame, one: NodeId, other: NodeId) -> bool {
 /// The voters that a node is in touch with, itself among them, and whether they are a majority.
 pub(super) fn reach(frame: &Frame, node: &NodeFrame) -> (Vec<NodeId>, bool) {
     let configuration = &node.configuration;
-    // Only etcd and the paper's Raft can change their members.
+    // Only etcd, Consul and the paper's Raft can change their members.
     let mut voters = match node.contents {
-        Some(_) if !node.has_paper_raft() => frame.nodes.iter().map(|each| each.node).collect(),
+        Some(_) if !node.configures_on_append() => {
+            frame.nodes.iter().map(|each| each.node).collect()
+        }
         _ => configuration.voters.clone(),
     };
-    let is_reached = |other: &NodeId| are_in_touch(frame, node.node, *other);
+    let is_reached =
+        |other: &NodeId| are_in_touch(frame, node.node, *other) && !frame.excludes(*other, node);
     let has_most = |all: &[NodeId]| all.iter().copied().filter(is_reached).count() > all.len() / 2;
     let is_majority = has_most(&voters)
         && (configuration.outgoing.is_empty() || has_most(&configuration.outgoing));

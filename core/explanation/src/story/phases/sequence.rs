@@ -208,6 +208,8 @@ impl Phases {
                 self.offers.extend(told);
             }
             Topic::Election | Topic::Recovery(_) => self.offers.extend(offer),
+            // Autopilot's milestones tell each of its changes in a single phase.
+            Topic::Members(_) if self.system == SystemKind::Consul => {}
             Topic::Write(..) | Topic::Read(_) | Topic::Members(_) => {
                 let is_busy = frame.workload.clients > 0;
                 if news.event == news.story && (is_by_user || !is_busy) {

@@ -38,6 +38,7 @@ impl Member {
     fn state(&self) -> &'static str {
         match self.status {
             1 => "alive",
+            3 => "left",
             _ => "failed",
         }
     }

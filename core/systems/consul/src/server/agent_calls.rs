@@ -60,7 +60,7 @@ impl Server {
             AgentCall::Services => Err(Response::ok(to_json(self.agent.services()))),
             AgentCall::Members => Err(Response::ok(to_json(&self.members()))),
             AgentCall::Peers => {
-                let peers = Vec::from_iter(NodeId::first(self.nodes).map(address::rpc));
+                let peers = Vec::from_iter(self.configurations.servers().map(address::rpc));
                 Err(Response::ok(to_json(&peers)))
             }
             AgentCall::Leader => {
@@ -81,6 +81,7 @@ impl Server {
             port: 8301,
             // The numbers of Serf: a suspected agent is alive.
             status: match self.membership.liveness(node) {
+                _ if self.has_left(node) => 3,
                 Liveness::Alive | Liveness::Suspect => 1,
                 Liveness::Failed => 4,
             },

@@ -55,7 +55,11 @@ impl Server {
             self.membership.next_deadline_ms(),
             self.agent.next_deadline_ms(),
         ];
-        calls.chain(others).min().unwrap_or(u64::MAX)
+        calls
+            .chain(others)
+            .chain(self.next_autopilot_deadline_ms())
+            .min()
+            .unwrap_or(u64::MAX)
     }
 
     /// Does everything that is due.
@@ -74,6 +78,7 @@ impl Server {
         }
         self.tick_raft(effects);
         self.settle(effects);
+        self.tick_autopilot(effects.now_ms);
         self.membership.tick(effects);
         self.end_sessions(effects);
         self.end_calls(effects);

@@ -89,13 +89,14 @@ impl Server {
     /// Applies a committed entry, and responds to its caller.
     pub(super) fn apply(&mut self, index: u64, effects: &mut Effects<'_>) {
         let entry = self.raft.log().entry(index);
+        let is_no_op = entry.is_none_or(|entry| entry.data().is_empty());
         let (term, command) = match entry {
             Some(entry) => (entry.term(), Command::decode(entry.data())),
             None => (0, None),
         };
         let Some(command) = command else {
             self.state.index = index;
-            if term == self.raft.term() {
+            if is_no_op && term == self.raft.term() {
                 self.begin_leadership(effects);
             }
             return;
@@ -194,7 +195,7 @@ impl Server {
         }
     }
 
-    /// Brings the catalog's entries of the nodes in line with the gossip.
+    /// Brings the catalog's entries of the nodes in line with the gossip and the configuration.
     pub(super) fn reconcile(&mut self, effects: &mut Effects<'_>) {
         let Some(leadership) = self
             .leadership
@@ -207,8 +208,12 @@ impl Server {
             let mut callers = leadership.writes.values();
             callers.any(|caller| *caller == Caller::Reconciler(node))
         };
+        let is_committed = self.configurations.is_committed(self.raft.commit_index());
         let differs = |node: &NodeId| {
             let known = self.state.catalog.check(&node.to_string(), SERF_HEALTH);
+            if !self.configurations.includes(*node) {
+                return known.is_some() && is_committed && self.has_left(*node);
+            }
             known.map(|check| check.status) != Some(self.serf_status(*node))
         };
         let nodes = NodeId::first(self.nodes);
@@ -216,7 +221,14 @@ impl Server {
             .filter(|node| differs(node) && !is_pending(*node))
             .collect();
         for node in changed {
-            let command = self.registration_of(node, effects);
+            let command = if self.has_left(node) {
+                effects.log(format!(
+                    "agent.server: deregistering member: member={node} reason=left"
+                ));
+                Command::DeregisterNode(node.to_string())
+            } else {
+                self.registration_of(node, effects)
+            };
             self.propose(Caller::Reconciler(node), command, effects);
         }
     }

@@ -5,8 +5,11 @@
 //! [`Server::settle`], which handles what has become ready.
 
 mod agent_calls;
+mod autopilot;
 mod calls;
+mod election;
 mod leader;
+mod lease;
 mod raft;
 mod raft_node;
 mod reads;

@@ -1,11 +1,4 @@
-//! How a server drives the Raft library: timers, messages, log and snapshots.
-//!
-//! The timers are those of `hashicorp/raft`. A follower's timer runs freely, and asks only when it fires
-//! whether the leader was silent for the heartbeat timeout. A follower that knows a leader refuses its
-//! vote to all others until then (`raft.go`, `requestVote`). So the first election after the death of a
-//! leader mostly fails, and a new one leads after two rounds: 10 to 25 s. A leader steps down by itself
-//! without contact to a majority. A server that was cut off returns with a newer term, which ends the
-//! leadership of another once more: there is no pre-vote in this version.
+//! How a server drives the Raft library: messages, log and snapshots.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
@@ -14,26 +7,21 @@ use raft::eraftpb::{Message, MessageType};
 
 use crate::address;
 use crate::agent::Agent;
+use crate::configurations::{self, Configurations};
 use crate::effects::Effects;
 use crate::gossip::Membership;
 use crate::message::Body;
 use crate::snapshot::Snapshot;
 use crate::state::{Command, State};
 use glassraft_base::etcd_api::Changes;
-use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role, TimerKind};
+use glassraft_base::{Behaviour, Change, Configuration, NodeId, Role};
 use glassraft_world::raft_log::{Entries, LogEntry, LogSnapshot as _, LogStorage, OwnSnapshot};
 use glassraft_world::{DurableState, NodeEvent, notes_of_outgoing};
 
+use super::election::HEARTBEAT_TIMEOUT_MS;
+use super::lease::Lease;
 use super::raft_node::RaftNode;
 use super::state::{Calls, Leadership, Reported, Server};
-
-/// The time limits, as `raft_multiplier` 5 makes them.
-const HEARTBEAT_TIMEOUT_MS: u64 = 5_000;
-const ELECTION_TIMEOUT_MS: u64 = 5_000;
-const LEADER_LEASE_MS: u64 = 2_500;
-
-/// The shortest time between two heartbeats.
-const HEARTBEAT_MS: u64 = 500;
 
 /// The number of entries between two snapshots, and of those that stay before one.
 const SNAPSHOT_ENTRIES: u64 = 16_384;
@@ -41,6 +29,10 @@ const TRAILING_ENTRIES: u64 = 10_240;
 
 /// An entry of the log, as events show it.
 fn shown(entry: &LogEntry) -> LogEntry {
+    if let Some(configuration) = configurations::decode(entry.data()) {
+        let text = configurations::encode(&configuration);
+        return LogEntry::command(entry.index(), entry.term(), text);
+    }
     let command = Command::decode(entry.data());
     let text = command
         .as_ref()
@@ -52,14 +44,11 @@ fn shown(entry: &LogEntry) -> LogEntry {
     }
 }
 
-fn report_start(reported: &Reported, nodes: u8, effects: &mut Effects<'_>) {
-    effects.event(NodeEvent::Started {
-        term: reported.term,
-        vote: reported.vote,
-        commit: reported.commit,
-    });
+/// Makes the library use a configuration, and reports it.
+fn adopt(configuration: &Rc<Configuration>, raft: &mut RaftNode, effects: &mut Effects<'_>) {
+    raft.configure(configuration);
     effects.event(NodeEvent::Configured {
-        configuration: Rc::new(Configuration::of_first(nodes)),
+        configuration: Rc::clone(configuration),
     });
 }
 
@@ -81,15 +70,28 @@ impl Server {
             vote: NodeId::from_raft(hard_state.vote),
             commit: hard_state.commit,
         };
-        report_start(&reported, nodes, effects);
+        effects.event(NodeEvent::Started {
+            term: reported.term,
+            vote: reported.vote,
+            commit: reported.commit,
+        });
+        let mut configurations = Configurations::new(match &snapshot {
+            Some(snapshot) => Rc::clone(&snapshot.configuration),
+            None => Rc::new(Configuration::of_first(nodes)),
+        });
+        configurations.append(log.entries());
+        let mut raft = RaftNode::new(node, log);
+        adopt(configurations.latest(), &mut raft, effects);
         let mut server = Self {
             node,
             nodes,
             seed,
             behaviour,
-            raft: RaftNode::new(node, log),
+            raft,
             snapshot_index: snapshot.as_ref().map_or(0, |snapshot| snapshot.index()),
             state: snapshot.map_or_else(State::default, |snapshot| snapshot.state.clone()),
+            configurations,
+            autopilot_at_ms: effects.now_ms,
             reported,
             first_commit: reported.commit,
             election_at_ms: 0,
@@ -105,7 +107,7 @@ impl Server {
                 sent: effects.now_ms << 20,
                 ..Calls::default()
             },
-            membership: Membership::start(node, nodes, effects),
+            membership: Membership::start(node, nodes, behaviour, effects),
             agent,
             last_input_ms: effects.now_ms,
             raft_resumes_at_ms: None,
@@ -137,101 +139,6 @@ impl Server {
         (log, self.agent, durable)
     }
 
-    fn reset_election_timer(&mut self, min_ms: u64, effects: &mut Effects<'_>) {
-        self.election_at_ms = effects.random_timeout(min_ms);
-        effects.event(NodeEvent::TimerReset {
-            expires_at: effects.virtual_time(self.election_at_ms),
-        });
-    }
-
-    /// The next time at which Raft has something to do.
-    pub(super) fn next_raft_deadline_ms(&self) -> u64 {
-        match &self.leadership {
-            None => self.election_at_ms,
-            Some(leadership) => leadership.heartbeat_at_ms.min(self.lease_ends_at_ms()),
-        }
-    }
-
-    /// The start and the end of the server's wait before it stands for election. `None` for a leader, or if the timer will
-    /// fire too early for an election and start again.
-    pub(crate) fn wait_ms(&self) -> Option<(u64, u64)> {
-        // At worst, the timer fires just too early, and then runs for twice the timeout.
-        let earliest_ms = self.election_at_ms.saturating_sub(3 * HEARTBEAT_TIMEOUT_MS);
-        let since_ms = self.last_contact_ms.unwrap_or(0).max(earliest_ms);
-        (!self.is_leader() && self.election_at_ms >= since_ms + HEARTBEAT_TIMEOUT_MS)
-            .then_some((since_ms, self.election_at_ms))
-    }
-
-    /// When a leader steps down, unless it hears from its followers.
-    fn lease_ends_at_ms(&self) -> u64 {
-        let leadership = self.leadership.as_ref();
-        let mut contacts: Vec<u64> = leadership
-            .into_iter()
-            .flat_map(|leadership| leadership.contacts.values())
-            .copied()
-            .collect();
-        contacts.sort_by(|one, other| other.cmp(one));
-        // This many followers form a majority with the leader.
-        let needed = usize::from(self.nodes) / 2;
-        let oldest = needed.checked_sub(1).and_then(|last| contacts.get(last));
-        oldest.map_or(u64::MAX, |at| at + LEADER_LEASE_MS + 1)
-    }
-
-    /// Handles the timers of Raft that have fired.
-    pub(super) fn tick_raft(&mut self, effects: &mut Effects<'_>) {
-        let now_ms = effects.now_ms;
-        if !self.is_leader() {
-            if now_ms >= self.election_at_ms {
-                self.on_election_timer(effects);
-            }
-            return;
-        }
-        if now_ms >= self.lease_ends_at_ms() {
-            effects.event(NodeEvent::TimedOut(TimerKind::CheckQuorum));
-            effects.log("agent.server.raft: failed to contact quorum of nodes, stepping down");
-            self.raft.step_down();
-            return;
-        }
-        if let Some(leadership) = &mut self.leadership
-            && now_ms >= leadership.heartbeat_at_ms
-        {
-            leadership.heartbeat_at_ms = effects.random_timeout(HEARTBEAT_MS);
-            self.raft.ping();
-        }
-    }
-
-    /// Starts an election, unless the leader was heard within the heartbeat timeout.
-    fn on_election_timer(&mut self, effects: &mut Effects<'_>) {
-        if self.nodes == 1 && !self.raft.is_log_durable() {
-            // The only voter needs no other, and the library relies on a durable log of a winner.
-            self.election_at_ms = effects.now_ms + HEARTBEAT_MS;
-            return;
-        }
-        let is_candidate = self.reported.role == Role::Candidate;
-        if is_candidate {
-            effects.log("agent.server.raft: Election timeout reached, restarting election");
-        } else {
-            let is_silent = self
-                .last_contact_ms
-                .is_none_or(|at| effects.now_ms >= at + HEARTBEAT_TIMEOUT_MS);
-            if !is_silent {
-                self.reset_election_timer(HEARTBEAT_TIMEOUT_MS, effects);
-                return;
-            }
-            let leader = self.reported.leader.map(address::rpc).unwrap_or_default();
-            effects.log(format!(
-                "agent.server.raft: heartbeat timeout reached, starting election: last-leader-addr={leader}"
-            ));
-        }
-        effects.event(NodeEvent::TimedOut(TimerKind::Election));
-        if self.nodes == 1 && self.behaviour.has(Change::ConsulVotes) {
-            self.raft.campaign_as_only_voter();
-        } else {
-            self.raft.campaign();
-        }
-        self.reset_election_timer(ELECTION_TIMEOUT_MS, effects);
-    }
-
     /// Handles a message of the Raft library.
     pub(super) fn step(
         &mut self,
@@ -245,17 +152,14 @@ impl Server {
             kind,
             MessageType::MsgHeartbeat | MessageType::MsgAppend | MessageType::MsgSnapshot
         );
-        if let Some(leadership) = &mut self.leadership {
-            if message.term == self.raft.term() {
-                leadership.contacts.insert(from, effects.now_ms);
-            }
-        } else if kind == MessageType::MsgRequestVote
-            && let Some(leader) = self.reported.leader
+        if kind == MessageType::MsgRequestVote && !self.admit_candidate(from, message.term, effects)
         {
-            let (from, leader) = (address::rpc(from), address::rpc(leader));
-            effects.log(format!(
-                "agent.server.raft: rejecting vote request since we have a leader: from={from} leader={leader}"
-            ));
+            return;
+        }
+        if let Some(leadership) = &mut self.leadership
+            && message.term == self.raft.term()
+        {
+            leadership.lease.note_answer(from, effects.now_ms);
         }
         if !self.raft.adapt_to_lost_log(&mut message) {
             return;
@@ -319,7 +223,13 @@ impl Server {
             self.handle_update(effects);
             self.report_role(effects);
         }
+        self.change_configuration(effects);
+        self.handle_updates(effects);
         self.reconcile(effects);
+        self.handle_updates(effects);
+    }
+
+    fn handle_updates(&mut self, effects: &mut Effects<'_>) {
         while self.raft.has_ready() {
             self.handle_update(effects);
         }
@@ -340,10 +250,15 @@ impl Server {
         }
         let has_snapshot = ready.snapshot().get_metadata().index > 0;
         let installed = self.received.take_if(|_| has_snapshot);
+        let previous = Rc::clone(self.configurations.latest());
+        if let Some(snapshot) = &installed {
+            self.configurations = Configurations::new(Rc::clone(&snapshot.configuration));
+        }
         if ready.must_sync() {
             let mut entries = ready.take_entries();
             let entries = log.write(installed.clone(), &mut entries, waiting, effects.pool);
             self.writes.push_back(number);
+            self.configurations.append(&entries);
             if !entries.is_empty() {
                 let entries: Entries = entries.iter().map(shown).collect();
                 effects.event(NodeEvent::Appended { entries });
@@ -362,6 +277,9 @@ impl Server {
             self.install(&snapshot, effects);
         }
         self.report_commit(effects);
+        if *self.configurations.latest() != previous {
+            adopt(self.configurations.latest(), &mut self.raft, effects);
+        }
         if let Some(last) = committed.last() {
             let last = last.index;
             for entry in &committed {
@@ -427,6 +345,7 @@ impl Server {
         self.state = snapshot.state.clone();
         self.snapshot_index = index;
         self.raft.skip_to_snapshot(index);
+        self.raft.configure(self.configurations.latest());
         effects.event(NodeEvent::LogReset { before: index });
         effects.log("agent.server.raft: Installed remote snapshot");
         self.wake_blocked(effects);
@@ -442,6 +361,7 @@ impl Server {
         let snapshot = Snapshot {
             state: self.state.clone(),
             term: log.term_at(index).unwrap_or(0),
+            configuration: self.configurations.compact(index),
             conf_state: log.conf_state().clone(),
         };
         let first_kept = log.first().max(index.saturating_sub(TRAILING_ENTRIES) + 1);
@@ -497,7 +417,7 @@ impl Server {
             let others = NodeId::first(self.nodes).filter(|node| *node != self.node);
             self.leadership = Some(Leadership {
                 heartbeat_at_ms: effects.now_ms,
-                contacts: others.map(|node| (node, effects.now_ms)).collect(),
+                lease: Lease::new(others, effects.now_ms),
                 ..Leadership::default()
             });
         }

@@ -3,12 +3,12 @@
 //! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
 //! crate is updated, along with the helper [`campaign_as_only_voter`] that etcd and Consul share.
 
-use raft::eraftpb::{Message, MessageType};
+use raft::eraftpb::{ConfChange, ConfChangeType, Message, MessageType};
 use raft::{Config, INVALID_ID, RawNode, Ready, StateRole};
 
 use crate::snapshot::Snapshot;
-use glassraft_base::{NodeId, Role};
-use glassraft_world::raft_log::{LogStorage, campaign_as_only_voter};
+use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_world::raft_log::{LogStorage, campaign_as_only_voter, configuration};
 use glassraft_world::{PeerProgress, ProgressState};
 
 pub(crate) struct RaftNode {
@@ -92,7 +92,7 @@ impl RaftNode {
     }
 
     pub(super) fn campaign(&mut self) {
-        // Campaigning cannot fail, because the configuration never changes.
+        // Campaigning cannot fail, because the library sees no configuration change in the log.
         let _started = self.raw.campaign();
     }
 
@@ -103,6 +103,41 @@ impl RaftNode {
     pub(super) fn step_down(&mut self) {
         let term = self.term();
         self.raw.raft.become_follower(term, INVALID_ID);
+    }
+
+    pub(super) fn forget_leader(&mut self) {
+        self.raw.raft.leader_id = INVALID_ID;
+    }
+
+    /// Switches to a configuration. The library changes one server at a time, and needs a voter throughout, so new voters come first.
+    pub(super) fn configure(&mut self, next: &Configuration) {
+        let used = configuration(&self.raw.raft.prs().conf().to_conf_state());
+        for &node in &next.voters {
+            if !used.is_voter(node) {
+                self.change_server(node, ConfChangeType::AddNode);
+            }
+        }
+        for &node in &next.learners {
+            if !used.learners.contains(&node) {
+                self.change_server(node, ConfChangeType::AddLearnerNode);
+            }
+        }
+        for &node in used.voters.iter().chain(&used.learners) {
+            if !next.is_voter(node) && !next.learners.contains(&node) {
+                self.change_server(node, ConfChangeType::RemoveNode);
+            }
+        }
+    }
+
+    fn change_server(&mut self, node: NodeId, kind: ConfChangeType) {
+        let change = ConfChange {
+            change_type: kind as i32,
+            node_id: node.raft_id(),
+            ..ConfChange::default()
+        };
+        self.raw
+            .apply_conf_change(&change)
+            .expect("one server changes, and a voter remains");
     }
 
     /// Sends a heartbeat to every follower.

@@ -109,10 +109,10 @@ impl Server {
             address: address::rpc(node),
             leader: self.reported.leader == Some(node),
             protocol_version: "3".to_owned(),
-            voter: true,
+            voter: self.configurations.latest().is_voter(node),
         };
         Peers {
-            servers: NodeId::first(self.nodes).map(peer).collect(),
+            servers: self.configurations.servers().map(peer).collect(),
             index: 0,
         }
     }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::agent::Agent;
 use crate::call::{Call, CallId, Read};
+use crate::configurations::Configurations;
 use crate::gossip::Membership;
 use crate::message::Body;
 use crate::snapshot::Snapshot;
@@ -12,6 +13,7 @@ use crate::state::{Command, State};
 use glassraft_base::{Behaviour, NodeId, Role};
 use glassraft_world::Deadlines;
 
+use super::lease::Lease;
 use super::raft_node::RaftNode;
 
 pub(crate) struct Server {
@@ -22,6 +24,9 @@ pub(crate) struct Server {
     pub(crate) behaviour: Behaviour,
     pub(crate) raft: RaftNode,
     pub(crate) state: State,
+    pub(crate) configurations: Configurations,
+    /// When the next round of Autopilot is due.
+    pub(crate) autopilot_at_ms: u64,
     pub(crate) reported: Reported,
     /// The committed index that the server knew when it started.
     pub(crate) first_commit: u64,
@@ -84,8 +89,11 @@ pub(crate) struct Leadership {
     /// Whether the leader has applied the first entry of its term.
     pub(crate) is_ready: bool,
     pub(crate) heartbeat_at_ms: u64,
-    /// When each follower last answered.
-    pub(crate) contacts: BTreeMap<NodeId, u64>,
+    pub(crate) lease: Lease,
+    /// Since when each healthy non-voter has been healthy.
+    pub(crate) healthy_since_ms: BTreeMap<NodeId, u64>,
+    /// What is left of Autopilot's last round, with at most one change for each server.
+    pub(crate) planned_changes: VecDeque<(NodeId, ServerChange)>,
     /// When each session with a TTL ends, unless it is renewed.
     pub(crate) sessions: Deadlines<Rc<str>>,
     /// The writes that are not committed, by index.
@@ -94,6 +102,15 @@ pub(crate) struct Leadership {
     pub(crate) checks: u64,
     /// The reads that wait until the leader has confirmed that it still leads.
     pub(crate) unchecked: BTreeMap<u64, OpenRead>,
+}
+
+/// What a new configuration does to a server.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum ServerChange {
+    Remove,
+    /// Adds the server as a non-voter.
+    Add,
+    Promote,
 }
 
 /// Who gets the response to a call.

@@ -177,6 +177,19 @@ impl Catalog {
         }
     }
 
+    /// Removes a node with its services and checks.
+    pub(super) fn remove_node(&mut self, index: u64, node: &str) {
+        if self.nodes.remove(node).is_none() {
+            return;
+        }
+        self.index = index;
+        let places = self.services.keys().chain(self.checks.keys());
+        for place in Vec::from_iter(places.filter(|(of, _)| **of == *node).cloned()) {
+            self.services.remove(&place);
+            self.checks.remove(&place);
+        }
+    }
+
     /// Removes a service with its checks. Returns the identifiers of these checks.
     pub(super) fn remove_service(&mut self, index: u64, node: &str, id: &str) -> Vec<String> {
         if self.services.remove(&place(node, id)).is_none() {

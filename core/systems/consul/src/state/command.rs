@@ -23,6 +23,8 @@ pub(crate) enum Command {
         node: String,
         service: String,
     },
+    /// Removes a node with its services, checks and sessions.
+    DeregisterNode(String),
 }
 
 /// A node with a service and checks on it.
@@ -38,7 +40,7 @@ impl Command {
         serde_json::to_vec(self).expect("a command has only text keys")
     }
 
-    /// Reads the command in an entry; `None` for the empty entry of a new leader.
+    /// Reads the command in an entry; `None` for the empty entry of a new leader, and for a configuration.
     pub(crate) fn decode(data: &[u8]) -> Option<Self> {
         serde_json::from_slice(data).ok()
     }
@@ -66,6 +68,7 @@ impl fmt::Display for Command {
                 checks.try_for_each(|check| write!(f, " {}={}", check.id, check.status.name()))
             }
             Self::Deregister { node, service } => write!(f, "deregister {node} {service}"),
+            Self::DeregisterNode(node) => write!(f, "deregister {node}"),
         }
     }
 }

@@ -100,6 +100,15 @@ impl State {
                 self.register(index, registration, released);
                 Ok(CommandResult::Done(true))
             }
+            Command::DeregisterNode(node) => {
+                self.catalog.remove_node(index, node);
+                for session in self.sessions.clone().values() {
+                    if session.node == *node {
+                        self.end_session(index, &session.id, released);
+                    }
+                }
+                Ok(CommandResult::Done(true))
+            }
             Command::Deregister { node, service } => {
                 for check in self.catalog.remove_service(index, node, service) {
                     self.end_sessions_of(index, node, &check, released);

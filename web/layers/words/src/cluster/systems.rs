@@ -8,9 +8,10 @@ use glassraft_world::{
 };
 
 use crate::cluster::captions::servers;
+use crate::shared::key_labels::key_checksum;
 use crate::shared::names::{named, typed};
 use crate::shared::user_text::shortened;
-use crate::texts::{Phrase, Piece, paper, phrase, systems};
+use crate::texts::{Phrase, Piece, consul, list, paper, phrase, systems};
 
 /// The longest line of a log or of a client program in a sentence.
 const MAX_CHARS: usize = 160;
@@ -29,7 +30,8 @@ pub fn name(system: SystemKind) -> &'static str {
 /// How a system keeps copies, in its menu.
 pub fn about(system: SystemKind) -> &'static str {
     match system {
-        SystemKind::Etcd | SystemKind::Consul => systems::about_raft(),
+        SystemKind::Etcd => systems::about_raft(),
+        SystemKind::Consul => consul::about(),
         SystemKind::Raft => paper::about(),
         SystemKind::Redis => systems::about_sentinel(),
         SystemKind::ZooKeeper => systems::about_zab(),
@@ -123,6 +125,13 @@ pub(crate) fn sentence(system: SystemKind, sentence: &Sentence) -> Option<Phrase
         },
         Sentence::SteppedDown { node, .. } if system != SystemKind::Consul => {
             phrase!(systems::SteppedDown, node = *node, system)
+        }
+        Sentence::MembershipChanged {
+            node,
+            configuration,
+        } if system == SystemKind::Consul => {
+            let nodes = list(configuration.voters.iter().copied());
+            phrase!(consul::Voters, node = *node, nodes)
         }
         Sentence::Crashed {
             node, led: true, ..
@@ -220,7 +229,6 @@ pub(crate) fn logged(node: NodeId, line: &str) -> Phrase {
 
 /// An event of a client program.
 pub(crate) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
-    let command = |words: &[String]| code(&words.join(" "), MAX_CHARS);
     match event {
         ProgramEvent::Started(words) => {
             phrase!(systems::ClientStarts, node, command = command(words))
@@ -242,6 +250,16 @@ pub(crate) fn program(node: NodeId, event: &ProgramEvent) -> Phrase {
         ProgramEvent::Resumed => systems::client_continues(node),
         ProgramEvent::Ended(_) => systems::client_ends(node),
     }
+}
+
+/// A client's command. Any of its words may be a key, so it gets a checksum if it is shortened.
+fn command(words: &[String]) -> Piece {
+    let line = words.join(" ");
+    let mut shown = shortened(line.as_bytes(), MAX_CHARS);
+    if shown != line && shown.contains('…') {
+        shown += &key_checksum(line.as_bytes());
+    }
+    Piece::Code(shown)
 }
 
 fn code(text: &str, max_chars: usize) -> Piece {

@@ -62,13 +62,14 @@ impl Naming {
 
 /// The bar up to `end`, around the height `y`, and the names on it. `x` converts times to CSS pixels.
 pub(super) fn ribbon(
+    system: SystemKind,
     past: &TimelineWindow,
     end: Micros,
     (y, height): (f64, f64),
     naming: Option<Naming>,
     x: &dyn Fn(Micros) -> f64,
 ) -> Html {
-    let spans = phases(past, end);
+    let spans = phases(system, past, end);
     let ends = spans.iter().skip(1).map(|(since, _)| *since).chain([end]);
     let bars = spans.iter().zip(ends).map(|(&(since, (term, phase)), until)| {
         let from = x(since).max(0.0);
@@ -101,7 +102,7 @@ fn was_led(past: &TimelineWindow, term: u64) -> bool {
 }
 
 /// The [`cluster_phase`], with the times at which it changes.
-fn phases(past: &TimelineWindow, end: Micros) -> Vec<(Micros, (u64, Phase))> {
+fn phases(system: SystemKind, past: &TimelineWindow, end: Micros) -> Vec<(Micros, (u64, Phase))> {
     let starts = past.lanes.iter().flatten().map(|span| span.since);
     let mut changes: Vec<Micros> = starts.filter(|since| *since < end).collect();
     changes.sort();
@@ -115,9 +116,10 @@ fn phases(past: &TimelineWindow, end: Micros) -> Vec<(Micros, (u64, Phase))> {
                 lane[..lane.partition_point(|span| span.since <= time)].last()?,
             ))
         });
-        let phase = cluster_phase(&Vec::from_iter(
-            current.filter(|(_, span)| span.state != NodeState::Removed),
-        ));
+        let phase = cluster_phase(
+            system,
+            &Vec::from_iter(current.filter(|(_, span)| span.state != NodeState::Removed)),
+        );
         if spans.last().is_none_or(|(_, last)| *last != phase) {
             spans.push((time, phase));
         }
@@ -127,13 +129,16 @@ fn phases(past: &TimelineWindow, end: Micros) -> Vec<(Micros, (u64, Phase))> {
 
 /// A leader counts as long as a majority is in its term, whatever a minority does behind a partition. Otherwise, the
 /// highest term decides.
-fn cluster_phase(nodes: &[(NodeId, &TimelineSpan)]) -> (u64, Phase) {
+fn cluster_phase(system: SystemKind, nodes: &[(NodeId, &TimelineSpan)]) -> (u64, Phase) {
     let running = nodes.iter().filter_map(|(node, span)| match span.state {
         NodeState::Up(role) => Some((span.term, role, *node)),
         _ => None,
     });
-    let has_majority =
-        |of: u64| 2 * running.clone().filter(|(term, ..)| *term == of).count() > nodes.len();
+    // Consul's voters may be a minority of its nodes, and a leader that loses their majority soon steps down.
+    let has_majority = |of: u64| {
+        system == SystemKind::Consul
+            || 2 * running.clone().filter(|(term, ..)| *term == of).count() > nodes.len()
+    };
     let deciding = running.clone().max_by_key(|&(term, role, _)| {
         (role == Role::Leader && has_majority(term), term, rank(role))
     });
@@ -192,10 +197,14 @@ mod tests {
                 (7, led(2, 2)),
             ]
         };
-        assert_eq!(phases(&past, 9), expected(5));
+        assert_eq!(phases(SystemKind::Etcd, &past, 9), expected(5));
+        assert_eq!(
+            phases(SystemKind::Consul, &past, 9),
+            [(0, led(1, 1)), (7, led(2, 2))]
+        );
         past.lanes
             .push(vec![span(0, 1, Role::Follower), span(6, 2, Role::Follower)]);
-        assert_eq!(phases(&past, 9), expected(6));
+        assert_eq!(phases(SystemKind::Etcd, &past, 9), expected(6));
     }
 
     #[test]

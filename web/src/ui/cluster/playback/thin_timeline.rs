@@ -49,7 +49,7 @@ pub(crate) fn ThinTimeline() -> Html {
             <svg width={px(size.width)} height={px(size.height)}>
                 <g transform={format!("translate({side:.1} 0)")}>
                     <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
-                    { ribbon(&past, drawn_end, (y, bar), naming, &x) }
+                    { ribbon(system, &past, drawn_end, (y, bar), naming, &x) }
                     { for scene.map(|scene| moments(&scene, scale, x)) }
                 </g>
             </svg>

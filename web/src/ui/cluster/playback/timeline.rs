@@ -147,7 +147,7 @@ pub(super) fn Timeline() -> Html {
                 <svg width={px(size.width)} height={px(size.height)} aria-hidden="true">
                     <g transform={format!("translate({SIDE_PX:.1} 0)")}>
                         <rect class="future" y={px(y - BAR_PX / 2.0)} width={px(scale.width)} height={px(BAR_PX)} rx="5" />
-                        { ribbon(&past, end, (y, BAR_PX), naming, &x) }
+                        { ribbon(system, &past, end, (y, BAR_PX), naming, &x) }
                         // The part after the shown moment.
                         <rect class="pale" x={px(head)} y={px(y - BAR_PX / 2.0)} width={px((x(end) - head).max(0.0))} height={px(BAR_PX)} />
                         <g class="playhead" transform={format!("translate({head:.1} {y:.1})")}>

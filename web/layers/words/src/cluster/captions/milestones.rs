@@ -40,5 +40,8 @@ pub(crate) fn sentence(node: NodeId, milestone: Milestone) -> Phrase {
         M::Established(epoch) => phrase!(zookeeper::Established, node, epoch),
         M::MemberFailed(member) => phrase!(consul::Failed, node, member),
         M::MemberReturned(member) => phrase!(consul::Returned, node, member),
+        M::ServerRemoved(member) => phrase!(consul::Removes, node, member),
+        M::ServerAdded(member) => phrase!(consul::Adds, node, member),
+        M::ServerPromoted(member) => phrase!(consul::Promotes, node, member),
     }
 }

@@ -11,7 +11,9 @@ use crate::cluster::captions::tampering::{kind_of, tampered};
 use crate::cluster::captions::{keyed_writes, stops};
 use crate::model::members_label;
 use crate::shared::names;
-use crate::texts::{Phrase, Piece, Voice, duration, list, outcomes, phrase, redis, zookeeper};
+use crate::texts::{
+    Phrase, Piece, Voice, consul, duration, list, outcomes, phrase, redis, zookeeper,
+};
 
 /// More writes than this are counted instead of named.
 const MAX_NAMED: usize = 3;
@@ -89,6 +91,8 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::Resent(..)
         | F::Dropped => 4,
         F::Unaware(_)
+        | F::VotersRemoved(..)
+        | F::VotersRestored(..)
         | F::Survived(_)
         | F::Acknowledged(_, RedisFate::Survived(_))
         | F::NotServing(_)
@@ -205,6 +209,18 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         Finding::CaughtUp(nodes, leader) => {
             phrase!(outcomes::CaughtUp, leader, nodes = names(nodes))
         }
+        Finding::VotersRemoved(nodes, of) => phrase!(
+            consul::Removed,
+            nodes = names(nodes),
+            needed = of / 2 + 1,
+            of = *of
+        ),
+        Finding::VotersRestored(nodes, of) => phrase!(
+            consul::Restored,
+            nodes = names(nodes),
+            needed = of / 2 + 1,
+            of = *of
+        ),
         Finding::Members(voters, learners) => {
             let quorum = phrase!(
                 outcomes::Members,

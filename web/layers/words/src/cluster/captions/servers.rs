@@ -51,7 +51,7 @@ pub(crate) fn addition(system: SystemKind, situation: &Situation) -> Option<Phra
     let commits = system != SystemKind::Maelstrom;
     Some(match situation {
         Situation::NoMajority { up, all_vote } => {
-            let running = if system == SystemKind::Raft && !all_vote {
+            let running = if system.has_raft_log() && !all_vote {
                 phrase!(situations::VotersRun, all = up.of, count = up.count)
             } else {
                 phrase!(situations::NodesRun, all = up.of, count = up.count)

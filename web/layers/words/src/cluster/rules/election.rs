@@ -6,7 +6,7 @@ use glassraft_run::RaftTrigger;
 use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
 
 use crate::cluster::message_fields;
-use crate::texts::{Phrase, list, phrase, raft_rules};
+use crate::texts::{Phrase, consul, list, phrase, raft_rules};
 
 use super::reasoning::{Note, Walk, change, compare, electorates, vote_of};
 use super::rule::Rule;
@@ -272,6 +272,11 @@ pub(super) fn act(walk: &mut Walk<'_>) -> Option<Phrase> {
         } else {
             phrase!(raft_rules::AsksFirst, node, term = next)
         });
+    }
+    let has_lost_leader =
+        walk.before.leader.is_some() && walk.after.leader.is_none() && term == walk.before.term;
+    if has_lost_leader && walk.after.has_consul() && !walk.after.configuration.is_voter(node) {
+        return Some(consul::does_not_stand(node));
     }
     (has_timed_out && !walk.is_paper()).then(|| {
         walk.departs(raft_rules::note_unapplied_change());

@@ -1,4 +1,4 @@
-//! Membership changes in the paper's Raft (§6), where a configuration counts as soon as it is in the log.
+//! Membership changes in the paper's Raft (§6) and in Consul, where a configuration counts as soon as it is in the log.
 
 use glassraft_base::Role;
 use glassraft_raft::configuration_of;
@@ -22,13 +22,19 @@ pub(super) fn change(walk: &mut Walk<'_>) -> Option<Phrase> {
         walk.decide(Rule::Removed, values);
         return Some(whole_paper::resigns(node));
     }
-    (walk.is_paper() && walk.before.configuration != *used).then_some(())?;
+    if !walk.after.configures_on_append() || walk.before.configuration == *used {
+        return None;
+    }
     let is_written = walk
         .step
         .written
         .iter()
         .any(|entry| configuration_of(entry).is_some());
-    if !is_written || matches!(walk.deciding, Some(Rule::Conflict | Rule::CountVotes)) {
+    // In Consul, a milestone tells the change, which may come on top of a commit.
+    if !is_written
+        || !walk.is_paper()
+        || matches!(walk.deciding, Some(Rule::Conflict | Rule::CountVotes))
+    {
         walk.pass(Rule::Latest, values);
         return None;
     }

@@ -248,9 +248,9 @@ impl Rule {
             | Self::KnownSnapshot
             | Self::SaveSnapshot
             | Self::Recover
-            | Self::Latest
             | Self::OneChange
             | Self::Disregard => system == SystemKind::Raft,
+            Self::Latest => matches!(system, SystemKind::Raft | SystemKind::Consul),
             Self::KnowCommit | Self::Confirm => system != SystemKind::Consul,
             Self::AwaitIndex => system == SystemKind::Etcd,
             Self::SingleChange => true,

@@ -105,7 +105,7 @@ pub(super) fn sync(walk: &mut Walk<'_>) -> Option<Phrase> {
 /// Explains a change of the configuration; `None` if there is none, or the step has applied several.
 fn reconfigure(walk: &mut Walk<'_>) -> Option<Phrase> {
     let (old, new) = (&walk.before.configuration, &walk.after.configuration);
-    if walk.is_paper() || old == new || new.voters.is_empty() {
+    if walk.after.configures_on_append() || old == new || new.voters.is_empty() {
         return None;
     }
     let (node, voters) = (walk.node, list(new.voters.iter().copied()));

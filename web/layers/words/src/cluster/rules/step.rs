@@ -7,7 +7,7 @@ use glassraft_world::{MessageKind, Packet, RaftMessage, Ruling, Setup};
 
 use crate::cluster::captions::paper;
 use crate::cluster::message_fields;
-use crate::texts::{Argument, Phrase, phrase, raft_rules, whole_paper};
+use crate::texts::{Argument, Phrase, consul, phrase, raft_rules, whole_paper};
 
 use super::reasoning::{Reasoning, Walk};
 use super::rule::Rule;
@@ -125,6 +125,9 @@ fn receive(walk: &mut Walk<'_>, message: &RaftMessage) -> Option<Phrase> {
     if is_reply && !is_member && !walk.is_paper() {
         walk.decide(Rule::MembersOnly, []);
         return Some(phrase!(raft_rules::IgnoresStranger, node, from));
+    }
+    if packet.kind == MessageKind::VoteRequest && !is_member && walk.before.has_consul() {
+        return Some(phrase!(consul::Stranger, node, candidate = from));
     }
     // Forwarded requests of clients have no term.
     if term == 0 {

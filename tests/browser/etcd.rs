@@ -355,3 +355,22 @@ fn tab_completes_commands_and_keys() -> Result<()> {
         page.wait_for("the value", &last).map(drop)
     })
 }
+
+#[test]
+fn a_client_with_several_endpoints_moves_when_its_node_crashes() -> Result<()> {
+    with_page("client-moves", START, |page| {
+        page.leader_after(0)?;
+        start_command(page, 2, "etcdctl --endpoints n2,n4 lock door &")?;
+        wait_until_printed(page, "door/")?;
+        page.close_drawer()?;
+        page.click("node-2")?;
+        page.wait_for_text(
+            "caption",
+            "The client moves to n4 to renew its lease there.",
+        )?;
+        page.wait_for_attribute("client", "data-node", "4")?;
+        ensure!(page.attribute("client", "data-from")? == "2");
+        ensure!(page.count("client-trail")? == 1);
+        page.wait_for_text("client", "door")
+    })
+}

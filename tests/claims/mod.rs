@@ -40,12 +40,14 @@
 
 mod alternatives;
 mod answers;
+mod cards;
 mod changes;
 mod claim;
 mod clean;
 mod endings;
 mod first_chapter;
 mod improvised;
+mod key_labels;
 mod keys;
 mod knowledge;
 mod kubernetes;
@@ -197,6 +199,32 @@ fn sentences_about_kubernetes_are_true() {
         .filter(|words| !findings.claims.contains(words))
         .collect();
     conclude("Kubernetes", findings);
+    assert!(unsaid.is_empty(), "no run says {unsaid:#?}");
+}
+
+#[test]
+fn sentences_about_clients_that_move_are_true() {
+    let mut findings = Findings::default();
+    for lines in [
+        "etcdctl --endpoints n1,n2 watch a &\netcdctl --endpoints n1,n3 lock door &\nsleep 2; kill n1; sleep 3",
+        "sleep 6; member add n6 --learner; join n6; sleep 3; etcdctl --endpoints n6,n2 put a 1",
+        "partition n2 | rest\netcdctl --endpoints n2,n3 --command-timeout 20s get a",
+    ] {
+        let mut console = BlockingConsole::new(Setup::default(), 7).expect("the setup is valid");
+        for line in lines.lines() {
+            console.run_line(line);
+        }
+        let mut run = Run::replay(console.run().recording()).expect("it has been played");
+        let end = console.run().now();
+        run.advance(end);
+        check_run(run, &[end], Scope::CaptionAndPicture, lines, &mut findings);
+    }
+    let unsaid: Vec<&str> = sentences::ABOUT_CLIENT_MOVES
+        .iter()
+        .map(|claim| claim.says[0])
+        .filter(|words| !findings.claims.contains(words))
+        .collect();
+    conclude("Clients that move", findings);
     assert!(unsaid.is_empty(), "no run says {unsaid:#?}");
 }
 

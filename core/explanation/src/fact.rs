@@ -9,8 +9,8 @@ use glassraft_raft::{Order, command_in, redirection_in};
 use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    Action, Event, EventKind, Milestone, NodeEvent, Note, Outcome, ProgramEvent, SystemKind,
-    TimeoutRange,
+    Action, ClientMove, Event, EventKind, Milestone, NodeEvent, Note, Outcome, ProgramEvent,
+    SystemKind, TimeoutRange,
 };
 
 /// What the node of an event does, or what happens to it. `led` and `leads` say whether it was a leader before the event.
@@ -97,6 +97,10 @@ pub(crate) enum Fact<'a> {
     Redirected {
         client: RequestId,
         to: NodeId,
+    },
+    /// A client of etcd continues a request or a stream at this node, because another endpoint has failed it.
+    Moved {
+        client: RequestId,
     },
     /// A client learns the outcome of its request.
     Answered {
@@ -247,6 +251,9 @@ impl<'a> Fact<'a> {
                     subject: subject_of(&key, &asked),
                     reads: (asked == Asked::Read).then_some(key),
                 }
+            }
+            _ if system == SystemKind::Etcd && ClientMove::of(event).is_some() => {
+                Self::Moved { client }
             }
             ProgramEvent::Printed(output) => {
                 let reply = match output.outcome {

@@ -1,9 +1,9 @@
 //! The clients: what they wait for, and what they have heard.
 
-use glassraft_base::RequestId;
 use glassraft_base::etcd_api::Response;
+use glassraft_base::{NodeId, RequestId};
 use glassraft_run::NodeFrame;
-use glassraft_world::{EventId, EventKind, SystemKind};
+use glassraft_world::{ClientMove, EventId, EventKind, SystemKind};
 use scraper::ElementRef;
 
 use super::element::{ensure, has_class, is_part_of, node_in, texts};
@@ -19,9 +19,27 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
         } else {
             check_box(client, rendered, node)
         };
+        if let Some(from) = node_in(client, "data-from") {
+            ensure(last_arrival_from(rendered, node) == Some(from), || {
+                format!("no client has moved from {from} to {}", node.node)
+            })?;
+        }
         result.map_err(|error| format!("the client of {}: {error}", node.node))?;
     }
     Ok(())
+}
+
+/// The node that the last client to move here has left.
+fn last_arrival_from(rendered: &Rendered<'_>, node: &NodeFrame) -> Option<NodeId> {
+    let mut events = (0..rendered.frame.events)
+        .rev()
+        .filter_map(|id| rendered.run.trace().get(EventId(id)));
+    events.find_map(|earlier| match &earlier.kind {
+        EventKind::Program {
+            node: at, event, ..
+        } if *at == node.node => Some(ClientMove::of(event)?.from),
+        _ => None,
+    })
 }
 
 /// How many requests to a node are open: those of the user, or those of the simulated clients.

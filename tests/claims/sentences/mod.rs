@@ -1,6 +1,7 @@
 //! The claims of the caption.
 
 mod actions;
+mod client_moves;
 mod clients;
 mod elections;
 mod endings;
@@ -20,6 +21,7 @@ mod stops;
 mod streams;
 mod systems;
 
+pub(super) use client_moves::CLAIMS as ABOUT_CLIENT_MOVES;
 pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
 
 use std::sync::LazyLock;
@@ -32,6 +34,7 @@ use super::moment::Moment;
 /// The claims about etcd, by topic.
 const ETCD: &[&[Claim]] = &[
     actions::CLAIMS,
+    client_moves::CLAIMS,
     clients::CLAIMS,
     elections::CLAIMS,
     kubernetes::CLAIMS,

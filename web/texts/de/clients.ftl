@@ -70,9 +70,6 @@ watches = Ein Client beobachtet ab jetzt { $key } auf { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Ein Client beobachtet { $key } auf { $node } ab Revision { $revision }.
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = Der Client bei { $node } wartet auf { $lock } und beobachtet dazu den Client vor sich.
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -87,3 +84,21 @@ stream-broke = Der Stream eines Clients zu { $node } ist abgerissen, der Client 
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = Der Stream eines Clients zu { $node } ist beendet: { $error }.
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = Ein Client konnte { $node } nicht erreichen.
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node } ist nur ein Learner und hat einen Client deshalb abgewiesen.
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node } konnte einen Client nicht bedienen.
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = Der Client wechselt zu { $node } und sendet seine Anfrage dorthin.
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = Der Client wechselt zu { $node } und setzt seinen Watch dort fort.
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = Der Client wechselt zu { $node }, um seine Lease dort zu verlängern.

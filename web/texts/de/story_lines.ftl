@@ -255,6 +255,9 @@ asked-to-read = Ein Client fragt { $nodes }
 # redirected = The client is redirected to { $leader }
 redirected = Der Client wird an { $leader } verwiesen
 
+# moved = The client moves to { $node }
+moved = Der Client wechselt zu { $node }
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes } antwortet aus der eigenen Kopie
 

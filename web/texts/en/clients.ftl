@@ -39,7 +39,6 @@ keeps-alive = A client keeps lease { $lease } alive by renewing it regularly thr
 # Watches.
 watches = A client starts watching { $key } on { $node }.
 watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
-queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
 sees-changes = { $changes ->
     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -48,3 +47,11 @@ sees-changes = { $changes ->
 # The end of a stream.
 stream-broke = A client's stream to { $node } has broken, so the client will reconnect.
 stream-ended = A client's stream to { $node } has ended: { $error }.
+
+# A client with several endpoints moves: first why it has left a node, and then what it does at the next.
+left-unreachable = A client could not reach { $node }.
+left-learner = { $node } has refused a client, because it is only a learner.
+left-after-error = { $node } could not serve a client.
+moves-request = The client moves to { $node } and sends its request there.
+moves-watch = The client moves to { $node }, where its watch continues.
+moves-lease = The client moves to { $node } to renew its lease there.

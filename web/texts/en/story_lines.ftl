@@ -112,6 +112,7 @@ split = The vote in term { $term } is split
 # The lines of a read.
 asked-to-read = A client asks { $nodes }
 redirected = The client is redirected to { $leader }
+moved = The client moves to { $node }
 read-locally = { $nodes } answers from its own copy
 read-appended = { $nodes } appends the read as entry { $index }
 asked-for-index = { $nodes } asks { $leader } for the read index

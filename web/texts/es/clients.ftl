@@ -70,9 +70,6 @@ watches = Un cliente empieza a observar { $key } en { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Un cliente observa { $key } en { $node } a partir de la revisión { $revision }.
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = El cliente de { $node } espera su turno para { $lock } observando al cliente que lo precede.
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -87,3 +84,21 @@ stream-broke = El flujo de un cliente con { $node } se ha cortado, así que el c
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = El flujo de un cliente con { $node } ha terminado: { $error }.
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = Un cliente no pudo comunicarse con { $node }.
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node } ha rechazado a un cliente porque solo es un aprendiz.
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node } no pudo atender a un cliente.
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = El cliente pasa a { $node } y envía allí su petición.
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = El cliente pasa a { $node }, donde sigue observando.
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = El cliente pasa a { $node } para renovar allí su lease.

@@ -255,6 +255,9 @@ asked-to-read = Un cliente consulta a { $nodes }
 # redirected = The client is redirected to { $leader }
 redirected = Se redirige al cliente a { $leader }
 
+# moved = The client moves to { $node }
+moved = El cliente pasa a { $node }
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes } responde con su propia copia
 

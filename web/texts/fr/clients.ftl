@@ -70,9 +70,6 @@ watches = Un client commence à observer { $key } sur { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Un client observe { $key } sur { $node } à partir de la révision { $revision }.
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = Le client de { $node } attend son tour pour { $lock } en observant le client qui le précède.
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -87,3 +84,21 @@ stream-broke = Le flux d’un client vers { $node } s’est rompu ; le client v
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = Le flux d’un client vers { $node } a pris fin : { $error }.
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = Un client n’a pas pu joindre { $node }.
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node } a refusé un client, car il n’est qu’un apprenant.
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node } n’a pas pu servir un client.
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = Le client passe à { $node } et y envoie sa requête.
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = Le client passe à { $node }, où son watch continue.
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = Le client passe à { $node } pour y renouveler son bail.

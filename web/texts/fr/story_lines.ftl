@@ -255,6 +255,9 @@ asked-to-read = Un client interroge { $nodes }
 # redirected = The client is redirected to { $leader }
 redirected = Le client est redirigé vers { $leader }
 
+# moved = The client moves to { $node }
+moved = Le client passe à { $node }
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes } répond avec sa propre copie
 

@@ -70,9 +70,6 @@ watches = クライアントが{ $node }で{ $key }のウォッチを始めま�
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = クライアントが{ $node }で{ $key }をリビジョン{ $revision }からウォッチします。
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = { $node }のクライアントが、1つ前のクライアントをウォッチして{ $lock }の順番を待ちます。
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -84,3 +81,21 @@ stream-broke = { $node }へのストリームが切れたため、クライア�
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = クライアントから{ $node }へのストリームが終了しました：{ $error }。
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = クライアントは{ $node }に接続できませんでした。
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node }はラーナーなので、クライアントを拒否しました。
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node }はクライアントの要求を処理できませんでした。
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = クライアントは{ $node }に移り、そこへ要求を送ります。
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = クライアントは{ $node }に移り、そこでウォッチを続けます。
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = クライアントは{ $node }に移り、そこでリースを更新します。

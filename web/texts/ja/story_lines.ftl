@@ -210,6 +210,9 @@ asked-to-read = クライアントが{ $nodes }に問い合わせ
 # redirected = The client is redirected to { $leader }
 redirected = クライアントを{ $leader }に案内
 
+# moved = The client moves to { $node }
+moved = クライアントが{ $node }に移る
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes }が自身のコピーで応答
 

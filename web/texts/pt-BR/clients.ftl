@@ -70,9 +70,6 @@ watches = Um cliente começa a observar { $key } em { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Um cliente observa { $key } em { $node } a partir da revisão { $revision }.
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = O cliente em { $node } espera a vez de obter { $lock }, observando o cliente à sua frente.
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -87,3 +84,21 @@ stream-broke = O stream de um cliente com { $node } caiu, e o cliente vai se rec
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = O stream de um cliente com { $node } terminou: { $error }.
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = Um cliente não conseguiu alcançar { $node }.
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node } recusou um cliente, porque é apenas um aprendiz.
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node } não conseguiu atender um cliente.
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = O cliente passa para { $node } e envia sua requisição para lá.
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = O cliente passa para { $node }, onde continua observando.
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = O cliente passa para { $node } para renovar seu lease ali.

@@ -255,6 +255,9 @@ asked-to-read = Um cliente consulta { $nodes }
 # redirected = The client is redirected to { $leader }
 redirected = O cliente é redirecionado para { $leader }
 
+# moved = The client moves to { $node }
+moved = O cliente passa para { $node }
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes } responde com a própria cópia
 

@@ -70,9 +70,6 @@ watches = 客户端开始在 { $node } 上监听 { $key }。
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = 客户端在 { $node } 上从修订号 { $revision } 开始监听 { $key }。
 
-# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
-queues = { $node } 的客户端监听排在前面的客户端，排队等待 { $lock }。
-
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.
@@ -84,3 +81,21 @@ stream-broke = 客户端到 { $node } 的流已中断，客户端将重新连接
 
 # stream-ended = A client's stream to { $node } has ended: { $error }.
 stream-ended = 客户端到 { $node } 的流已结束：{ $error }。
+
+# left-unreachable = A client could not reach { $node }.
+left-unreachable = 客户端无法连接到 { $node }。
+
+# left-learner = { $node } has refused a client, because it is only a learner.
+left-learner = { $node } 只是学习者，因此拒绝了客户端。
+
+# left-after-error = { $node } could not serve a client.
+left-after-error = { $node } 未能处理客户端的请求。
+
+# moves-request = The client moves to { $node } and sends its request there.
+moves-request = 客户端转到 { $node }，并向它发送请求。
+
+# moves-watch = The client moves to { $node }, where its watch continues.
+moves-watch = 客户端转到 { $node }，在那里继续监听。
+
+# moves-lease = The client moves to { $node } to renew its lease there.
+moves-lease = 客户端转到 { $node }，在那里续约。

@@ -210,6 +210,9 @@ asked-to-read = 客户端询问 { $nodes }
 # redirected = The client is redirected to { $leader }
 redirected = 客户端被重定向到 { $leader }
 
+# moved = The client moves to { $node }
+moved = 客户端转到 { $node }
+
 # read-locally = { $nodes } answers from its own copy
 read-locally = { $nodes } 用自己的副本响应
 

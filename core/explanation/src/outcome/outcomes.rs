@@ -5,7 +5,7 @@ use std::mem::take;
 use std::ops::Range;
 use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeOptions};
+use glassraft_base::{Change, Micros, NodeOptions};
 use glassraft_raft::Order;
 use glassraft_run::{Frame, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
@@ -13,12 +13,12 @@ use glassraft_world::{
     Action, DiskChange, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind,
 };
 
+use super::consul::{is_autopilot_settled, is_gossip_settled};
 use super::episode::Episode;
 use super::finding::{Finding, Outcome};
 use super::leadership::Leadership;
 use super::redis_writes::RedisWrites;
 use super::requests::Requests;
-use super::rest::is_gossip_settled;
 use super::summary::Summary;
 use crate::fact::Fact;
 use crate::quorum::has_pre_vote;
@@ -47,6 +47,7 @@ enum Stage {
 pub struct Outcomes {
     /// The options of the run's nodes; `None` for a student's program, which has no outcomes.
     options: Option<NodeOptions>,
+    has_autopilot: bool,
     stage: Stage,
     episode: Episode,
     leadership: Leadership,
@@ -85,6 +86,7 @@ impl Outcomes {
                 .any(|it| undermines(&it.action));
         Self {
             options: (setup.system_kind() != SystemKind::Maelstrom).then(|| setup.options.clone()),
+            has_autopilot: setup.behaviour.has(Change::ConsulAutopilot),
             stage: Stage::Idle,
             episode: Episode::default(),
             leadership,
@@ -183,6 +185,7 @@ impl Outcomes {
             .then(|| Tampered::of(trace, event, before))
             .flatten();
         let is_news = match fact {
+            Fact::Moved { .. } => true,
             _ if before.workload.clients > 0 => {
                 matches!(fact, Fact::Crashed { .. } | Fact::Configured(_))
             }
@@ -312,12 +315,16 @@ impl Outcomes {
         if matches!(self.stage, Stage::Idle | Stage::Ended) {
             return;
         }
-        let awaits_gossip = self
+        let leader = self
             .leadership
             .present
-            .is_some_and(|(leader, _)| !is_gossip_settled(frame, &frame.nodes[leader.index()]));
+            .and_then(|(node, _)| frame.node(node));
+        let awaits_gossip = leader.is_some_and(|own| !is_gossip_settled(frame, own));
+        let awaits_autopilot =
+            self.has_autopilot && leader.is_some_and(|own| !is_autopilot_settled(frame, own));
         self.is_waiting = (self.requests.is_waiting() || awaits_gossip)
             && self.episode.has_patience(self.leadership.system, frame)
+            || awaits_autopilot
             || self.episode.is_probing(&self.leadership, frame);
         let Some((stage, findings)) = self.ending(frame) else {
             return;

@@ -267,6 +267,15 @@ impl Requests {
             Fact::Committed { .. } if node.leader == Some(node.node) => {
                 self.committed = node.entry(node.commit).cloned();
             }
+            Fact::Moved { client } => {
+                if let Some(write) = self
+                    .writes
+                    .iter_mut()
+                    .find(|write| write.clients.contains(client))
+                {
+                    write.waits_at = Some(node.node);
+                }
+            }
             Fact::Answered { client, reply } => self.end(trace, event, *client, reply, frame),
             Fact::Left { client, .. } => {
                 self.end(trace, event, *client, &Reply::Missing(String::new()), frame);

@@ -198,6 +198,9 @@ impl Change<'_> {
     fn course(&self) -> Vec<Highlight> {
         let mut proposal = self.proposal();
         let cause = self.cause(!proposal.is_empty());
+        if self.is_by_autopilot() {
+            proposal.clear();
+        }
         // A leader that resumes may append a waiting request before it learns that it has been replaced.
         let mut told = if self.leads() {
             Vec::new()
@@ -279,6 +282,11 @@ impl Change<'_> {
             });
         }
         all.sort_by_key(|part| matches!(part, Highlight::Narrated(Sentence::Program { .. }, _)));
+        // A client's move is the cause of all else in its step.
+        if let Some(moved) = self.described(|fact| matches!(fact, Fact::Moved { .. })) {
+            all.retain(|part| *part != moved);
+            all.insert(0, moved);
+        }
         all
     }
 
@@ -395,8 +403,13 @@ impl Change<'_> {
             && new.outgoing.is_empty()
             && !old.voters.is_empty()
             && added.is_empty() != removed.is_empty();
-        if is_plain {
+        // A server that returns to Consul learns of its own removal, and has no majority to speak of.
+        let is_returning = self.is.has_consul() && removed.contains(&self.is.node);
+        if is_plain && !is_returning {
             return Some(Highlight::Majority([added, removed].concat()));
+        }
+        if self.is_by_autopilot() {
+            return None;
         }
         self.described(|report| matches!(report, Fact::Configured(_)))
     }

@@ -25,7 +25,7 @@ pub(super) fn is_by_user(first: &Event) -> bool {
             client,
             is_external,
             ..
-        } => client.is_none() && !is_external,
+        } => client.is_none() && !is_external && first.cause().is_none(),
         EventKind::Program {
             event: ProgramEvent::Started(_) | ProgramEvent::Typed(_),
             ..

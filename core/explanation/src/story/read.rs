@@ -86,6 +86,10 @@ impl Read {
             Fact::Redirected { client, to } if *client == self.client => {
                 Some(StoryEvent::Redirected(*to))
             }
+            Fact::Moved { client } if *client == self.client => {
+                self.node = node;
+                Some(StoryEvent::Moved(node))
+            }
             Fact::Answered { client, reply } if *client == self.client => Some(reply.into()),
             Fact::Left { client, .. } if *client == self.client => {
                 Some(StoryEvent::Failed(String::new()))

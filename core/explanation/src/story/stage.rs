@@ -52,6 +52,7 @@ impl Stage {
             | E::ExecutedFirst
             | E::Forwarded
             | E::Redirected(_)
+            | E::Moved(_)
             | E::Appended(_)
             | E::Retried(_) => Self::Request,
             E::Reached(milestone) => Self::of_milestone(*milestone),
@@ -108,6 +109,7 @@ impl Stage {
             | M::VotedForHigher(_)
             | M::Chosen => Self::Votes,
             M::ReplicaSelected(_) | M::Promoted | M::Established(_) => Self::Winner,
+            M::ServerRemoved(_) | M::ServerAdded(_) | M::ServerPromoted(_) => Self::Members,
             M::StartedAsPrimary(_) => Self::Restart,
             M::NoSuitableReplica | M::Tilted | M::FollowersLost => Self::Incident,
             M::Demoted(_)

@@ -108,6 +108,8 @@ pub enum StoryEvent {
     Split(u64),
     /// The node's client is told to ask this other node.
     Redirected(NodeId),
+    /// A client of etcd sends its request again, to this other endpoint.
+    Moved(NodeId),
     /// The node takes this step of a read.
     Read(ReadStep),
     /// The node's reply confirms the leader for a read.

@@ -146,6 +146,9 @@ impl Write {
     /// Looks at the last event of a frame.
     pub(super) fn observe(&mut self, event: &Event, fact: &Fact<'_>, frame: &Frame) {
         let story_event = match (fact, &event.kind) {
+            (Fact::Moved { client }, _) if self.client == Some(*client) => {
+                Some(StoryEvent::Moved(event.node()))
+            }
             (Fact::Redirected { client, to }, _) if self.client == Some(*client) => {
                 Some(StoryEvent::Redirected(*to))
             }
@@ -275,9 +278,9 @@ impl Write {
         }
     }
 
-    /// Whether the configuration that a node has just taken is that of this entry. The paper's Raft takes it from the log at once.
+    /// Whether the configuration that a node has just taken is that of this entry. Only etcd waits until it applies the entry.
     fn takes_effect(&self, is: &NodeFrame, index: u64) -> bool {
-        if is.has_paper_raft() {
+        if is.configures_on_append() {
             is.last_index() == index && !self.stored.contains(&is.node)
         } else {
             is.applied == index

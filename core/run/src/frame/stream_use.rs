@@ -26,10 +26,13 @@ pub enum StreamUse {
 }
 
 impl Frame {
-    /// What the newest client with an open stream to a node does.
+    /// What the newest client with an open stream to a node does. One that has just moved there is the newest.
     #[must_use]
     pub fn stream_use(&self, node: NodeId) -> Option<StreamUse> {
-        let streams = self.streams.values().rev();
+        let arrived = self
+            .moved_to(node)
+            .and_then(|(call, _)| self.streams.get(&call));
+        let streams = arrived.into_iter().chain(self.streams.values().rev());
         let mut at_node = streams.filter(|stream| stream.node == node);
         at_node.find_map(|stream| self.use_of(stream))
     }
@@ -46,8 +49,13 @@ impl Frame {
         }
         // A client that waits for a lock watches the key before its own.
         let mut watched = stream.watchers.iter().map(|watcher| &watcher.create.key);
-        let key = watched.find(|key| lock_name(key).is_none())?;
+        let key = watched.find(|key| !self.is_key_of_lock(key))?;
         Some(StreamUse::Watches(key.clone()))
+    }
+
+    fn is_key_of_lock(&self, key: &[u8]) -> bool {
+        let mut versions = self.nodes.iter().filter_map(|node| node.keyspace.get(key));
+        versions.any(|version| lock(&version.kv).is_some())
     }
 
     fn use_of_lease(&self, lease: i64) -> Option<StreamUse> {

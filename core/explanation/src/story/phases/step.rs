@@ -199,7 +199,13 @@ impl Offer {
     pub(super) fn of_milestone(node: NodeId, milestone: Milestone, event: EventId) -> Self {
         use Milestone as M;
         let rank = match milestone {
-            M::Promoted | M::Demoted(_) | M::Established(_) | M::FollowersLost => Rank::Election,
+            M::Promoted
+            | M::Demoted(_)
+            | M::Established(_)
+            | M::FollowersLost
+            | M::ServerRemoved(_)
+            | M::ServerAdded(_)
+            | M::ServerPromoted(_) => Rank::Election,
             M::FailoverUnauthorised(_)
             | M::NoSuitableReplica
             | M::FullyResynchronised(_)
@@ -241,6 +247,7 @@ impl Offer {
             Fact::Installed(_) if was_follower() && trace.system_kind().has_raft_log() => {
                 offer(Stage::Repair, Rank::Result).shared(Shared::Installing)
             }
+            Fact::Moved { .. } => offer(Stage::Incident, Rank::Result),
             _ if Tampered::of(trace, event, before).is_some() => {
                 offer(Stage::Incident, Rank::Result)
             }

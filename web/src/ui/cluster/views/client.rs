@@ -29,6 +29,8 @@ pub(super) struct AtNode {
     pub(super) node: usize,
     pub(super) user: Option<(ClientStatus, Option<ReadResult>)>,
     pub(super) workload: Option<ClientStatus>,
+    /// The node from which the user's client has just moved here.
+    pub(super) came_from: Option<usize>,
 }
 
 pub(super) fn all(view: &View) -> Vec<AtNode> {
@@ -128,15 +130,26 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
     };
     let is_busy = view.frame.has_kubernetes();
     let user = empty_promise(view, node)
+        .or_else(|| moved_stream(view, node))
         .or(of_user)
         .or_else(|| last_answer(view, node))
         .filter(|(status, _)| !is_busy || is_news(status));
     let client = AtNode {
         node: node.index(),
+        came_from: view.frame.moved_to(node).map(|(_, from)| from.index()),
         user,
         workload: workload.map(|(status, _)| status),
     };
     (client.user.is_some() || client.workload.is_some()).then_some(client)
+}
+
+/// What a client does whose stream has just moved to a node. For that moment, it matters more than the node's other clients.
+fn moved_stream(view: &View, node: NodeId) -> Option<(ClientStatus, Option<ReadResult>)> {
+    let (call, _) = view.frame.moved_to(node)?;
+    if !view.frame.streams.contains_key(&call) {
+        return None;
+    }
+    Some((ClientStatus::Streams(view.frame.stream_use(node)?), None))
 }
 
 /// The OK of a primary of Redis that has since been cut off or replaced. It stays in sight until the write's fate has been told.

@@ -1,11 +1,12 @@
 //! Sentences about what clients ask for and hear.
 
 use glassraft_base::NodeId;
-use glassraft_base::etcd_api::{Error, lock_name};
+use glassraft_base::etcd_api::Error;
 use glassraft_explanation::narration::{Sentence, Subject};
+use glassraft_world::{CallKind, ClientMove, MoveReason};
 
 use crate::cluster::kubernetes;
-use crate::shared::names::{deleted, entry, key, lease_id, typed, value};
+use crate::shared::names::{entry, key, lease_id, typed, value};
 use crate::texts::{Phrase, Piece, Voice, clients, phrase};
 
 pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
@@ -45,13 +46,9 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
             node,
             key: watched,
             from,
-        } => match (lock_name(watched), from) {
-            // Readers of the library do not queue.
-            (Some(lock), _) if voice == Voice::Technical => {
-                phrase!(clients::Queues, node, lock = key(lock))
-            }
-            (_, 0) => phrase!(clients::Watches, voice, key = key(watched), node),
-            (_, from) => phrase!(
+        } => match from {
+            0 => phrase!(clients::Watches, voice, key = key(watched), node),
+            _ => phrase!(
                 clients::WatchesFrom,
                 voice,
                 key = key(watched),
@@ -72,6 +69,24 @@ pub(crate) fn sentence(voice: Voice, sentence: &Sentence) -> Phrase {
     }
 }
 
+/// Why a client of etcd has left its node and what it does at the next, if the sentence is about such a move.
+pub(crate) fn moved(sentence: &Sentence) -> Option<Phrase> {
+    let Sentence::Program { node, event } = sentence else {
+        return None;
+    };
+    let ClientMove { call, from, reason } = ClientMove::of(event)?;
+    let cause = match reason {
+        MoveReason::Unreachable => clients::left_unreachable(from),
+        MoveReason::Learner => clients::left_learner(from),
+        MoveReason::Failed => clients::left_after_error(from),
+    };
+    Some(cause.then(match call {
+        CallKind::Request => clients::moves_request(*node),
+        CallKind::Watch => clients::moves_watch(*node),
+        CallKind::KeepAlive => clients::moves_lease(*node),
+    }))
+}
+
 fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phrase {
     match (subject, subject.value()) {
         (Subject::Object(object), _) if voice == Voice::Technical => {
@@ -86,7 +101,7 @@ fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phras
         ),
         (_, Some(written)) => phrase!(clients::Writes, voice, node, value = value(written), down),
         (Subject::Range(of), _) => phrase!(clients::Reads, voice, key = key(of), node, down),
-        (Subject::Delete(of), _) => phrase!(clients::Deletes, voice, node, key = deleted(of), down),
+        (Subject::Delete(of), _) => phrase!(clients::Deletes, voice, node, key = key(of), down),
         _ => phrase!(
             clients::Asks,
             voice,

@@ -88,6 +88,7 @@ pub fn line(voice: Voice, system: SystemKind, topic: &Topic, line: &Line) -> Phr
         StoryEvent::Ignored(candidate) => phrase!(story::Ignored, nodes, candidate),
         StoryEvent::Split(term) => story::split(voice, term),
         StoryEvent::Redirected(leader) => story::redirected(leader),
+        StoryEvent::Moved(node) => story::moved(node),
         StoryEvent::Read(ref step) => read(voice, step, nodes),
         StoryEvent::Confirmed => story::confirmed(voice, nodes),
         StoryEvent::Convinced => story::convinced(nodes),

@@ -21,7 +21,10 @@ pub(super) fn draw(
     space: &mut Space,
 ) -> Option<Html> {
     let node = layout.center(client.node, *lifts.get(client.node)?)?;
-    let drawn = draw_box(client, voice, node, layout, space).or_else(|| {
+    let former = client
+        .came_from
+        .and_then(|from| layout.center(from, *lifts.get(from)?));
+    let drawn = draw_box(client, voice, node, former, layout, space).or_else(|| {
         let of_user = client.user.as_ref().map(|(status, _)| status);
         let status = of_user.or(client.workload.as_ref())?;
         let radius = layout.measures.radius;
@@ -38,11 +41,12 @@ pub(super) fn draw(
 }
 
 /// A box above the ways of the messages, with a line to the node at this point. Where two lines of text have no room, they
-/// stand side by side.
+/// stand side by side. A client that has just left the node at `former` slides over from there.
 fn draw_box(
     client: &AtNode,
     voice: Voice,
     node: Point,
+    former: Option<Point>,
     layout: &Layout,
     space: &mut Space,
 ) -> Option<Html> {
@@ -88,13 +92,56 @@ fn draw_box(
         measures.radius / (middle.x - node.x).hypot(middle.y - node.y),
     );
     let is_old = read.as_ref().is_some_and(|read| read.newer.is_some());
+    let slide =
+        former.map(|from| format!("--from: {:.1}px {:.1}px", from.x - node.x, from.y - node.y));
+    let trail = former.map(|from| trail(from, measures.radius, place, font));
+    let classes = classes!(
+        "client",
+        class(status),
+        is_old.then_some("old"),
+        read.as_ref().map(|_| "read"),
+        former.map(|_| "moved")
+    );
     Some(html! {
-        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
-            data-node={(client.node + 1).to_string()}>
-            <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
-            <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
-            { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
-            { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
-        </g>
+        <>
+            { trail }
+            <g class={classes} style={slide} data-testid="client" data-node={(client.node + 1).to_string()}
+                data-from={client.came_from.map(|from| (from + 1).to_string())}>
+                <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
+                <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
+                { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
+                { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
+            </g>
+        </>
     })
+}
+
+/// A dashed arrow from the top of the node that a client has left to the near side of its box, so that a paused picture shows the move.
+fn trail(from: Point, radius: f64, place: Area, font: f64) -> Html {
+    let middle = place.middle();
+    let direction = (middle.x - from.x).signum();
+    let tip = Point::new(middle.x - direction * (place.width / 2.0 + 3.0), middle.y);
+    let curve = format!(
+        "M{:.1} {:.1}Q{:.1} {:.1} {:.1} {:.1}",
+        from.x,
+        from.y - radius,
+        from.x,
+        tip.y,
+        tip.x,
+        tip.y
+    );
+    let head = format!(
+        "M{:.1} {:.1}l{:.1} {:.1}v{:.1}z",
+        tip.x,
+        tip.y,
+        -direction * 0.8 * font,
+        -0.4 * font,
+        0.8 * font
+    );
+    html! {
+        <g class="client-trail" data-testid="client-trail">
+            <path class="trail-curve" d={curve} />
+            <path d={head} />
+        </g>
+    }
 }

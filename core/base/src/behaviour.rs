@@ -110,13 +110,13 @@ pub enum Change {
     ConsulVoteForLeader,
     /// A leader of Consul steps down when it has not heard from a quorum for the whole of its lease.
     ConsulLeaderLease,
-    /// A sentinel names the promoted replica as the primary while it is still finishing the failover.
-    SentinelAnnouncedPrimary,
+    /// Sentinels and servers report a failover or a broken link as Redis does, and a demotion ends `WAIT`.
+    RedisFailoverStates,
     /// Redis knows the older names, the other spellings and the special values of its settings.
     RedisSettingSpellings,
     /// A command of Redis that moves an item within one key keeps that key and its expiry.
     RedisMoveWithinKey,
-    /// A primary of Redis sends a write to its replicas before it answers the client.
+    /// A primary of Redis sends a write of any size to its replicas before it answers the client.
     RedisCopiesBeforeAnswer,
     /// ZooKeeper closes a connection on which a packet exceeds `jute.maxbuffer`.
     ZooKeeperPacketLimit,
@@ -162,7 +162,7 @@ impl Change {
             | Self::ConsulAutopilot
             | Self::ConsulVoteForLeader
             | Self::ConsulLeaderLease
-            | Self::SentinelAnnouncedPrimary
+            | Self::RedisFailoverStates
             | Self::RedisSettingSpellings
             | Self::RedisMoveWithinKey
             | Self::RedisCopiesBeforeAnswer

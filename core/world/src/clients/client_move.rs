@@ -21,8 +21,11 @@ pub struct ClientMove {
 /// What a client of etcd uses its connection for.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CallKind {
+    /// One request with one response.
     Request,
+    /// A stream of changes.
     Watch,
+    /// A stream on which leases are renewed.
     KeepAlive,
 }
 

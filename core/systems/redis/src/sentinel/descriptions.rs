@@ -61,7 +61,7 @@ impl Sentinel {
         if let Some(server) = self.servers.get(&primary) {
             rows.extend(self.describe_server(primary, server, now_ms));
         }
-        if self.behaviour.has(Change::SentinelAnnouncedPrimary) {
+        if self.behaviour.has(Change::RedisFailoverStates) {
             self.describe_failover(&mut rows, now_ms);
         }
         let settings = &self.memory.settings;
@@ -156,7 +156,7 @@ impl Sentinel {
     fn describe_server(&self, node: NodeId, server: &Watched, now_ms: u64) -> Vec<Row> {
         let report = server.report.as_ref();
         // Until its first report, a server is assumed to have the role that the sentinel expects.
-        let has_role = report.is_some() || self.behaviour.has(Change::SentinelAnnouncedPrimary);
+        let has_role = report.is_some() || self.behaviour.has(Change::RedisFailoverStates);
         let role = if has_role && server.is_primary {
             "master"
         } else {
@@ -213,7 +213,7 @@ impl Sentinel {
         let has_agreed = is_primary && self.agreed_down_since_ms.is_some();
         let failover = self.failover.as_ref();
         let is_forced = failover.is_some_and(|own| own.is_ordered)
-            && self.behaviour.has(Change::SentinelAnnouncedPrimary);
+            && self.behaviour.has(Change::RedisFailoverStates);
         let state = match server.reconfiguration {
             _ if is_primary && is_forced => Some("failover_in_progress,force_failover"),
             _ if is_primary => failover.map(|_| "failover_in_progress"),

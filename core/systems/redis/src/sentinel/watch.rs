@@ -111,7 +111,7 @@ impl Sentinel {
 
     /// The primary to which the sentinel sends its clients.
     pub(crate) fn primary_for_clients(&self) -> NodeId {
-        if self.behaviour.has(Change::SentinelAnnouncedPrimary) {
+        if self.behaviour.has(Change::RedisFailoverStates) {
             self.announced_primary()
         } else {
             self.memory.primary

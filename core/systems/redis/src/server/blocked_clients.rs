@@ -65,7 +65,7 @@ impl Server {
 
     /// Ends the commands of waiting clients with an error, because a replica cannot execute them.
     pub(super) fn refuse_blocked(&mut self, effects: &mut Effects) {
-        let answers_wait = self.behaviour.has(Change::SentinelAnnouncedPrimary);
+        let answers_wait = self.behaviour.has(Change::RedisFailoverStates);
         for (id, session) in &mut self.sessions {
             let awaited_item = session.blocked.take().is_some();
             let awaited_replicas = session.waiting.take().is_some();

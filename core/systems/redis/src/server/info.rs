@@ -37,7 +37,7 @@ impl Server {
 
     /// Whether replies describe a link that is not up as Redis does, which those of older runs did not.
     fn reports_broken_links(&self) -> bool {
-        self.behaviour.has(Change::SentinelAnnouncedPrimary)
+        self.behaviour.has(Change::RedisFailoverStates)
     }
 
     /// The reply to `ROLE`.

@@ -15,7 +15,7 @@ use crate::session::Store;
 use crate::texts::Voice;
 use crate::ui::cluster::entry_texts::{LONG_KEY_CHARS, SHORT_KEY_CHARS, command, keyed_value};
 use crate::ui::cluster::views::static_html::{self, SCREENS};
-use crate::words::{self, keyed_writes};
+use crate::words::{self, KnownKeys, keyed_writes};
 
 use super::marks::element::{inside, texts};
 
@@ -137,7 +137,13 @@ fn every_system_labels_similar_keys_differently() {
                     .map(|entry| caption(Subject::of_entry(entry), Voice::Technical)),
             );
             for chars in [SHORT_KEY_CHARS, LONG_KEY_CHARS] {
-                assert_distinct(entries.iter().map(|entry| keyed_value(entry, chars, 12)));
+                for known in [KnownKeys::of(console.run().frame()), KnownKeys::default()] {
+                    assert_distinct(
+                        entries
+                            .iter()
+                            .map(|entry| keyed_value(entry, &known, chars, 12)),
+                    );
+                }
             }
         }
     }

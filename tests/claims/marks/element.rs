@@ -48,6 +48,7 @@ pub(in crate::claims) fn is_part_of(text: &str, value: &[u8]) -> bool {
     let value = String::from_utf8_lossy(value);
     match text.split_once('…') {
         None => text == value,
+        Some(("", rest)) if let Some(middle) = rest.strip_suffix('…') => value.contains(middle),
         Some((start, end)) => value.starts_with(start) && value.ends_with(end),
     }
 }

@@ -33,7 +33,9 @@ pub use cluster::{
 };
 pub use exam::{explore, log_table, practice, rule_changes};
 pub use learn::{course, experiment, lessons};
-pub use shared::key_labels::{ListedKey, distinct_labels, key_checksum, key_label, with_key};
+pub use shared::key_labels::{key_checksum, key_label};
+pub use shared::key_lists::{ListedKey, distinct_labels};
+pub use shared::known_keys::KnownKeys;
 pub use shared::notice::notice;
 pub use shared::user_text::{beginning, clipped, ending, readable, shortened, size};
 pub use shared::{form, search, sessions, video};

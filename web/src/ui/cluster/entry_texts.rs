@@ -12,7 +12,7 @@ use yew::prelude::*;
 
 use crate::model::{is_made_up, members_label};
 use crate::session::use_view;
-use crate::words::{self, EntryCopies, shortened};
+use crate::words::{self, EntryCopies, KnownKeys, shortened};
 
 /// The maximum length of a spelled-out value.
 const MAX_VALUE_CHARS: usize = 40;
@@ -42,7 +42,7 @@ impl EntryId {
 }
 
 /// The value that an entry writes, or else its operation.
-pub(crate) fn value(entry: &LogEntry, max_chars: usize) -> String {
+pub(crate) fn value(entry: &LogEntry, known: &KnownKeys, max_chars: usize) -> String {
     if let Some(configuration) = configuration_of(entry) {
         return members_label(&configuration);
     }
@@ -55,17 +55,17 @@ pub(crate) fn value(entry: &LogEntry, max_chars: usize) -> String {
             let name = command.split(' ').next().unwrap_or_default();
             shortened(name.as_bytes(), max_chars)
         }
-        (None, Subject::Delete(key)) => operation_on("del", key, max_chars),
-        (None, Subject::Range(key)) => operation_on("get", key, max_chars),
-        (None, Subject::Txn(key)) => operation_on("txn", key, max_chars),
+        (None, Subject::Delete(key)) => operation_on("del", key, known, max_chars),
+        (None, Subject::Range(key)) => operation_on("get", key, known, max_chars),
+        (None, Subject::Txn(key)) => operation_on("txn", key, known, max_chars),
         _ => shortened(operation_text(entry).as_bytes(), max_chars),
     }
 }
 
 /// An operation with its key, or without it if no label has room.
-pub(crate) fn operation_on(verb: &str, key: &[u8], max_chars: usize) -> String {
+pub(crate) fn operation_on(verb: &str, key: &[u8], known: &KnownKeys, max_chars: usize) -> String {
     let room = max_chars.saturating_sub(verb.len() + 1);
-    let label = words::key_label(key, room);
+    let label = known.label(key, room);
     if label.chars().count() <= room {
         format!("{verb} {label}")
     } else {
@@ -83,18 +83,23 @@ pub(crate) fn key_lengths(frame: &Frame) -> &'static [usize] {
 }
 
 /// Like [`value`], but with the key unless `key_chars` is 0: `x←5`, or `del x`.
-pub(crate) fn keyed_value(entry: &LogEntry, key_chars: usize, max_chars: usize) -> String {
-    let text = value(entry, max_chars);
+pub(crate) fn keyed_value(
+    entry: &LogEntry,
+    known: &KnownKeys,
+    key_chars: usize,
+    max_chars: usize,
+) -> String {
+    let text = value(entry, known, max_chars);
     if key_chars == 0 {
         return text;
     }
     let subject = Subject::of_entry(entry);
     match (&subject, subject.value()) {
         (Subject::Put { .. } | Subject::Command(_), Some(_)) if !is_made_up(entry) => {
-            words::with_key(subject.written_key(), key_chars, &text)
+            known.with_key(subject.written_key(), key_chars, &text)
         }
         (Subject::Command(_), None) => match subject.written_key().or(entry.read_key()) {
-            Some(key) => format!("{text} {}", words::key_label(key, key_chars)),
+            Some(key) => format!("{text} {}", known.label(key, key_chars)),
             None => text,
         },
         _ => text,

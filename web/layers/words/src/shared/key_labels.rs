@@ -1,8 +1,8 @@
 //! Labels that tell keys apart, however much they are shortened.
 //!
 //! A key is shown whole if it fits. Otherwise its label has a part of it and a checksum of all of it, as in `…/profile~k3x9`.
-//! That needs no knowledge of the other keys, so it costs the same in a catalog of any size, and a reader finds the same checksum
-//! in a caption, a log and a catalog. Only [`distinct_labels`] knows the other keys, and can leave the checksum out.
+//! That needs no knowledge of the other keys, so it costs the same in a catalog of any size. The pictures, in which room is
+//! scarcest, do without checksums where they can (`known_keys.rs`).
 
 use std::fmt::Write as _;
 
@@ -18,13 +18,10 @@ const CHECKSUM_DIGITS: u32 = 4;
 const OVERHEAD_CHARS: usize = CHECKSUM_DIGITS as usize + 2;
 
 /// The length up to which a checksum would save too little room.
-const MIN_LABEL_CHARS: usize = OVERHEAD_CHARS + 2;
-
-/// The most characters of a key that a catalog shows.
-const MAX_LISTED_CHARS: usize = 96;
+pub(super) const CHECKSUM_LABEL_CHARS: usize = OVERHEAD_CHARS + 2;
 
 /// A prime below 36⁴, chosen so that keys which differ only within five adjacent decimal digits never have the same checksum.
-const MODULUS: u64 = 1_679_599;
+pub(super) const MODULUS: u64 = 1_679_599;
 
 /// How the app's own keys begin in each system, with an abbreviation. No other key gets that in a log, so `…/4` needs no checksum.
 const SHELVES: [(&str, &str); 4] = [
@@ -41,23 +38,13 @@ pub fn key_label(key: &[u8], max_chars: usize) -> String {
     {
         return label;
     }
-    let room = max_chars.max(MIN_LABEL_CHARS);
+    let room = max_chars.max(CHECKSUM_LABEL_CHARS);
     let whole = excerpt(key, room);
     // A key with an ellipsis of its own gets a checksum too, or it could pass for the label of another.
     if whole.contains('…') {
         excerpt(key, room - OVERHEAD_CHARS) + &key_checksum(key)
     } else {
         whole
-    }
-}
-
-/// A write as in the Raft paper: `x←5`. With `key_chars` of 0, the key is left out.
-pub fn with_key(key: Option<&[u8]>, key_chars: usize, value: &str) -> String {
-    match key {
-        Some(key) if key_chars > 0 && !value.is_empty() => {
-            format!("{}←{value}", key_label(key, key_chars))
-        }
-        _ => value.to_owned(),
     }
 }
 
@@ -75,7 +62,7 @@ pub(crate) fn command_label(subject: &Subject, max_chars: usize) -> String {
     let start = format!("{verb} {}", key_label(key.as_bytes(), max_chars));
     let room = max_chars
         .saturating_sub(start.chars().count())
-        .max(MIN_LABEL_CHARS);
+        .max(CHECKSUM_LABEL_CHARS);
     let label = start + &readable(shorten(rest, room).as_bytes(), room + 1);
     // Unless they are a value, the lost arguments may be further keys.
     if subject.value().is_none() && cut(rest, room).is_some() {
@@ -85,46 +72,12 @@ pub(crate) fn command_label(subject: &Subject, max_chars: usize) -> String {
     }
 }
 
-/// A key in a list.
-pub struct ListedKey<'a> {
-    pub key: &'a [u8],
-    /// What the label should say: the key, or a name that several keys may share, such as that of an object of Kubernetes.
-    pub name: &'a [u8],
-}
-
-/// The longest labels that fit at their places in a list. No two are equal, even if their checksums collide.
-///
-/// If the list `is_complete`, no key is out of sight, so only labels that would be equal get checksums.
-pub fn distinct_labels(
-    keys: &[ListedKey<'_>],
-    is_complete: bool,
-    fits: impl Fn(usize, &str) -> bool,
-) -> Vec<String> {
-    let longest = |place: usize, suffix: &str| {
-        longest_label(keys[place].name, suffix, |text| fits(place, text))
-    };
-    let plain = Vec::from_iter((0..keys.len()).map(|place| longest(place, "")));
-    let mut labels = Vec::new();
-    for (place, (listed, own)) in keys.iter().zip(&plain).enumerate() {
-        let is_unique = plain.iter().filter(|other| *other == own).count() == 1;
-        if is_unique && (is_complete || !own.contains('…') || shelf_label(listed.key).is_some()) {
-            labels.push(own.clone());
-            continue;
-        }
-        let first = checksum(listed.key);
-        let mut candidates = (first..first + MODULUS).map(|sum| longest(place, &suffix(sum)));
-        let free = candidates.find(|label| !labels.contains(label) && !plain.contains(label));
-        labels.push(free.expect("a list on the screen has fewer keys than there are checksums"));
-    }
-    labels
-}
-
 /// The checksum with which the label of a shortened key ends, such as `~k3x9`.
 pub fn key_checksum(key: &[u8]) -> String {
     suffix(checksum(key))
 }
 
-fn checksum(key: &[u8]) -> u64 {
+pub(super) fn checksum(key: &[u8]) -> u64 {
     key.chunks(4).fold(1, |sum, chunk| {
         chunk
             .iter()
@@ -133,14 +86,14 @@ fn checksum(key: &[u8]) -> u64 {
     })
 }
 
-fn suffix(checksum: u64) -> String {
+pub(super) fn suffix(checksum: u64) -> String {
     let digit = |place| char::from_digit((checksum / 36_u64.pow(place) % 36) as u32, 36);
     std::iter::once('~')
         .chain((0..CHECKSUM_DIGITS).filter_map(digit))
         .collect()
 }
 
-fn shelf_label(key: &[u8]) -> Option<String> {
+pub(super) fn shelf_label(key: &[u8]) -> Option<String> {
     let (start, abbreviation) = SHELVES
         .iter()
         .find(|(start, _)| key.starts_with(start.as_bytes()))?;
@@ -149,19 +102,9 @@ fn shelf_label(key: &[u8]) -> Option<String> {
     is_short_number.then(|| format!("{abbreviation}{}", number.escape_ascii()))
 }
 
-fn longest_label(name: &[u8], suffix: &str, fits: impl Fn(&str) -> bool) -> String {
-    let label = |chars| excerpt(name, chars) + suffix;
-    let whole = label(MAX_LISTED_CHARS);
-    if fits(&whole) {
-        return whole;
-    }
-    let lengths = Vec::from_iter(1..name.len().min(MAX_LISTED_CHARS));
-    label(lengths.partition_point(|chars| fits(&label(*chars))))
-}
-
 /// So many characters of a key, with an ellipsis for the others. Keys usually differ at their ends, so it keeps the end,
 /// unless that is a long number such as the lease of a lock, which says less than the name before it.
-fn excerpt(key: &[u8], chars: usize) -> String {
+pub(super) fn excerpt(key: &[u8], chars: usize) -> String {
     if last_chars(key, chars).len() == key.len() {
         return escaped(key);
     }
@@ -188,7 +131,7 @@ fn last_chars(key: &[u8], chars: usize) -> &[u8] {
 }
 
 /// Like [`readable`], but also escapes backslashes and the spaces that a browser would not show.
-fn escaped(key: &[u8]) -> String {
+pub(super) fn escaped(key: &[u8]) -> String {
     let parts = key
         .split(|byte| *byte == b'\\')
         .map(|part| readable(part, usize::MAX));
@@ -210,16 +153,6 @@ mod tests {
     use std::collections::BTreeSet;
 
     use super::*;
-
-    fn listed(keys: &[&str], is_complete: bool) -> Vec<String> {
-        let rows = keys.iter().map(|key| ListedKey {
-            key: key.as_bytes(),
-            name: key.as_bytes(),
-        });
-        distinct_labels(&Vec::from_iter(rows), is_complete, |_, text| {
-            text.chars().count() <= 8
-        })
-    }
 
     #[test]
     fn only_a_shortened_key_has_a_checksum() {
@@ -259,27 +192,5 @@ mod tests {
             let [one, other] = pair.map(|key| key_label(key, 4));
             assert!(one.split_whitespace().ne(other.split_whitespace()), "{one}");
         }
-    }
-
-    #[test]
-    fn a_list_has_checksums_where_another_key_could_have_the_same_label() {
-        let keys = ["/a/profile", "/b/profile", "/a/address", "/a"];
-        for (is_complete, expected) in [
-            (true, [true, true, false, false]),
-            (false, [true, true, true, false]),
-        ] {
-            let labels = listed(&keys, is_complete);
-            assert!(
-                labels.iter().map(|label| label.contains('~')).eq(expected),
-                "{labels:?}"
-            );
-        }
-    }
-
-    #[test]
-    fn a_list_tells_keys_with_the_same_checksum_apart() {
-        let keys = ["/ayaa/profile", "/gaxv/profile"];
-        assert_eq!(checksum(keys[0].as_bytes()), checksum(keys[1].as_bytes()));
-        assert_eq!(BTreeSet::from_iter(listed(&keys, true)).len(), 2);
     }
 }

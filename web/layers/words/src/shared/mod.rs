@@ -2,6 +2,8 @@
 
 pub mod form;
 pub(crate) mod key_labels;
+pub(crate) mod key_lists;
+pub(crate) mod known_keys;
 pub(crate) mod names;
 pub(crate) mod notice;
 pub mod search;

@@ -6,8 +6,8 @@ use glassraft_world::EventId;
 
 use crate::session::ShownMark;
 use crate::texts::{self, Phrase, phrase};
-use crate::ui::cluster::entry_texts::LONG_KEY_CHARS;
-use crate::words::{beginning, with_key};
+use crate::words::ask::MAX_KEY_CHARS;
+use crate::words::{KnownKeys, beginning};
 
 /// The approximate width of a letter, in CSS pixels.
 const LETTER_PX: f64 = 7.2;
@@ -95,9 +95,9 @@ fn label(shown: &ShownMark) -> (Option<String>, &'static str) {
         MarkKind::Action(action) => (action_label(action, node), "fault"),
         MarkKind::Committed { .. } => {
             let value = shown.value.as_ref().map(|value| {
-                with_key(
+                KnownKeys::default().with_key(
                     shown.key.as_deref(),
-                    LONG_KEY_CHARS,
+                    MAX_KEY_CHARS,
                     &beginning(value, MAX_VALUE_CHARS),
                 )
             });

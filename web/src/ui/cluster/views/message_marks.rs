@@ -306,6 +306,7 @@ fn carried(frame: &Frame, packet: &Packet) -> (String, u64) {
     let name = entry.filter(is_named).map(|entry| {
         keyed_value(
             entry,
+            &words::KnownKeys::of(frame),
             key_lengths(frame).last().copied().unwrap_or(0),
             MAX_CHARS,
         )

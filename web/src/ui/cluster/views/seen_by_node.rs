@@ -215,9 +215,11 @@ impl<'a> Layout<'a> {
     /// The node's own entries up to an index.
     fn entries(&self, last: u64, width: f64) -> Html {
         let (own, font) = (&self.known.own, self.font);
+        let known_keys = words::KnownKeys::of(&self.alone);
         let key_chars = key_lengths(&self.alone).last().copied().unwrap_or(0);
         let chips = self.indexes.clone().filter(|index| *index <= last).filter_map(|index| own.entry(index)).map(|entry| {
-            let (y, text) = (self.row(entry.index()), keyed_value(entry, key_chars, letters(width, font).min(10)));
+            let y = self.row(entry.index());
+            let text = keyed_value(entry, &known_keys, key_chars, letters(width, font).min(10));
             let text = if width > 7.0 * font { format!("{}  {text}", words::views::short_term(entry.term())) } else { text };
             let part = |class| rounded(class, width - 0.3 * font, y - 0.7 * font, 1.4 * font);
             html! {
@@ -265,10 +267,11 @@ impl<'a> Layout<'a> {
         let mut keys = recent_keys(&self.alone, self.keys);
         keys.retain(|key| own.held(key).is_some());
         let height = (self.bottom - self.catalog).max(font);
+        let known_keys = words::KnownKeys::of(&self.alone);
         let pairs = keys.iter().rev().enumerate().map(|(place, key)| {
             let text = format!(
                 "{} = {}",
-                words::key_label(key, 8),
+                known_keys.label(key, 8),
                 words::shortened(&own.held(key).unwrap_or_default(), 8)
             );
             line(

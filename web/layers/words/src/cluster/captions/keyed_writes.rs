@@ -3,11 +3,12 @@
 use glassraft_explanation::narration::{Sentence, Situation, Subject, recent_keys};
 use glassraft_run::{Frame, RaftStep};
 
-use crate::shared::key_labels::{key_label, with_key};
+use crate::shared::key_labels::key_label;
+use crate::shared::known_keys::KnownKeys;
 use crate::shared::names::value;
 use crate::texts::{Phrase, Piece};
 
-const MAX_KEY_CHARS: usize = 18;
+const MAX_KEY_CHARS: usize = 24;
 
 /// A sentence about a step names only entries among this many at the end of a log.
 const MAX_ENTRIES: usize = 16;
@@ -29,7 +30,7 @@ pub fn writes(mut phrase: Phrase, subjects: &[Subject]) -> Phrase {
         );
         keys.dedup();
         if let ([key], Piece::Strong(text)) = (&keys[..], piece) {
-            *text = with_key(Some(key), MAX_KEY_CHARS, text);
+            *text = KnownKeys::default().with_key(Some(key), MAX_KEY_CHARS, text);
         }
     }
     phrase

@@ -56,11 +56,12 @@ pub(super) fn votes(node: &NodeFrame, role: Role) -> Count {
 pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     let (meter, system) = (meter_of(view, leader.node)?, view.setup.system_kind());
     let entry = leader.entry(meter.index)?;
+    let known = words::KnownKeys::of(&view.frame);
     let name = match Subject::of_entry(entry) {
         Subject::Empty(_) => texts::views::first_entry().to_owned(),
         // An empty value is known by its key.
         subject if subject.value() == Some(&[]) => {
-            words::key_label(subject.written_key().unwrap_or_default(), MAX_CHARS)
+            known.label(subject.written_key().unwrap_or_default(), MAX_CHARS)
         }
         // The meter has room only for a short key.
         subject
@@ -70,9 +71,9 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
                     .and(subject.written_key())
                     .is_some_and(|key| key.len() <= MAX_KEY_CHARS) =>
         {
-            keyed_value(entry, MAX_KEY_CHARS, MAX_CHARS)
+            keyed_value(entry, &known, MAX_KEY_CHARS, MAX_CHARS)
         }
-        _ => value(entry, MAX_CHARS),
+        _ => value(entry, &known, MAX_CHARS),
     };
     // A majority alone commits no entry of an older term (Raft §5.4.2), so the meter says if it counts one.
     let term = (entry.term() < leader.term)

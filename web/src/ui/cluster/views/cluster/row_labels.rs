@@ -125,10 +125,15 @@ fn key_labels(layout: &Layout, content: &Content) -> Vec<String> {
         key: &row.key,
         name: &row.name,
     }));
-    distinct_labels(&listed, listing.shown == listing.total, |place, label| {
-        let set = typeset(layout, &rows[place], label);
-        set.lines.len() <= set.max_lines
-    })
+    distinct_labels(
+        &listed,
+        listing.shown == listing.total,
+        &content.known_keys,
+        |place, label| {
+            let set = typeset(layout, &rows[place], label);
+            set.lines.len() <= set.max_lines
+        },
+    )
 }
 
 /// A label in as many lines as it needs.

@@ -152,7 +152,14 @@ fn cell(
         area(layout, column),
         &layout.focus.named,
     );
-    let value = label(&layout.frame, entry, named, layout.key_chars).filter(|_| column.is_labelled);
+    let value = label(
+        &layout.frame,
+        entry,
+        named,
+        &layout.known_keys,
+        layout.key_chars,
+    )
+    .filter(|_| column.is_labelled);
     let is_stressed = value
         .as_ref()
         .is_some_and(|value| is_stressed(value, named));

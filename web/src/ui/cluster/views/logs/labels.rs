@@ -8,7 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 use crate::model::is_made_up;
 use crate::texts;
 use crate::ui::cluster::entry_texts::{keyed_value, spells, value};
-use crate::words::key_label;
+use crate::words::KnownKeys;
 
 use super::super::text_width::text_em;
 use super::columns::GAP_EM;
@@ -33,25 +33,28 @@ pub(super) fn label(
     frame: &Frame,
     entry: &LogEntry,
     named: &NamedEntries,
+    known: &KnownKeys,
     key_chars: usize,
 ) -> Option<String> {
     match Subject::of_entry(entry) {
         Subject::Empty(_) => Some(texts::logs_view::no_op().to_owned()),
         subject if frame.is_background(&subject) => None,
-        _ if is_made_up(entry) && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) => None,
+        _ if is_made_up(entry) && !named.values.contains(&value(entry, known, MAX_NAMED_CHARS)) => {
+            None
+        }
         // Beside the term, a bare number would read as further digits of it.
         subject
             if is_number(&subject)
                 && frame.nodes.iter().any(|node| node.has_paper_raft())
-                && !named.values.contains(&value(entry, MAX_NAMED_CHARS)) =>
+                && !named.values.contains(&value(entry, known, MAX_NAMED_CHARS)) =>
         {
-            let key = key_label(subject.written_key()?, MAX_VALUE_CHARS);
-            Some(format!("{key}←{}", value(entry, MAX_VALUE_CHARS)))
+            let key = known.label(subject.written_key()?, MAX_VALUE_CHARS);
+            Some(format!("{key}←{}", value(entry, known, MAX_VALUE_CHARS)))
         }
         _ if named.indexes.contains(&entry.index()) => {
-            Some(keyed_value(entry, key_chars, MAX_NAMED_CHARS))
+            Some(keyed_value(entry, known, key_chars, MAX_NAMED_CHARS))
         }
-        _ => Some(keyed_value(entry, key_chars, MAX_VALUE_CHARS)),
+        _ => Some(keyed_value(entry, known, key_chars, MAX_VALUE_CHARS)),
     }
 }
 
@@ -80,11 +83,12 @@ pub(super) fn label_em(
     frame: &Frame,
     index: u64,
     named: &NamedEntries,
+    known: &KnownKeys,
     key_chars: usize,
 ) -> Option<f64> {
     let entries = frame.nodes.iter().filter_map(|node| node.entry(index));
     let widths = entries.filter_map(|entry| {
-        let text = label(frame, entry, named, key_chars)?;
+        let text = label(frame, entry, named, known, key_chars)?;
         let weight = if is_bold(&text, named) { BOLD } else { 1.0 };
         Some(value_start_em(entry) + text_em(&text) * weight + PADDING_EM + GAP_EM)
     });

@@ -17,6 +17,7 @@ use crate::model::PageView;
 use crate::session::View;
 use crate::texts::Voice;
 use crate::ui::cluster::entry_texts::{SHORT_KEY_CHARS, key_lengths};
+use crate::words::KnownKeys;
 use crate::words::rule_changes::about;
 use crate::words::systems::first_key;
 
@@ -78,6 +79,7 @@ pub(super) struct Layout {
     pub(super) columns: Vec<Column>,
     /// How much of their keys the entries show.
     pub(super) key_chars: usize,
+    pub(super) known_keys: KnownKeys,
 }
 
 impl Layout {
@@ -96,8 +98,14 @@ impl Layout {
         let broken_rules = view.modifications();
         let focus = Focus::new(frame, step.as_deref(), named, selected);
         let wishes = focus.wishes(frame);
-        let key_chars = fitting_key_chars(frame, &focus, size.width / least_font(kind, size));
-        let label = |index| label_em(frame, index, &focus.named, key_chars);
+        let known_keys = KnownKeys::of(frame);
+        let key_chars = fitting_key_chars(
+            frame,
+            &focus,
+            &known_keys,
+            size.width / least_font(kind, size),
+        );
+        let label = |index| label_em(frame, index, &focus.named, &known_keys, key_chars);
         let highest_term = frame.nodes.iter().map(|node| node.term).max();
         let planner = Planner::new(&wishes, highest_term.unwrap_or(0), &label);
         let (essential_em, useful_em) = planner.needed_em();
@@ -186,6 +194,7 @@ impl Layout {
             log_right,
             log_font,
             key_chars,
+            known_keys,
         }
     }
 
@@ -231,10 +240,10 @@ impl Layout {
 
 /// How much of their keys the entries can show in a view of this width, in its smallest letters. Keys give way to what a
 /// text names.
-fn fitting_key_chars(frame: &Frame, focus: &Focus, width_em: f64) -> usize {
+fn fitting_key_chars(frame: &Frame, focus: &Focus, known: &KnownKeys, width_em: f64) -> usize {
     let fits = |chars: &usize| {
         let (wishes, label) = (focus.wishes(frame), |index| {
-            label_em(frame, index, &focus.named, *chars)
+            label_em(frame, index, &focus.named, known, *chars)
         });
         let (essential_em, useful_em) = Planner::new(&wishes, 0, &label).needed_em();
         if *chars > SHORT_KEY_CHARS {

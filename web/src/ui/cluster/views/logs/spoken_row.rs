@@ -93,6 +93,7 @@ fn log(layout: &Layout, node: &NodeFrame) -> Vec<Phrase> {
             frame,
             node.entry(column.first)?,
             &layout.focus.named,
+            &layout.known_keys,
             layout.key_chars,
         )?;
         Some(phrase!(logs_view::EntryIs, index = column.first, value))

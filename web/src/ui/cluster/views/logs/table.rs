@@ -164,7 +164,7 @@ fn catalog_headings(layout: &Layout) -> Option<Html> {
         (end.left + end.width / 2.0, heights.header_line(false))
     };
     let listed = Vec::from_iter(columns.iter().map(|(_, key, name)| ListedKey { key, name }));
-    let labels = distinct_labels(&listed, hidden == 0, |place, text| {
+    let labels = distinct_labels(&listed, hidden == 0, &layout.known_keys, |place, text| {
         texts::width(text) <= letters(columns[place].0.width, heights.small)
     });
     let keys = columns.iter().zip(labels).map(|((placed, key, _), label)| {

@@ -130,9 +130,12 @@ fn Values(props: &ValuesProps) -> Html {
         key: &key,
         name: &key,
     };
-    let name = words::distinct_labels(&[listed], !view.names_keys(), |_, text| {
-        has_room(layout, text)
-    })
+    let name = words::distinct_labels(
+        &[listed],
+        !view.names_keys(),
+        &words::KnownKeys::of(&view.frame),
+        |_, text| has_room(layout, text),
+    )
     .concat();
     let (x, font) = fitted(layout, &name, middle, room);
     html! {

@@ -12,6 +12,7 @@ use glassraft_world::SystemKind;
 use crate::texts::{Voice, duration};
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::text_width::text_em;
+use crate::words::KnownKeys;
 
 use super::figures::{
     BAND_LETTERS, Band, Drawing, End, Label, Line, Sign, SignKind, Stretch, chip_width,
@@ -61,6 +62,7 @@ pub(super) struct Excerpt {
     pub(super) mentions: Vec<Mention>,
     /// The lengths with which labels may show their keys.
     pub(super) key_lengths: &'static [usize],
+    pub(super) known_keys: KnownKeys,
     pub(super) voice: Voice,
     pub(super) system: SystemKind,
 }
@@ -459,7 +461,13 @@ impl Drafter<'_> {
         let Excerpt { voice, system, .. } = *self.excerpt;
         let texts = match value {
             Some(named) => wording::naming(voice, system, &note.remark, named),
-            None => wording::label(voice, system, &note.remark, self.excerpt.key_lengths),
+            None => wording::label(
+                voice,
+                system,
+                &note.remark,
+                &self.excerpt.known_keys,
+                self.excerpt.key_lengths,
+            ),
         };
         let label = texts.into_iter().find_map(|text| {
             Some(Label {

@@ -17,6 +17,7 @@ use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::node_and_message_shapes::hatch;
 use crate::ui::cluster::views::text_width::text_em;
 use crate::ui::shared::widgets::{PtrEq, px};
+use crate::words::KnownKeys;
 
 use super::arrows::Usable;
 use super::badges::Badges;
@@ -206,6 +207,7 @@ fn excerpt(
         is_waiting: camera.waiting.is_some(),
         mentions,
         key_lengths: key_lengths(&view.frame),
+        known_keys: KnownKeys::of(&view.frame),
         voice: view.voice,
         system: view.setup.system_kind(),
     }

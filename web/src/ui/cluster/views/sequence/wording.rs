@@ -8,7 +8,7 @@ use glassraft_world::{MessageKind, Packet, SystemKind};
 use crate::model::{DisplayState, members_label};
 use crate::texts::{self, Voice, list, phrase, sequence};
 use crate::ui::cluster::entry_texts::operation_on;
-use crate::words::{self, beginning};
+use crate::words::{self, KnownKeys, beginning};
 
 /// The longest value in a label, and the longest command.
 const MAX_VALUE_CHARS: usize = 12;
@@ -132,19 +132,26 @@ pub(super) fn label(
     voice: Voice,
     system: SystemKind,
     remark: &Remark,
+    known: &KnownKeys,
     key_lengths: &[usize],
 ) -> Vec<String> {
     let mut texts = Vec::new();
     for key_chars in key_lengths.iter().chain(&[0]) {
-        let mut shorter = forms(voice, system, remark, *key_chars);
+        let mut shorter = forms(voice, system, remark, known, *key_chars);
         shorter.retain(|text| !texts.contains(text));
         texts.append(&mut shorter);
     }
     texts
 }
 
-fn forms(voice: Voice, system: SystemKind, remark: &Remark, key_chars: usize) -> Vec<String> {
-    let value = |payload: &Payload| written(payload, key_chars);
+fn forms(
+    voice: Voice,
+    system: SystemKind,
+    remark: &Remark,
+    known: &KnownKeys,
+    key_chars: usize,
+) -> Vec<String> {
+    let value = |payload: &Payload| written(payload, known, key_chars);
     let word = match remark {
         Remark::TimesOut => sequence::times_out(),
         Remark::LosesQuorum => sequence::loses_quorum(),
@@ -177,7 +184,7 @@ fn forms(voice: Voice, system: SystemKind, remark: &Remark, key_chars: usize) ->
             let long = both.map(|(name, carried)| format!("{name} {carried}"));
             return long.into_iter().chain(carried.or(name)).collect();
         }
-        Remark::Asks(payload) => return request(payload, key_chars),
+        Remark::Asks(payload) => return request(payload, known, key_chars),
         Remark::Types(typed) => {
             let line = beginning(typed.join(" ").as_bytes(), MAX_COMMAND_CHARS);
             let verb = typed
@@ -206,7 +213,7 @@ pub(super) fn naming(
     value: &str,
 ) -> Vec<String> {
     let alone = shown(value.as_bytes());
-    let mut texts = forms(voice, system, remark, 0);
+    let mut texts = forms(voice, system, remark, &KnownKeys::default(), 0);
     texts.retain(|text| text.contains(&alone) && *text != alone);
     texts.push(alone);
     texts
@@ -220,11 +227,11 @@ fn leads(voice: Voice, system: SystemKind, of: u64) -> Vec<String> {
     long.into_iter().chain([role.to_owned()]).collect()
 }
 
-fn written(payload: &Payload, key_chars: usize) -> String {
+fn written(payload: &Payload, known: &KnownKeys, key_chars: usize) -> String {
     match (&payload.subject, payload.value.as_deref()) {
         (Subject::Object(object), _) => beginning(object.head.name.as_bytes(), MAX_VALUE_CHARS),
         (subject, Some(value)) if subject.value().is_some() && subject.place().is_none() => {
-            words::with_key(subject.written_key(), key_chars, &shown(value))
+            known.with_key(subject.written_key(), key_chars, &shown(value))
         }
         (_, value) => shown(value.unwrap_or_default()),
     }
@@ -238,14 +245,14 @@ fn shown(value: &[u8]) -> String {
 }
 
 /// A request in the words of `etcdctl`.
-fn request(payload: &Payload, key_chars: usize) -> Vec<String> {
-    let value = written(payload, key_chars);
+fn request(payload: &Payload, known: &KnownKeys, key_chars: usize) -> Vec<String> {
+    let value = written(payload, known, key_chars);
     match (&payload.subject, payload.revision) {
         (Subject::Range(_), _) if payload.is_serializable => {
             vec![sequence::serializable_get().to_owned(), "get".to_owned()]
         }
         (Subject::Range(key), _) if key_chars > 0 => {
-            vec![format!("get {}", words::key_label(key, key_chars))]
+            vec![format!("get {}", known.label(key, key_chars))]
         }
         (Subject::Range(_), _) => vec!["get".to_owned()],
         (Subject::Put { .. }, _) => vec![format!("put {value}"), value],
@@ -256,11 +263,11 @@ fn request(payload: &Payload, key_chars: usize) -> Vec<String> {
             revision.map(condition).into_iter().chain(short).collect()
         }
         (Subject::Delete(key), _) => vec![
-            operation_on("del", key, MAX_COMMAND_CHARS),
+            operation_on("del", key, known, MAX_COMMAND_CHARS),
             "del".to_owned(),
         ],
         (Subject::Txn(key), _) => vec![
-            operation_on("txn", key, MAX_COMMAND_CHARS),
+            operation_on("txn", key, known, MAX_COMMAND_CHARS),
             "txn".to_owned(),
         ],
         (subject, _) => {

@@ -8,6 +8,7 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::ui::cluster::entry_texts::{key_lengths, keyed_value};
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
+use crate::words::KnownKeys;
 
 use super::rows::LogRow;
 
@@ -24,6 +25,7 @@ const TELLING_CHARS: usize = 8;
 const TERM_EM: f64 = 1.5;
 
 pub(super) struct Lettering {
+    pub(super) known_keys: KnownKeys,
     width: f64,
     least: f64,
     /// How much of its key each command shows, and the size of its letters.
@@ -33,8 +35,9 @@ pub(super) struct Lettering {
 
 impl Lettering {
     /// The lettering for entries of this width, whose letters are never smaller than `least`.
-    pub(super) fn new(width: f64, least: f64) -> Self {
+    pub(super) fn new(width: f64, least: f64, known_keys: KnownKeys) -> Self {
         Self {
+            known_keys,
             width,
             least,
             key_chars: 0,
@@ -77,7 +80,7 @@ impl Lettering {
         let widest_em = |key_chars, chars| {
             commands
                 .values()
-                .map(|entry| text_em(&text(entry, key_chars, chars)) + 0.3)
+                .map(|entry| text_em(&text(entry, &self.known_keys, key_chars, chars)) + 0.3)
                 .fold(1.0, f64::max)
         };
         let telling = spelled
@@ -114,7 +117,7 @@ impl Lettering {
         row.font?;
         let mut cuts = (MIN_CHARS..=MAX_CHARS)
             .rev()
-            .map(|chars| text(entry, self.key_chars, chars));
+            .map(|chars| text(entry, &self.known_keys, self.key_chars, chars));
         cuts.find_map(|cut| {
             self.font(&cut, (self.size, self.size))
                 .map(|font| (cut, font))
@@ -123,8 +126,8 @@ impl Lettering {
 }
 
 /// A number without its key keeps the arrow, so that it is not taken for an index or a term.
-fn text(entry: &LogEntry, key_chars: usize, chars: usize) -> String {
-    let text = keyed_value(entry, key_chars, chars);
+fn text(entry: &LogEntry, known: &KnownKeys, key_chars: usize, chars: usize) -> String {
+    let text = keyed_value(entry, known, key_chars, chars);
     if key_chars == 0 && writes_number(&Subject::of_entry(entry)) {
         format!("←{text}")
     } else {

@@ -19,7 +19,7 @@ use crate::ui::cluster::views::appearance::is_outdated;
 use crate::ui::cluster::views::data::{ShownValue, instances};
 use crate::ui::cluster::views::display::DisplayKind;
 use crate::ui::cluster::views::lesson_focus::Named;
-use crate::words;
+use crate::words::{self, KnownKeys};
 
 use super::layout::Layout;
 use super::measures::inset;
@@ -42,6 +42,7 @@ pub(super) struct Content {
     /// The key that the caption is about.
     pub(super) subject_key: Option<Rc<[u8]>>,
     pub(super) keys: ShownKeys,
+    pub(super) known_keys: KnownKeys,
     /// What each node has, by [`NodeId::index`].
     pub(super) nodes: Vec<Rc<NodeContent>>,
 }
@@ -134,7 +135,7 @@ impl Content {
             .map_or(0.0, |rows| rows.least_height(least));
         // A wide column keeps room for the term and for the mark of the last applied entry.
         let margin = 2.0 * inset(narrowest) + (narrowest * 0.2 - 16.0).clamp(0.0, 26.0);
-        let mut lettering = Lettering::new(narrowest - margin, least);
+        let mut lettering = Lettering::new(narrowest - margin, least, KnownKeys::of(frame));
         let mut spelled = entries.values.clone();
         spelled.retain(|value| {
             wanted_rows.is_some() && lettering.can_spell(value, usual.measures.log)
@@ -202,6 +203,7 @@ impl Content {
             layout: Rc::new(layout),
             rows,
             keys,
+            known_keys: lettering.known_keys,
             nodes,
         }
     }

@@ -365,7 +365,7 @@ fn a_client_with_several_endpoints_moves_when_its_node_crashes() -> Result<()> {
         page.close_drawer()?;
         page.click("node-2")?;
         page.wait_for_text(
-            "caption",
+            "sentence",
             "The client moves to n4 to renew its lease there.",
         )?;
         page.wait_for_attribute("client", "data-node", "4")?;

@@ -229,7 +229,10 @@ fn the_quorum_of_consul_follows_its_autopilot() {
                 "removed n3, so a quorum is now two of two",
             ),
             ("kill n2", "1 of 2 voters"),
-            ("restart n4 n5", "1 of 2 voters"),
+            (
+                "restart n4 n5",
+                "needs one more. Autopilot has removed n3, n4 and n5",
+            ),
             (
                 "restart n2",
                 "n4 and n5 vote again, so a quorum is now three of four",

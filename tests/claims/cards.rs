@@ -2,11 +2,12 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
+use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
 use glassraft_lessons::scene::Picture;
 use glassraft_run::Run;
-use glassraft_world::Setup;
 use glassraft_world::SystemKind::{self, Consul, Etcd, Maelstrom, Raft, Redis, ZooKeeper};
+use glassraft_world::{MessageKind, Packet, Setup};
 use regex::Regex;
 use scraper::{Html, Selector};
 
@@ -14,6 +15,7 @@ use crate::session::Store;
 use crate::ui::cluster::legend::elements::SELECTORS;
 use crate::ui::cluster::views::static_html::{self, SCREENS};
 use crate::words::legend::Mark;
+use crate::words::views::own_message_fields;
 
 use super::marks::element::inside;
 
@@ -105,4 +107,31 @@ fn a_read_that_consul_forwards_and_its_gossip_do_not_open_the_cards_of_raft() {
         }
         assert!(kinds.len() >= 3, "seed 7, {picture:?}: {kinds:?}");
     }
+}
+
+#[test]
+fn the_messages_of_redis_and_zookeeper_have_no_fields_of_raft() {
+    let node = NodeId::new(1).unwrap();
+    let packet = Packet {
+        kind: MessageKind::Append,
+        from: node,
+        to: node,
+        reject: false,
+        term: 1,
+        index: 26,
+        log_term: 0,
+        commit: 0,
+        entries: 1,
+        label: 1,
+    };
+    let fields = |system| own_message_fields(system, &packet);
+    assert_eq!(
+        fields(SystemKind::Redis).unwrap(),
+        [("epoch", "1".to_owned()), ("offset", "26".to_owned())]
+    );
+    assert_eq!(
+        fields(SystemKind::ZooKeeper).unwrap(),
+        [("zxid", "0x10000001a".to_owned())]
+    );
+    assert_eq!(fields(SystemKind::Consul), None);
 }

@@ -209,12 +209,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
                 writes_need_keys(&view.frame),
             )
             .text();
-            let events = match finding {
-                Finding::Read { event, .. }
-                | Finding::Refused(_, event)
-                | Finding::Response(_, event) => event.0 + 1,
-                _ => outcome.events,
-            };
+            let events = event_of(finding).map_or(outcome.events, |event| event.0 + 1);
             check_text(store, &part, events, at, findings);
             if let Some(detail) =
                 words::outcome::detail(view.voice, view.setup.system_kind(), finding)
@@ -330,5 +325,16 @@ impl Findings {
             .take(60)
             .collect();
         self.wrong.entry(kind).or_insert(found);
+    }
+}
+
+/// The event that a finding is about, unless it is about the end of its episode.
+fn event_of(finding: &Finding) -> Option<EventId> {
+    match finding {
+        Finding::Read { event, .. }
+        | Finding::Refused(_, event)
+        | Finding::ClientMoved(_, event)
+        | Finding::Response(_, event) => Some(*event),
+        _ => None,
     }
 }

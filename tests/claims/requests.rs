@@ -70,7 +70,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "kill n1; skip; restart n1; campaign n1", "too late | up to date"),
     (5, "kill n1; skip; restart n1", "n1 now follows | up to date"),
     (5, "pause n1; put a; to becomes the leader; to learns that; resume n1", "n1 appends a | n1 steps down | a is lost"),
-    (3, "etcdctl --endpoints n1,n2,n3 lock door &; skip; kill n1", "could not reach n1 | moves to n2 to renew its lease | now leads"),
+    (3, "etcdctl --endpoints n1,n2,n3 lock door &; skip; kill n1", "could not reach n1 | moves to n2 to renew its lease | now leads | moves to n2"),
     (5, "etcdctl --endpoints n1,n3 watch /shelf/4 &; kill n1", "moves to n3, where its watch continues | now leads"),
     (3, "etcdctl --endpoints n2,n3 get /shelf/4 &; kill n2", "moves to n3 and sends its request | reads emma"),
     (7, "kill n5 n6 n7; put a", "a is committed"),

@@ -11,6 +11,24 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
+        says: &[
+            "The client at {node} waits its turn for {text} by watching the client ahead of it.",
+        ],
+        holds: |moment, args| {
+            let queue = format!("{}/", args.text(1));
+            let is_in_queue = |key: &[u8]| key.starts_with(queue.as_bytes());
+            watches(moment).is_some_and(|create| {
+                moment.event.node() == args.node(0)
+                    && is_in_queue(&create.key)
+                    && moment
+                        .node(args.node(0))
+                        .keyspace
+                        .get(&create.key)
+                        .is_some()
+            })
+        },
+    },
+    Claim {
         says: &["A client starts watching {text} on {node}."],
         holds: |moment, args| {
             watches(moment).is_some_and(|create| {

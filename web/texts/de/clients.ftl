@@ -70,6 +70,9 @@ watches = Ein Client beobachtet ab jetzt { $key } auf { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Ein Client beobachtet { $key } auf { $node } ab Revision { $revision }.
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = Der Client bei { $node } wartet auf { $lock } und beobachtet dazu den Client vor sich.
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

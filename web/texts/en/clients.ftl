@@ -39,6 +39,7 @@ keeps-alive = A client keeps lease { $lease } alive by renewing it regularly thr
 # Watches.
 watches = A client starts watching { $key } on { $node }.
 watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
+queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
 sees-changes = { $changes ->
     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

@@ -70,6 +70,9 @@ watches = Un cliente empieza a observar { $key } en { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Un cliente observa { $key } en { $node } a partir de la revisión { $revision }.
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = El cliente de { $node } espera su turno para { $lock } observando al cliente que lo precede.
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

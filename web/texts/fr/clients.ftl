@@ -70,6 +70,9 @@ watches = Un client commence à observer { $key } sur { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Un client observe { $key } sur { $node } à partir de la révision { $revision }.
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = Le client de { $node } attend son tour pour { $lock } en observant le client qui le précède.
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

@@ -70,6 +70,9 @@ watches = クライアントが{ $node }で{ $key }のウォッチを始めま�
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = クライアントが{ $node }で{ $key }をリビジョン{ $revision }からウォッチします。
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = { $node }のクライアントが、1つ前のクライアントをウォッチして{ $lock }の順番を待ちます。
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

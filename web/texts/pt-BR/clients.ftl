@@ -70,6 +70,9 @@ watches = Um cliente começa a observar { $key } em { $node }.
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = Um cliente observa { $key } em { $node } a partir da revisão { $revision }.
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = O cliente em { $node } espera a vez de obter { $lock }, observando o cliente à sua frente.
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

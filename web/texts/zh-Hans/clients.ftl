@@ -70,6 +70,9 @@ watches = 客户端开始在 { $node } 上监听 { $key }。
 # watches-from = A client watches { $key } on { $node }, starting from revision { $revision }.
 watches-from = 客户端在 { $node } 上从修订号 { $revision } 开始监听 { $key }。
 
+# queues = The client at { $node } waits its turn for { $lock } by watching the client ahead of it.
+queues = { $node } 的客户端监听排在前面的客户端，排队等待 { $lock }。
+
 # sees-changes = { $changes ->
 #     [one] { $node } sends 1 change to a watcher, up to revision { $revision }.
 #    *[other] { $node } sends { GROUPED($changes) } changes to a watcher, up to revision { $revision }.

@@ -5,7 +5,7 @@ use glassraft_consul::{ConsulContents, Liveness};
 use glassraft_run::{Frame, NodeFrame};
 
 use super::finding::Finding;
-use crate::quorum::reaches;
+use crate::quorum::{is_up, reaches};
 
 /// Whether a leader has found out which members have failed, and which are back.
 pub(super) fn is_gossip_settled(frame: &Frame, leader: &NodeFrame) -> bool {
@@ -55,6 +55,18 @@ pub(super) fn changed_voters(before: &Configuration, now: &Configuration) -> Vec
         findings.push(Finding::VotersRestored(promoted, now.voters.len()));
     }
     findings
+}
+
+/// The running servers that cannot help a cluster without a leader, because they have been removed. They look like any other follower.
+pub(super) fn running_without_vote(frame: &Frame) -> Option<Finding> {
+    let newest = frame.nodes.iter().max_by_key(|own| own.end_of_log())?;
+    let used = &newest.configuration;
+    let nodes = frame.nodes.iter().map(|own| own.node);
+    let removed = Vec::from_iter(nodes.filter(|node| is_up(frame, *node) && !used.is_voter(*node)));
+    if !newest.has_consul() || removed.is_empty() {
+        return None;
+    }
+    Some(Finding::VotersRemoved(removed, used.voters.len()))
 }
 
 /// What a node thinks of each member. Other systems have no gossip.

@@ -8,7 +8,7 @@ use glassraft_raft::has_majority;
 use glassraft_run::{Frame, News, NodeFrame, NodeState, Trace};
 use glassraft_world::{Action, EventId, LinkChange, MessageFault, Packet, SystemKind};
 
-use super::consul::changed_voters;
+use super::consul::{changed_voters, running_without_vote};
 use super::failed_elections::FailedElections;
 use super::finding::{Fate, Finding};
 use super::leadership::Leadership;
@@ -17,7 +17,7 @@ use super::rest::{
     can_be_disturbed, has_rivals_apart, is_at_rest, is_cut, is_level, obstacle, sides,
 };
 use crate::fact::{Fact, sets_timeouts};
-use crate::narration::{Sentence, Tally};
+use crate::narration::{Sentence, Tally, describe};
 use crate::quorum::{has_quorum, is_up, reaches, working_leader};
 use crate::redis;
 use crate::stop::{Tampered, arrival};
@@ -76,6 +76,8 @@ pub(super) struct Episode {
     message: Option<Finding>,
     /// The nodes to which entries were dropped.
     missed_entries: BTreeSet<NodeId>,
+    /// The last move of a stream since the last action.
+    client_move: Option<Finding>,
 }
 
 impl Episode {
@@ -101,6 +103,7 @@ impl Episode {
     ) {
         (self.acted_at, self.terms) = (at, 0);
         self.failures = FailedElections::default();
+        self.client_move = None;
         let Fact::Acted(action) = *fact else {
             return;
         };
@@ -149,6 +152,12 @@ impl Episode {
             }
             // Clients outside the app keep an episode going, too.
             Fact::Asked { .. } if self.terms == 0 => self.acted_at = frame.at,
+            Fact::Moved { client } if frame.streams.contains_key(&client) => {
+                let id = EventId(frame.events - 1);
+                self.client_move = trace
+                    .get(id)
+                    .map(|event| Finding::ClientMoved(describe(event), id));
+            }
             Fact::Won { .. } => self.elections_until_victory = std::mem::take(&mut self.elections),
             Fact::Appended { replaces: true, .. } => self.has_truncated = true,
             Fact::Installed(_) => {
@@ -240,6 +249,7 @@ impl Episode {
             findings.push(Finding::NothingDiscarded);
         }
         findings.extend(answers);
+        findings.extend(self.client_move.clone());
         findings.extend(by_autopilot);
         findings
     }
@@ -253,8 +263,12 @@ impl Episode {
     ) -> Vec<Finding> {
         let has_news =
             self.has_fault || self.leader.is_some() || !fates.is_empty() || !answers.is_empty();
-        obstacle(frame)
-            .filter(|_| has_news)
+        let mut findings = Vec::new();
+        if has_news && let Some(found) = obstacle(frame) {
+            findings.push(found);
+            findings.extend(running_without_vote(frame));
+        }
+        findings
             .into_iter()
             .chain(fates)
             .chain(self.message())

@@ -97,6 +97,8 @@ pub enum Finding {
     Refused(RefusedWrite, EventId),
     /// The response to any other request.
     Response(Sentence, EventId),
+    /// A client of etcd has moved its watch or its lease to another endpoint in this event.
+    ClientMoved(Sentence, EventId),
     /// The end of a message that the user has duplicated or delayed.
     Tampered(Tampered),
     /// The user still holds this message.

@@ -2,25 +2,22 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_base::{NodeId, RequestId};
 
 use super::Frame;
 use super::exchange::Arrival;
 
-/// For how long a move is news, unless the user acts first.
-const MOVE_SHOWN_US: Micros = 3_000_000;
-
 impl Frame {
-    /// The request or stream that has just moved to a node and is still open there, and the node that it has left.
+    /// The request or stream that has moved to a node since the user's last action and is still open there, and the node that it has left.
     #[doc(hidden)]
     #[must_use]
     pub fn moved_to(&self, node: NodeId) -> Option<(RequestId, NodeId)> {
-        let Arrival { call, from, at } = *self.exchanges.arrivals.get(&node)?;
+        let Arrival { call, from } = *self.exchanges.arrivals.get(&node)?;
         let is_there = match self.streams.get(&call) {
             Some(stream) => stream.node == node && !stream.is_broken,
             None => self.requests.get(&call)?.node == node,
         };
-        (is_there && self.at < at + MOVE_SHOWN_US).then_some((call, from))
+        is_there.then_some((call, from))
     }
 
     pub(super) fn move_client(&mut self, call: RequestId, from: NodeId, to: NodeId) {
@@ -32,14 +29,7 @@ impl Frame {
             stream.is_broken = false;
         }
         let exchanges = Rc::make_mut(&mut self.exchanges);
-        exchanges.arrivals.insert(
-            to,
-            Arrival {
-                call,
-                from,
-                at: self.at,
-            },
-        );
+        exchanges.arrivals.insert(to, Arrival { call, from });
         if let Some(exchange) = exchanges.latest.iter_mut().rfind(|own| own.client == call) {
             exchange.node = to;
         }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
-use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_base::{NodeId, RequestId};
 use glassraft_world::SystemKind;
 
 /// A request of the user, and its answer.
@@ -70,5 +70,4 @@ pub(super) struct Exchanges {
 pub(super) struct Arrival {
     pub(super) call: RequestId,
     pub(super) from: NodeId,
-    pub(super) at: Micros,
 }

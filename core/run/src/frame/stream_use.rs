@@ -10,6 +10,9 @@ use super::{Frame, NodeFrame, StreamFrame};
 /// The maximum number of keys that are searched for the lock key of a lease.
 const MAX_SEARCHED_KEYS: usize = 1_000;
 
+/// How many of the newest streams at a node are searched for the holder of a lock.
+const MAX_COMPARED_STREAMS: usize = 8;
+
 /// What a client does with an open stream.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StreamUse {
@@ -26,15 +29,24 @@ pub enum StreamUse {
 }
 
 impl Frame {
-    /// What the newest client with an open stream to a node does. One that has just moved there is the newest.
+    /// What a client with an open stream to a node does: one that has just moved there, or else the holder of a lock, or else the newest.
     #[must_use]
     pub fn stream_use(&self, node: NodeId) -> Option<StreamUse> {
         let arrived = self
             .moved_to(node)
             .and_then(|(call, _)| self.streams.get(&call));
-        let streams = arrived.into_iter().chain(self.streams.values().rev());
-        let mut at_node = streams.filter(|stream| stream.node == node);
-        at_node.find_map(|stream| self.use_of(stream))
+        if let Some(found) = arrived.and_then(|stream| self.use_of(stream)) {
+            return Some(found);
+        }
+        let at_node = self
+            .streams
+            .values()
+            .rev()
+            .filter(|stream| stream.node == node);
+        let uses = at_node
+            .filter_map(|stream| self.use_of(stream))
+            .take(MAX_COMPARED_STREAMS);
+        uses.min_by_key(|found| !matches!(found, StreamUse::Holds(_)))
     }
 
     fn use_of(&self, stream: &StreamFrame) -> Option<StreamUse> {

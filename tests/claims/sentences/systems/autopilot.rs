@@ -69,17 +69,24 @@ fn regards_as_failed(moment: &Moment<'_>, node: NodeId, member: NodeId) -> bool 
         .is_some_and(|own| own.members.contains(&(member, Liveness::Failed)))
 }
 
-/// Whether the leader has the quorum that a sentence gives, and each node that it names meets a condition.
+/// Whether the leader, or else the newest log, has the quorum that a sentence gives, and each node that it names meets a condition.
 fn has_quorum_with(
     moment: &Moment<'_>,
     args: &Args<'_>,
     condition: fn(&Configuration, NodeId) -> bool,
 ) -> bool {
-    leader(&moment.shown).is_some_and(|own| {
-        args.nodes(0)
-            .iter()
-            .all(|node| condition(&own.configuration, *node))
-            && args.number(2) == own.configuration.voters.len() as u64
-            && args.number(1) == args.number(2) / 2 + 1
-    })
+    let newest = moment
+        .shown
+        .nodes
+        .iter()
+        .max_by_key(|own| (own.term_at(own.last_index()), own.last_index()));
+    leader(&moment.shown)
+        .or(newest.map(AsRef::as_ref))
+        .is_some_and(|own| {
+            args.nodes(0)
+                .iter()
+                .all(|node| condition(&own.configuration, *node))
+                && args.number(2) == own.configuration.voters.len() as u64
+                && args.number(1) == args.number(2) / 2 + 1
+        })
 }

@@ -540,6 +540,32 @@ fn yes_or_no(reject: bool) -> &'static str {
     }
 }
 
+/// The numbers in a message of Redis or ZooKeeper, by the names that their protocols give them. `None` for any other system.
+pub fn own_message_fields(
+    system: SystemKind,
+    packet: &Packet,
+) -> Option<Vec<(&'static str, String)>> {
+    let mut fields = Vec::new();
+    match system {
+        SystemKind::Redis => {
+            if packet.term > 0 {
+                fields.push(("epoch", packet.term.to_string()));
+            }
+            if packet.index > 0 || packet.entries > 0 {
+                fields.push(("offset", packet.index.to_string()));
+            }
+        }
+        SystemKind::ZooKeeper => {
+            let zxid = u64::from(packet.term) << 32 | u64::from(packet.index);
+            if zxid > 0 {
+                fields.push(("zxid", format!("{zxid:#x}")));
+            }
+        }
+        _ => return None,
+    }
+    Some(fields)
+}
+
 /// The fields of a message, each with its name.
 pub fn message_fields(packet: &Packet, in_paper: Option<Fields>) -> Vec<(&'static str, String)> {
     let Packet {

@@ -5,9 +5,10 @@ use yew::prelude::*;
 
 use crate::session::use_view;
 use crate::texts::{self, ask, phrase};
-use crate::ui::shared::widgets::clipped_key;
-use crate::words::ask::MAX_KEY_CHARS;
-use crate::words::{beginning, key_label};
+use crate::words::{KnownKeys, beginning};
+
+/// The length of a label for a key, which leaves room for the value and the answer.
+const MAX_KEY_CHARS: usize = 16;
 
 /// The maximum number of characters shown of a value.
 const MAX_CHARS: usize = 40;
@@ -20,8 +21,8 @@ fn shown(value: &[u8]) -> String {
     }
 }
 
-fn line(exchange: &Exchange) -> Html {
-    let key = key_label(&exchange.key, MAX_KEY_CHARS);
+fn line(exchange: &Exchange, known: &KnownKeys) -> Html {
+    let key = known.label(&exchange.key, MAX_KEY_CHARS);
     let request = match &exchange.asked {
         Asked::Write(value) => phrase!(ask::SentWrite, key, value = shown(value)),
         Asked::Read => phrase!(ask::SentRead, key, node = exchange.node),
@@ -43,17 +44,25 @@ fn line(exchange: &Exchange) -> Html {
         Told::Refused(error) => ("refused", error.clone()),
         Told::NoAnswer => ("doubtful", ask::no_answer().to_owned()),
     };
-    let label = clipped_key(&request.text(), &exchange.key);
-    html! { <li><span title={request.text()}>{ label }</span>{ " " }<b {class} title={answer.clone()}>{ answer }</b></li> }
+    html! { <li><span title={request.text()}>{ request.text() }</span>{ " " }<b {class} title={answer.clone()}>{ answer }</b></li> }
 }
 
 #[component]
 pub(crate) fn Answers() -> Html {
-    let (exchanges, _) = use_view(|view| (view.frame.exchanges().clone(), view.language));
+    let (exchanges, known, _) = use_view(|view| {
+        let latest = view.frame.exchanges().clone();
+        let has_long_key = latest.iter().any(|own| own.key.len() > MAX_KEY_CHARS);
+        let keys = if has_long_key {
+            KnownKeys::of(&view.frame)
+        } else {
+            KnownKeys::default()
+        };
+        (latest, keys, view.language)
+    });
     html! {
         <div class="client-answers" data-testid="client-answers" hidden={exchanges.is_empty()}>
             <b>{ ask::answers() }</b>
-            <ul>{ for exchanges.iter().map(line) }</ul>
+            <ul>{ for exchanges.iter().map(|exchange| line(exchange, &known)) }</ul>
         </div>
     }
 }

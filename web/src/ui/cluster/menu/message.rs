@@ -24,7 +24,8 @@ pub(crate) fn message_card(
         (None, Some(message)) if view.voice == Voice::Technical => message.name.to_owned(),
         (None, _) => words::views::kind_name(view.voice, packet).to_owned(),
     };
-    let fields = words::views::message_fields(packet, in_paper);
+    let fields = words::views::own_message_fields(system, packet)
+        .unwrap_or_else(|| words::views::message_fields(packet, in_paper));
     html! {
         <div class="message-contents" data-testid="message-contents">
             <p><strong>{ name }</strong>{ " " }<span>{ format!("{} → {}", packet.from, packet.to) }</span></p>

@@ -8,7 +8,7 @@ use crate::shared::known_keys::KnownKeys;
 use crate::shared::names::value;
 use crate::texts::{Phrase, Piece};
 
-const MAX_KEY_CHARS: usize = 24;
+const MAX_KEY_CHARS: usize = 32;
 
 /// A sentence about a step names only entries among this many at the end of a log.
 const MAX_ENTRIES: usize = 16;

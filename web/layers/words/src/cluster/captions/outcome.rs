@@ -98,7 +98,7 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::NotServing(_)
         | F::Minority(_)
         | F::NothingDiscarded => 5,
-        F::Elections(_) | F::ClientWaits => 6,
+        F::Elections(_) | F::ClientWaits | F::ClientMoved(..) => 6,
     });
     findings
 }
@@ -260,7 +260,7 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         Finding::Refused(write, _) => stops::refused(write, named(&write.subject)),
         Finding::ClientWaits => outcomes::client_waits(voice).into(),
         Finding::Unhealthy => outcomes::unhealthy().into(),
-        Finding::Response(told, _) => sentence(voice, system, told),
+        Finding::Response(told, _) | Finding::ClientMoved(told, _) => sentence(voice, system, told),
         Finding::Tampered(message) => tampered(message),
         Finding::Held(packet) => phrase!(
             outcomes::Held,

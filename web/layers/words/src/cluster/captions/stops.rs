@@ -3,6 +3,7 @@
 use std::ops::RangeInclusive;
 
 use glassraft_base::NodeId;
+use glassraft_base::etcd_api::lock_name;
 use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{
     Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
@@ -53,6 +54,14 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
             _,
         ) if setup.system_kind().is_alternative() && output.outcome == Some(Outcome::Unknown) => {
             systems::client_cannot_tell(*at)
+        }
+        // Only the catalog tells whether a key belongs to a lock. Readers of the library do not queue.
+        Highlight::Narrated(Sentence::StartedWatch { key, from: 1.., .. }, _)
+            if voice == Voice::Technical
+                && stop.is.has_lock(key).is_some()
+                && let Some(lock) = lock_name(key) =>
+        {
+            phrase!(clients::Queues, node, lock = names::key(lock))
         }
         Highlight::Narrated(said, _) => {
             let told = sentence(voice, setup.system_kind(), said);

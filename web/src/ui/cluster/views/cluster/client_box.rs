@@ -92,28 +92,30 @@ fn draw_box(
         measures.radius / (middle.x - node.x).hypot(middle.y - node.y),
     );
     let is_old = read.as_ref().is_some_and(|read| read.newer.is_some());
-    let slide =
-        former.map(|from| format!("--from: {:.1}px {:.1}px", from.x - node.x, from.y - node.y));
-    let trail = former.map(|from| trail(from, measures.radius, place, font));
-    let classes = classes!(
-        "client",
-        class(status),
-        is_old.then_some("old"),
-        read.as_ref().map(|_| "read"),
-        former.map(|_| "moved")
-    );
-    Some(html! {
-        <>
-            { trail }
-            <g class={classes} style={slide} data-testid="client" data-node={(client.node + 1).to_string()}
-                data-from={client.came_from.map(|from| (from + 1).to_string())}>
-                <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
-                <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
-                { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
-                { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
-            </g>
-        </>
+    let drawn = html! {
+        <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
+            data-node={(client.node + 1).to_string()} data-from={client.came_from.map(|from| (from + 1).to_string())}>
+            <path class="client-line" d={format!("M{:.1} {:.1}L{:.1} {:.1}", middle.x, middle.y, edge.x, edge.y)} />
+            <rect x={px(place.x)} y={px(place.y)} width={px(place.width)} height={px(place.height)} rx="7" />
+            { line("name", name, (-heard_em / 2.0 - 0.2, -0.58)) }
+            { line("detail", &heard, (name_em / 2.0 + 0.2, 0.55)) }
+        </g>
+    };
+    Some(match former {
+        Some(from) => {
+            html! { <>{ trail(from, measures.radius, place, font) }{ sliding(drawn, from, node) }</> }
+        }
+        None => drawn,
     })
+}
+
+/// Lets a box slide from one node to another. The two shifts cancel out, and the style sheet animates the inner one from zero, because
+/// the app's content security policy allows no inline styles.
+fn sliding(drawn: Html, from: Point, to: Point) -> Html {
+    let shift = |start: Point, end: Point| {
+        format!("translate({:.1} {:.1})", end.x - start.x, end.y - start.y)
+    };
+    html! { <g transform={shift(to, from)}><g class="client-slide" transform={shift(from, to)}>{ drawn }</g></g> }
 }
 
 /// A dashed arrow from the top of the node that a client has left to the near side of its box, so that a paused picture shows the move.

@@ -96,15 +96,9 @@ pub(super) const CLAIMS: &[Claim] = &[
             let timer = node.and_then(|node| node.election_timer);
             let tick_us = moment.run.setup().options.tick_us;
             // The ticks since the timer last restarted count, too.
-            let mut before = moment
-                .earlier()
-                .filter(|(_, event)| event.at < moment.event.at);
-            let restart = before.find(|(_, event)| matches!(event.kind, EventKind::Node { node: at, event: NodeEvent::TimerReset { .. } } if at == args.node(0)));
+            let restart = timer_start(moment, args.node(0));
             timer.is_none_or(|timer| {
-                let mut starts = restart
-                    .iter()
-                    .map(|(_, event)| event.at)
-                    .chain([timer.reset_at]);
+                let mut starts = restart.into_iter().chain([timer.reset_at]);
                 starts
                     .any(|at| (timer.expires_at - at).abs_diff(args.number(1) * tick_us) <= tick_us)
             })
@@ -524,4 +518,26 @@ fn is_span(text: &str, min_us: Micros, max_us: Micros) -> bool {
 fn is_share(text: &str, ppm: u32) -> bool {
     let percent = text.trim_end_matches('%').parse::<f64>();
     percent.is_ok_and(|percent| (percent * 10_000.0 - f64::from(ppm)).abs() <= 5_000.0)
+}
+
+/// When a node's election timer last restarted before this instant. The ticks that its clock has jumped since then count as elapsed.
+fn timer_start(moment: &Moment<'_>, node: NodeId) -> Option<u64> {
+    let before = moment
+        .earlier()
+        .filter(|(_, event)| event.at < moment.event.at);
+    let mut resets = before
+        .filter_map(|(_, event)| match event.kind {
+            EventKind::Node {
+                node: at,
+                event: NodeEvent::TimerReset { expires_at },
+            } if at == node => Some((event, expires_at)),
+            _ => None,
+        })
+        .peekable();
+    let (_, latest_expiry) = *resets.peek()?;
+    let (restart, first_expiry) = resets.find(|(event, _)| {
+        let cause = event.cause().and_then(|id| moment.run.trace().get(id));
+        !matches!(cause.map(|it| &it.kind), Some(EventKind::Acted { action, .. }) if matches!(**action, Action::Clock { .. }))
+    })?;
+    (restart.at + latest_expiry).checked_sub(first_expiry)
 }

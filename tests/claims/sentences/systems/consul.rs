@@ -88,6 +88,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["{node} sends {node} RPC."],
+        holds: |moment, args| {
+            matches!(moment.event.kind, EventKind::Sent { packet, .. }
+                if packet.kind == MessageKind::Proposal && packet.from == args.node(0) && packet.to == args.node(1))
+        },
+    },
+    Claim {
         says: &["{node} has more than the {number} votes it needs."],
         holds: |moment, args| {
             let node = moment.node(args.node(0));

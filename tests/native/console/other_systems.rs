@@ -54,6 +54,9 @@ fn requests_can_be_piped_into_a_client() {
 fn other_programs_are_refused_with_advice() {
     for (system, line, advice) in [
         (ZooKeeper, "zkServer.sh status", "echo srvr | nc"),
+        (ZooKeeper, "ping n1", "`show'"),
+        (ZooKeeper, "watch -n1 ls", "`show'"),
+        (ZooKeeper, "etcdctl get a", "`help'"),
         (ZooKeeper, "sudo ./bin/zkServer.sh stop", "kill n1"),
         (ZooKeeper, "telnet localhost 2181", "four-letter word"),
         (ZooKeeper, "zkCleanup.sh -n 3", "`help'"),

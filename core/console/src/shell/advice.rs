@@ -24,8 +24,8 @@ const PROGRAMS: [(&str, &str); 17] = [
     ("minikube ssh su vagrant", CHOOSE_NODE),
     (
         "awk cut paste sed tr",
-        "pick out text with `grep -o PATTERN' or `-w json | jq -r PATH', and an ID with `grep -oE \"[0-9a-f]{12,}\"'. \
-         For all endpoints, write a list such as n1,n2,n3, or use `--cluster'.",
+        "pick out text with `grep -o PATTERN', and an ID with `grep -oE \"[0-9a-f]{12,}\"'. \
+         With etcdctl, `-w json | jq -r PATH' works too, and `--cluster' or a list such as n1,n2,n3 names all endpoints.",
     ),
     (
         "sort uniq",

@@ -172,7 +172,7 @@ pub(super) fn refused_keyword(word: &str) -> Option<ShellError> {
         "for" | "while" | "do" | "done" => (
             "a loop",
             "type each command, repeat one until it succeeds with `retry 10 COMMAND', or start writers with `clients 3'. \
-             To fill the database, repeat `etcdctl check perf' until it reports that the space is exceeded.",
+             To fill etcd's database, repeat `etcdctl check perf' until it reports that the space is exceeded.",
         ),
         "if" | "then" | "elif" | "else" | "fi" | "case" | "esac" | "!" | "[" | "[[" | "test" => (
             "a conditional command",

@@ -32,7 +32,8 @@ pub(super) fn refusal(system: SystemKind, word: &str) -> Option<CommandOutput> {
         (SystemKind::Redis, "redis-sentinel") => SENTINELS,
         (_, "killall" | "pkill" | "service" | "systemctl") => PROCESSES,
         (_, "iptables" | "tc") => NETWORK,
-        (_, "jps") => LOOK,
+        (_, "jps") | (SystemKind::ZooKeeper, "ping" | "watch") => LOOK,
+        (SystemKind::ZooKeeper, "etcd" | "etcdctl" | "etcdutl") => REQUESTS,
         (_, "dig" | "java" | "nano" | "nc" | "ncat" | "netcat" | "telnet" | "vi" | "vim") => {
             REQUESTS
         }

@@ -43,7 +43,10 @@ impl Mistake {
     }
 
     pub fn in_paper(self) -> Option<RuleChange> {
-        RuleChange::from_name(self.name())
+        match self {
+            Self::Paper(change) => Some(change),
+            Self::EtcdOnly(_) => None,
+        }
     }
 
     pub fn in_etcd(self) -> Option<BrokenRule> {

@@ -75,7 +75,7 @@ fn enlarged_catalogs_scroll_and_filter_and_fill_each_screen() -> Result<()> {
     console.run_line("sleep 1; kill n5; etcdctl put /shelf/10 emma; sleep 1; heal");
     let address = format!("#{}", link::encode(console.run().recording())?);
     with_page("enlarged", &address, |page| {
-        page.wait_for_text("catalog-heading", "of 30 keys; the nodes differ on 1")?;
+        page.wait_for_text("catalog-footer", "of 30 keys; the nodes differ on 1")?;
         page.click("enlarge")?;
         page.wait_for("the address", "location.hash.includes('&catalog=all')")?;
         page.check_accessibility()?;

@@ -14,9 +14,9 @@ const IS_SEEN: &str = "const isClipped = element => !!element && (getComputedSty
     const isSeen = element => element.checkVisibility({ opacityProperty: true, visibilityProperty: true })
         && element.getBoundingClientRect().width > 0 && !isClipped(element);";
 
-/// The controls, including nodes, disabled buttons and whatever else the Tab key reaches, but no passing messages.
+/// The controls, including nodes, disabled buttons and whatever else the Tab key reaches, but no passing messages and no wires.
 const CONTROLS: &str = "return [...document.querySelectorAll('button, a[href], input, select, textarea, summary, [role=button], [tabindex=\"0\"]')]
-    .filter(element => isSeen(element) && !element.matches('[data-testid^=message-]:not([tabindex=\"0\"])'))
+    .filter(element => isSeen(element) && !element.matches('[data-testid^=message-]:not([tabindex=\"0\"]), .link-place'))
     .map(element => element.dataset.testid ?? element.textContent)";
 
 fn ensure_at_most(page: &Page, limit: usize, script: &str) -> Result<()> {
@@ -27,7 +27,8 @@ fn ensure_at_most(page: &Page, limit: usize, script: &str) -> Result<()> {
 }
 
 #[test]
-fn the_first_screen_has_at_most_27_controls_besides_the_nodes_and_the_form() -> Result<()> {
+fn the_first_screen_has_at_most_27_controls_besides_the_nodes_the_wires_and_the_form() -> Result<()>
+{
     with_page("first-screen", "", |page| {
         page.leader_after(0)?;
         for view in VIEWS {

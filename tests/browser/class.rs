@@ -254,7 +254,9 @@ fn each_phone_has_its_own_language() -> Result<()> {
         japanese.wait_for_words("tap", &message("ja", "phone", "tap")?)?;
         let picture = "await (await fetch(document.getElementById('picture').src)).text()";
         let label = json!(message("ja", "nodes", "client")?);
-        japanese.wait_for("its picture", &format!("({picture}).includes({label})"))?;
+        // The label takes two lines in the narrow box of a client.
+        let words = format!("({picture}).replace(/<[^>]*>/g, '')");
+        japanese.wait_for("its picture", &format!("{words}.includes({label})"))?;
         // The page has no Italian.
         italian.wait_for_words("answers", &answer("de")?)?;
         wait_for_language(page, "de")?;

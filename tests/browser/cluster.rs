@@ -130,21 +130,16 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
         pause(page)?;
         page.command(1, "partition n4 n5 | n1 n2 n3")?;
         page.wait_for("two sides", &format!("{SIDES} === '123 true,45 false'"))?;
-        let across = "document.querySelector('[data-testid=\"link-1-5\"] .link') === null";
-        ensure!(
-            page.session().eval(across)? == true,
-            "a link crosses the cut"
-        );
 
         type_line(page, 5, "etcdctl --command-timeout 2s put /shelf/4 emma")?;
         let is_stuck = format!(
             "document.querySelector('[data-testid=client]')?.textContent.includes('waiting')
-                && !document.querySelector('.picture .cross') && {} === 2",
+                && !document.querySelector('.picture .lost, [data-testid=link-1-5]') && {} === 2",
             logs_with("emma")
         );
         page.click("play")?;
         page.wait_for(
-            "a waiting client, no cross at the cut, and emma at two nodes",
+            "a waiting client, nothing across the cut, and emma at two nodes",
             &is_stuck,
         )?;
         page.click("play")?;
@@ -210,7 +205,7 @@ fn the_menu_of_a_message_begins_with_its_contents() -> Result<()> {
         page.leader_after(0)?;
         page.command(5, "until quiet")?;
         page.click("step-write")?;
-        let entry = ".message[aria-label^=\"dune\"][aria-label*=\"to n1\"]";
+        let entry = ".message[aria-label^=\"#2\"][aria-label*=\"to n1\"]";
         page.wait_for(
             "an entry in flight",
             &format!("!!document.querySelector('{entry}')"),
@@ -220,7 +215,7 @@ fn the_menu_of_a_message_begins_with_its_contents() -> Result<()> {
             "the menu",
             "document.querySelector('[data-testid=menu]')?.innerText.replace(/\\s+/g, ' ')",
         )?;
-        let expected = "AppendEntries n5 → n1 term 1 prevLogIndex 1 prevLogTerm 1 entries 2 leaderCommit 1 Deliver now";
+        let expected = "AppendEntries n5 → n1 term 1 prevLogIndex 1 prevLogTerm 1 entries #2 leaderCommit 1 Deliver now";
         ensure!(
             menu.as_str().is_some_and(|text| text.starts_with(expected)),
             "{menu}"

@@ -201,10 +201,10 @@ fn a_drag_changes_only_the_links_of_its_node() -> Result<()> {
         drag(page, MOUSE, 4, AWAY, "cut n4 off")?;
         point(page, MOUSE[2], AWAY)?;
         expect_sides(page, "1235 true,4 false")?;
-        let cut = page
-            .session()
-            .eval("document.querySelector('[data-testid=link-2-3]').dataset.cut")?;
-        ensure!(cut == "11", "{cut}");
-        Ok(())
+        page.wait_for(
+            "the cut of n2 and n3",
+            "!!document.querySelector('[data-testid=link-2-3].cut')",
+        )
+        .map(drop)
     })
 }

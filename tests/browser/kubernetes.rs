@@ -43,7 +43,7 @@ fn the_page_reads_what_kubernetes_writes() -> Result<()> {
         page.wait_for("the deployment in all catalogs", &format!("{cards} === 5"))?;
         let label = showing(".names .kind-name", "Deployment");
         page.wait_for("its kind beside them", &format!("{label} === 1"))?;
-        let note = count(".catalog-heading[data-background=\"2\"]");
+        let note = count(".catalog-footer[data-background=\"2\"]");
         page.wait_for("the others in a number", &format!("{note} === 1"))?;
 
         let command = showing(".story .kubectl", "kubectl create deployment web …");

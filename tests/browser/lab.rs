@@ -2,6 +2,7 @@
 
 use anyhow::{Result, ensure};
 
+use crate::cluster::SIDES;
 use crate::page::{FASTEST, Page, with_page};
 use crate::{first_events, pause, wait_until_event};
 
@@ -93,8 +94,8 @@ fn an_isolated_leader_is_replaced_and_healing_ends_the_partition() -> Result<()>
         page.show_tab("tab-lab")?;
         page.click("split-minority")?;
         page.wait_for(
-            "cut links",
-            "[...document.querySelectorAll('[data-cut]')].filter(link => link.dataset.cut === '11').length === 6",
+            "two sides",
+            &format!("{SIDES}.split(',').map(side => side.replace(/\\d/g, 'n')).sort().join() === 'nn false,nnn true'"),
         )?;
         let second = page.leader_after(first.term)?;
         ensure!(
@@ -104,7 +105,7 @@ fn an_isolated_leader_is_replaced_and_healing_ends_the_partition() -> Result<()>
         page.click("heal")?;
         page.wait_for(
             "no cut link",
-            "[...document.querySelectorAll('[data-cut]')].every(link => link.dataset.cut === '00')",
+            "!document.querySelector('[data-testid=side], .wire.cut')",
         )?;
         page.wait_for(
             "the same term on every node",

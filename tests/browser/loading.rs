@@ -73,7 +73,7 @@ fn the_sketch_stands_where_the_cluster_appears() -> Result<()> {
                 "{}: {sketched_frames:?} became {real_frames:?}",
                 view.name
             );
-            // The leader rises, and the others move by less than half their radius.
+            // The leader has another shape, and the others move by less than half their radius.
             for node in page.nodes()?.iter().filter(|it| it.role != "leader") {
                 let before = sketched[usize::try_from(node.id)? - 1];
                 let shapes = boxes(page, &format!("[data-testid=node-{}] .body", node.id))?;

@@ -36,8 +36,8 @@ fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Resul
         page.wait_for_text("outcome", "now leads")?;
         page.wait_for(
             "hidden heartbeats",
-            "!!document.querySelector('.message[aria-hidden] .heartbeat')
-            && !document.querySelector('.message:not([aria-hidden]) .heartbeat')",
+            "!!document.querySelector('.of-heartbeat[aria-hidden]')
+            && !document.querySelector('.routine:not([aria-hidden])')",
         )
         .map(drop)
     })

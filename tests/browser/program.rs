@@ -99,7 +99,7 @@ fn explain(live: &LiveProcess) -> Result<()> {
         )?;
         page.wait_for(
             "the program's own type at a message",
-            "[...document.querySelectorAll('.message .label')].some(label => label.textContent === 'sync_log')",
+            "[...document.querySelectorAll('.message text')].some(label => label.textContent === 'sync_log')",
         )?;
 
         // The programs cannot be rewound to this moment.

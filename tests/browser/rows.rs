@@ -1,8 +1,10 @@
 //! What the main picture and its panel have room for, from a projector down to a phone.
 
 use anyhow::{Context as _, Result, ensure};
+use glassraft_world::Setup;
 
 use crate::keyboard::press;
+use crate::moments::open_after;
 use crate::page::{Page, with_page};
 use crate::pause;
 use crate::viewports::{LOW, resize, room};
@@ -19,21 +21,23 @@ fn wait_for_rows(page: &Page, log: usize, keys: usize, font_px: usize) -> Result
 }
 
 #[test]
-fn each_screen_has_its_rows_and_a_partition_costs_at_most_one() -> Result<()> {
+fn each_screen_has_its_rows_even_in_a_partition() -> Result<()> {
     with_page("rows", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;
         let writes =
             ["x 1", "y 2", "z 3", "x 4", "y 5"].map(|write| format!("etcdctl put {write}"));
-        for (line, cost) in [(&*writes.join(" && "), 0), ("partition n4 n5 | rest", 1)] {
+        for line in [&*writes.join(" && "), "partition n4 n5 | rest"] {
             page.command(1, line)?;
             page.close_drawer()?;
             resize(page, room("phone", 390, 664))?;
-            wait_for_rows(page, 4 - cost, 2, 11)?;
+            wait_for_rows(page, 3, 2, 11)?;
+            resize(page, room("low laptop", 1366, 650))?;
+            wait_for_rows(page, 4, 3, 11)?;
             resize(page, room("laptop", 1440, 900))?;
-            wait_for_rows(page, 6 - cost, 3, 15)?;
+            wait_for_rows(page, 6, 3, 15)?;
             page.click("present")?;
             resize(page, room("projector", 1280, 720))?;
-            wait_for_rows(page, 5 - cost, 3, 20)?;
+            wait_for_rows(page, 4, 3, 20)?;
             page.click("stop-presenting")?;
         }
         Ok(())
@@ -102,5 +106,20 @@ fn the_buttons_of_the_panel_stay_in_their_places_during_an_election() -> Result<
             ensure!(page.session().eval(places)? == first, "step {step}");
         }
         page.wait_for_text("ribbon", &format!("n{}", leader.id))
+    })
+}
+
+#[test]
+fn a_large_laptop_has_eleven_rows_for_its_logs_and_catalogs() -> Result<()> {
+    with_page("eleven-rows", "", |page| {
+        let writes = Vec::from_iter(('a'..='l').map(|key| format!("etcdctl put {key} 1")));
+        open_after(
+            page,
+            Setup::default(),
+            &format!("until leader; {}", writes.join("; ")),
+            "",
+        )?;
+        resize(page, room("laptop", 1440, 900))?;
+        wait_for_rows(page, 4, 7, 15)
     })
 }

@@ -40,7 +40,7 @@ fn value(name: &str) -> String {
 }
 
 const IS_CHANGED: &str =
-    "document.querySelector('[data-testid=\"link-1-2\"] .link.changed') !== null";
+    "document.querySelector('[data-testid=\"link-1-2\"] .wire.changed') !== null";
 
 #[test]
 fn a_links_latency_can_be_set_by_keyboard_and_survives_a_reload() -> Result<()> {

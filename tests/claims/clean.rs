@@ -94,13 +94,13 @@ fn no_lesson_has_tiny_letters_or_a_projected_node_without_its_role() {
 #[test]
 fn an_election_has_no_catalogs_and_its_distant_nodes_have_marked_links() {
     assert!(projected("an-election", 2, ".card-edge").is_empty());
-    assert_eq!(projected("an-election", 2, ".link").len(), 4);
-    assert_eq!(projected("an-election", 2, ".link.changed").len(), 2);
+    assert_eq!(projected("an-election", 2, ".wire").len(), 4);
+    assert_eq!(projected("an-election", 2, ".wire.changed").len(), 2);
 }
 
 #[test]
-fn no_cross_is_left_after_the_network_has_healed() {
-    assert!(projected("an-entry-is-overwritten", 5, ".cross").is_empty());
+fn no_lost_message_is_left_after_the_network_has_healed() {
+    assert!(projected("an-entry-is-overwritten", 5, ".message.lost").is_empty());
 }
 
 #[test]

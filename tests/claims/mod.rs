@@ -16,6 +16,7 @@
 //! - `roles`: the reason on each arrow of the Roles view;
 //! - `knowledge`: that one node's view gives nothing away;
 //! - `stepping`: the stops of a write, and the meter at each;
+//! - `wires`: the band between two stops, and what stays in the picture after a crash;
 //! - `improvised`: random actions at random stops, each of which has one subject;
 //! - `answers`: the captions that answer each question of a class;
 //! - `endings`: the outcomes of questions and of random actions;
@@ -72,6 +73,7 @@ mod tables;
 mod visible_data;
 mod what_if;
 mod whole_paper;
+mod wires;
 
 use std::ops::Range;
 

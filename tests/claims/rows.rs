@@ -60,11 +60,7 @@ fn shown(store: &Store, screen: Screen, selector: &str) -> Vec<String> {
 
 #[test]
 fn the_oldest_entries_are_folded_first_and_only_when_the_rows_run_out() {
-    for (keys, rows) in [
-        ("x", "1 2 3 4 5"),
-        ("xyzx", "1 2 3 4 5"),
-        ("xyzxy", "1–2 3 4 5 6"),
-    ] {
+    for (keys, rows) in [("x", "1 2 3 4"), ("xyz", "1 2 3 4"), ("xyzx", "1–2 3 4 5")] {
         assert_eq!(
             shown(&store_after(&writes("n1", keys)), SCREENS[1], ".index text").join(" "),
             rows
@@ -86,7 +82,7 @@ fn what_a_node_has_missed_is_folded_apart_from_what_all_have() {
             &format!("[data-column='{node}'] .log-line text:not(.term)"),
         )
     };
-    assert_eq!(log(1), ["3 entries", "37 entries", "x←38", "x←39", "x←40"]);
+    assert_eq!(log(1), ["3 entries", "38 entries", "x←39", "x←40"]);
     assert_eq!(log(5), ["3 entries"]);
 }
 
@@ -103,7 +99,7 @@ fn a_disputed_entry_and_its_key_stay_in_sight_after_many_other_writes() {
         );
         let keys = shown(&store, screen, ".key-name title").concat();
         assert!(
-            (3..=6).contains(&keys.len()) && keys.contains('y') && keys.contains('h'),
+            (3..=7).contains(&keys.len()) && keys.contains('y') && keys.contains('h'),
             "{keys} on {screen:?}"
         );
     }

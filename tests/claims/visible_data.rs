@@ -205,7 +205,12 @@ fn mistakes(store: &Store, names: &BTreeSet<Name>, moment: &str, turn: usize) ->
             errors.push("commitIndex is not on the projector".to_owned());
         }
         if view.picture == Picture::Cluster && drawn.contains("data-index") {
-            let mut folded = marks::rows::never_folded(&view.frame);
+            // One node's view has only that node's log.
+            let mut frame = view.frame.clone();
+            frame
+                .nodes
+                .retain(|node| view.seen_by().is_none_or(|own| own == node.node));
+            let mut folded = marks::rows::never_folded(&frame);
             folded.retain(|index| !shows(&html, &Name::Index(*index)));
             errors.extend((!folded.is_empty()).then(|| format!("{folded:?} are folded")));
         }

@@ -70,8 +70,8 @@ fn shows(card: ElementRef<'_>, message: &RaftMessage) -> bool {
             "transfer" => message.is_transfer.to_string(),
             "entries" => match u32::from(packet.entries) {
                 0 => "none".to_owned(),
-                1 => (packet.index + 1).to_string(),
-                count => format!("{}–{}", packet.index + 1, packet.index + count),
+                1 => format!("#{}", packet.index + 1),
+                count => format!("#{}–{}", packet.index + 1, packet.index + count),
             },
             _ => return false,
         };

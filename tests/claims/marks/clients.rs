@@ -2,11 +2,11 @@
 
 use glassraft_base::etcd_api::Response;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_run::NodeFrame;
+use glassraft_run::{Asked, Exchange, NodeFrame, Told};
 use glassraft_world::{ClientMove, EventId, EventKind, SystemKind};
 use scraper::ElementRef;
 
-use super::element::{ensure, has_class, is_part_of, node_in, texts};
+use super::element::{after_key, ensure, has_class, is_part_of, node_in, texts};
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
@@ -75,9 +75,21 @@ fn check_box(
     node: &NodeFrame,
 ) -> Result<(), String> {
     let (name, says) = (
-        texts(client, ".name").concat(),
-        texts(client, ".detail").concat(),
+        texts(client, ".name").join(" "),
+        texts(client, ".detail").join(" "),
     );
+    let name = name
+        .strip_suffix(&format!(" at {}", node.node))
+        .unwrap_or(&name);
+    let name = if name == format!("→ {}", node.node) {
+        "client"
+    } else {
+        name
+    };
+    // A line can end after a space or within a word.
+    let request = texts(client, ".awaited");
+    check_request(&request.join(" "), rendered, node)
+        .or_else(|_| check_request(&request.concat(), rendered, node))?;
     let waits = open(rendered, node, true);
     let response = heard(rendered, node);
     let read = match response {
@@ -111,6 +123,22 @@ fn check_box(
     };
     ensure(is_so, || {
         format!("“{name}: {says}”, but it has heard {response:?}")
+    })
+}
+
+/// A client that names its request is waiting for that one.
+fn check_request(said: &str, rendered: &Rendered<'_>, node: &NodeFrame) -> Result<(), String> {
+    let is_named = |open: &Exchange| match &open.asked {
+        Asked::Write(value) => {
+            after_key(said, Some(&open.key)).is_some_and(|rest| is_part_of(rest, value))
+        }
+        Asked::Delete => said.starts_with("del"),
+        Asked::Read => false,
+    };
+    let exchanges = rendered.frame.exchanges().iter();
+    let mut open = exchanges.filter(|own| own.node == node.node && own.told == Told::Waiting);
+    ensure(said.is_empty() || open.any(is_named), || {
+        format!("it is not waiting for “{said}”")
     })
 }
 

@@ -1,44 +1,65 @@
-//! The messages in flight, those that wait for a paused node, and those that were lost.
+//! What is said about the messages in flight, and about those that were lost.
 
-use glassraft_base::NodeId;
-use glassraft_run::NodeState;
-use glassraft_world::{EventId, EventKind, LossReason, MessageKind, Packet};
+use glassraft_base::etcd_api::Request;
+use glassraft_explanation::narration::Subject;
+use glassraft_run::{NodeState, systems};
+use glassraft_world::{
+    EventId, EventKind, LossReason, MessageKind, Packet, ProgramEvent, SystemKind,
+};
 use scraper::ElementRef;
 
-use super::element::{attribute, ensure, has, has_class, inside, node_in, text, texts};
+use super::element::{after_key, attribute, ensure, has_class, inside, is_part_of, texts};
 use super::logs::names;
-use super::rendered::{Rendered, delivered};
+use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     for message in rendered.read(".message") {
-        let id = attribute(message, "data-testid").trim_start_matches("message-");
-        let id = EventId(id.parse().map_err(|_| "a message without a number")?);
-        let event = rendered.run.trace().get(id).map(|event| &event.kind);
-        let Some(EventKind::Sent { packet, .. }) = event else {
-            return Err(format!("message {} was not sent", id.0));
-        };
-        let result = check_message(message, id, packet, rendered);
-        result.map_err(|error| {
+        let (id, packet) = sent(message, rendered)?;
+        check_message(message, id, &packet, rendered).map_err(|error| {
             format!(
                 "{:?} from {} to {}: {error}",
                 packet.kind, packet.from, packet.to
             )
         })?;
     }
-    for pill in rendered.read(".arrived .pill") {
-        let mut arrivals = rendered
-            .frame
-            .nodes
-            .iter()
-            .flat_map(|node| delivered(rendered, node.node, rendered.view.now));
-        ensure(arrivals.any(|packet| says(pill, packet, rendered)), || {
-            format!("“{}” has not just arrived", text(pill))
-        })?;
+    for arrow in rendered.read(".network .arrived") {
+        let said = texts(arrow, "text").concat();
+        let past = (0..rendered.frame.events)
+            .rev()
+            .filter_map(|id| rendered.run.trace().get(EventId(id)));
+        let mut just_now = past.take_while(|event| event.at == rendered.view.now);
+        let has_arrived = just_now.any(|event| match &event.kind {
+            EventKind::Delivered { packet, sent, .. } => {
+                let route = format!("{}-{}", packet.from.number(), packet.to.number());
+                attribute(arrow, "data-route") == route && says(&said, *sent, packet, rendered)
+            }
+            _ => false,
+        });
+        ensure(has_arrived, || format!("“{said}” has not just arrived"))?;
     }
-    rendered
-        .read(".queue")
-        .into_iter()
-        .try_for_each(|queue| check_queue(queue, rendered))
+    Ok(())
+}
+
+/// The event that has sent a drawn message, and that message.
+pub(super) fn sent(
+    message: ElementRef<'_>,
+    rendered: &Rendered<'_>,
+) -> Result<(EventId, Packet), String> {
+    let number = attribute(message, "data-testid").trim_start_matches("message-");
+    let id = EventId(number.parse().map_err(|_| "a message without a number")?);
+    match rendered.run.trace().get(id).map(|event| &event.kind) {
+        Some(EventKind::Sent { packet, .. }) => Ok((id, *packet)),
+        _ => Err(format!("message {number} was not sent")),
+    }
+}
+
+/// The further messages for which an arrow stands.
+pub(super) fn merged(message: ElementRef<'_>) -> Vec<EventId> {
+    let lists = inside(message, "[data-merged]").into_iter();
+    let numbers = lists.flat_map(|own| attribute(own, "data-merged").split(' '));
+    numbers
+        .map(|number| EventId(number.parse().unwrap()))
+        .collect()
 }
 
 fn check_message(
@@ -68,131 +89,220 @@ fn check_message(
     if let Some(flight) = flight {
         let will_be_lost = receiver.role().is_none() || frame.links.get(packet.from, packet.to).cut;
         let flags = [
+            (
+                ", waits for its receiver",
+                has_class(message, "waiting")
+                    && !will_be_lost
+                    && !flight.is_delayed
+                    && !flight.is_copy,
+            ),
             (", held", flight.arrives_at.is_none()),
             (
                 ", will be lost",
                 flight.arrives_at.is_some() && will_be_lost,
             ),
         ];
+        let waits = matches!(receiver.state, NodeState::Paused(_))
+            && flight.arrives_at.is_some_and(|at| at <= rendered.view.now);
+        ensure(waits || !has_class(message, "waiting"), || {
+            "it is shown as waiting".to_owned()
+        })?;
         for (flag, is_so) in flags {
             ensure(spoken.contains(flag) == is_so, || format!("“{spoken}”"))?;
         }
     }
-    for entry in inside(message, ".chip") {
-        let last = frame.last_entry_in(packet).ok_or("it carries no entry")?;
-        let shown = text(entry);
-        let (value, more) = match shown.rsplit_once(" +") {
-            Some((value, more)) => (value, more.parse().unwrap_or(0)),
-            None => (shown.as_str(), 0),
-        };
-        let sent = frame
-            .node(packet.from)
-            .and_then(|sender| sender.entry(last));
-        let is_named = sent.is_none_or(|sent| value.is_empty() || names(value, sent));
-        ensure(
-            is_named && packet.entries > more && (value.is_empty() || packet.entries == more + 1),
-            || format!("it does not bring “{shown}”"),
-        )?;
+    if has_class(message, "on-wire") {
+        check_label(message, id, packet, rendered)?;
     }
-    let commit = if packet.label == 0 {
-        Some(packet.commit.into())
-    } else {
-        frame.last_entry_in(packet)
-    };
-    let tells = commit > Some(receiver.commit);
-    ensure(tells || !has(message, ".tick"), || {
-        "it tells of no commit".to_owned()
-    })?;
-    for pill in inside(message, ".pill") {
-        ensure(says(pill, packet, rendered), || {
-            format!("it does not say “{}”", text(pill))
+    Ok(())
+}
+
+/// An arrow says what its message carries, or else for how many of one direction it stands.
+fn check_label(
+    arrow: ElementRef<'_>,
+    id: EventId,
+    packet: &Packet,
+    rendered: &Rendered<'_>,
+) -> Result<(), String> {
+    ensure(
+        has_class(arrow, "reply") == packet.kind.is_response(),
+        || "it is hollow only if it is a reply".to_owned(),
+    )?;
+    let others = merged(arrow);
+    for other in &others {
+        let route = rendered
+            .frame
+            .in_flight
+            .get(*other)
+            .map(|it| (it.packet.from, it.packet.to));
+        ensure(route == Some((packet.from, packet.to)), || {
+            format!("message {} is not on its way", other.0)
         })?;
     }
-    texts(message, ".label")
-        .iter()
-        .try_for_each(|label| check_label(label, packet))
+    let whole = texts(arrow, "text").concat();
+    let mut said = whole.as_str();
+    if has_class(arrow, "lost") {
+        said = said
+            .strip_prefix("lost:")
+            .ok_or("it does not say that it is lost")?
+            .trim();
+    }
+    if !others.is_empty() {
+        let count = others.len() + 1;
+        let is_counted = ["", &format!("✉{count}"), &format!("{count} messages")].contains(&said);
+        return ensure(is_counted, || {
+            format!("“{whole}” stands for {count} messages")
+        });
+    }
+    ensure(says(said, id, packet, rendered), || {
+        format!("it does not say “{whole}”")
+    })
 }
 
-/// Whether a message says what a pill does. That is green only if the entry is committed, and tells of a commit only if the
-/// leader has no uncommitted entry that it could be taken to mean.
-fn says(pill: ElementRef<'_>, packet: &Packet, rendered: &Rendered<'_>) -> bool {
+/// Whether a label is true of a message.
+pub(super) fn says(label: &str, id: EventId, packet: &Packet, rendered: &Rendered<'_>) -> bool {
     let Packet {
-        from,
-        to,
+        kind,
+        term,
         index,
         commit,
+        reject,
         ..
     } = *packet;
-    let (sender, receiver) = (
-        &rendered.frame.nodes[from.index()],
-        &rendered.frame.nodes[to.index()],
-    );
-    let (expected, is_green) = match packet.kind {
-        MessageKind::AppendResponse => (
-            format!("{from} has entry {index}"),
-            receiver.commit >= index.into(),
-        ),
-        MessageKind::VoteResponse => (format!("vote from {from}"), false),
-        MessageKind::PreVoteResponse => (format!("pre-vote from {from}"), false),
-        _ if sender.last_index() > sender.commit.max(commit.into())
-            || receiver.commit >= commit.into() =>
-        {
-            return false;
+    let is = |forms: &[&str]| forms.contains(&label);
+    let is_paper = rendered.view.setup.system_kind() == SystemKind::Raft;
+    match kind {
+        _ if label.is_empty() => true,
+        _ if reject && is(&["✕ no", "✕ rejected"]) => true,
+        MessageKind::VoteResponse | MessageKind::PreVoteResponse if reject => is(&["✕ no vote"]),
+        MessageKind::AppendResponse if reject => {
+            !is_paper && is(&["✕ no match", &format!("✕ #{index}")])
         }
-        _ => (format!("entry {commit} committed"), true),
-    };
-    !packet.reject && text(pill) == expected && has_class(pill, "of-commit") == is_green
+        MessageKind::LeaseResponse if reject => is(&["✕ no lease"]),
+        MessageKind::Append
+            if packet.entries > 0 && rendered.frame.last_entry_in(packet).is_some() =>
+        {
+            brings(label, packet, rendered)
+        }
+        MessageKind::Proposal if forwards(label, id, rendered) => true,
+        _ if packet.label != 0 => {
+            let name = systems::message_name(packet);
+            let about = rendered.frame.last_entry_in(packet).unwrap_or(0);
+            let is_acknowledgement = kind == MessageKind::AppendResponse;
+            name.starts_with(label)
+                || label == format!("{name} #{about}")
+                || is_acknowledgement && is(&[&format!("✓ #{about}"), "✓"])
+        }
+        MessageKind::Append | MessageKind::Heartbeat => {
+            let is_probe = kind == MessageKind::Append && is(&[&format!("has #{index}?"), "has"]);
+            is_probe
+                || is(&["heartbeat"])
+                || commit > 0 && is(&[&format!("commit #{commit}"), "commit"])
+        }
+        MessageKind::AppendResponse => is(&[
+            &format!("✓ has #{index}"),
+            &format!("✓ #{index}"),
+            "✓",
+            "reply",
+        ]),
+        MessageKind::HeartbeatResponse => is(&["reply"]),
+        MessageKind::VoteRequest => is(&[&format!("vote? t{term}"), "vote?"]),
+        MessageKind::PreVoteRequest => is(&[&format!("pre-vote? t{term}"), "pre?"]),
+        MessageKind::VoteResponse => is(&["✓ vote", "✓ yes"]),
+        MessageKind::PreVoteResponse => is(&["✓ pre-vote", "✓ yes"]),
+        MessageKind::Proposal => is(&["proposal"]),
+        MessageKind::Snapshot => is(&[
+            &format!("snapshot #{index}"),
+            &format!("#1–{index}"),
+            "snapshot",
+        ]),
+        MessageKind::ReadIndex => is(&["ReadIndex", "read?"]),
+        MessageKind::ReadIndexResponse => is(&[
+            &format!("read at #{index}"),
+            &format!("#{index}"),
+            "read at",
+        ]),
+        MessageKind::LeaseRequest => is(&["lease?"]),
+        MessageKind::LeaseResponse => is(&["✓ lease"]),
+        MessageKind::TimeoutNow => is(&["TimeoutNow"]),
+        MessageKind::TransferLeader => is(&["transfer"]),
+    }
 }
 
-/// The name beside the shape of a message.
-fn check_label(label: &str, packet: &Packet) -> Result<(), String> {
-    if packet.label != 0 {
-        return Ok(());
+/// Whether a label names the indexes of a message's entries, and the entry that its sender had there when it sent the message.
+fn brings(label: &str, packet: &Packet, rendered: &Rendered<'_>) -> bool {
+    let last = rendered.frame.last_entry_in(packet).unwrap_or(0);
+    let first = (last + 1).saturating_sub(packet.entries.into());
+    if first < last {
+        return label == format!("#{first}–{last}");
     }
-    let is_vote = matches!(
-        packet.kind,
-        MessageKind::VoteResponse | MessageKind::PreVoteResponse
-    );
-    let term = format!("t{}", packet.term);
-    let is_so = match label {
-        "yes" => is_vote && !packet.reject,
-        "no" => packet.reject,
-        "no match" => packet.kind == MessageKind::AppendResponse && packet.reject,
-        "proposal" => packet.kind == MessageKind::Proposal,
-        "ReadIndex" => packet.kind == MessageKind::ReadIndex,
-        "snapshot" => packet.kind == MessageKind::Snapshot,
-        "lease?" => packet.kind == MessageKind::LeaseRequest,
-        "lease" => packet.kind == MessageKind::LeaseResponse && !packet.reject,
-        "no lease" => packet.kind == MessageKind::LeaseResponse && packet.reject,
-        _ => match (label.rsplit_once(' '), packet.kind) {
-            (Some(("RequestVote", named)), MessageKind::VoteRequest)
-            | (Some(("PreVote", named)), MessageKind::PreVoteRequest) => named == term,
-            (Some(("read at", index)), MessageKind::ReadIndexResponse) => {
-                index == packet.index.to_string()
-            }
-            (Some(("append", index)), MessageKind::Append) => {
-                index.split('–').next() == Some(&(packet.index + 1).to_string())
-            }
+    let name = label
+        .strip_prefix(&format!("#{last}"))
+        .unwrap_or(label)
+        .trim();
+    if name.is_empty() {
+        return true;
+    }
+    let past = (0..rendered.frame.events).rev();
+    let is_sending = |id: &u64| {
+        let event = rendered.run.trace().get(EventId(*id));
+        matches!(event.map(|it| &it.kind), Some(EventKind::Sent { packet: own, .. }) if own == packet)
+    };
+    let Some(sending) = past.clone().find(is_sending) else {
+        return false;
+    };
+    // The entry may be reported later in the same step.
+    let at = rendered.run.trace().get(EventId(sending)).unwrap().at;
+    let events = rendered
+        .run
+        .event_count_at(at)
+        .unwrap()
+        .clamp(sending + 1, rendered.frame.events);
+    let then = rendered.run.frame_after(events).unwrap();
+    let entry = then.node(packet.from).and_then(|sender| sender.entry(last));
+    entry.is_none_or(|own| {
+        name == "no-op" && matches!(Subject::of_entry(own), Subject::Empty(_)) || names(name, own)
+    })
+}
+
+/// Whether a label names the request with which a client has just caused a message.
+fn forwards(label: &str, id: EventId, rendered: &Rendered<'_>) -> bool {
+    let trace = rendered.run.trace();
+    let asking = |cause: EventId| match trace.get(cause)?.kind {
+        EventKind::Program {
+            event: ProgramEvent::Started(_),
+            ..
+        } => trace.get(EventId(cause.0 + 1)),
+        _ => trace.get(cause),
+    };
+    let Some(cause) = trace.get(id).and_then(|event| asking(event.cause()?)) else {
+        return false;
+    };
+    let writes = |key: &[u8], value: &[u8]| {
+        let named = label.strip_prefix("write ").unwrap_or(label);
+        after_key(named, Some(key)).is_some_and(|rest| is_part_of(rest, value))
+    };
+    let does = |verb: &str, key: &[u8]| {
+        label == verb || label == format!("{verb} {}", String::from_utf8_lossy(key))
+    };
+    match &cause.kind {
+        EventKind::Requested { request, .. } => match &**request {
+            Request::Put(put) => writes(&put.key, &put.value),
+            Request::DeleteRange(delete) => does("del", &delete.key),
             _ => false,
         },
-    };
-    ensure(is_so, || format!("it does not say “{label}”"))
-}
-
-/// The messages that have reached a paused node, and wait there. Only those count that still change something.
-fn check_queue(queue: ElementRef<'_>, rendered: &Rendered<'_>) -> Result<(), String> {
-    let node: NodeId = node_in(queue, "data-testid").ok_or("a queue of no node")?;
-    let frame = rendered.frame;
-    let flights = frame.in_flight.iter();
-    let waiting = flights.filter(|flight| {
-        let has_arrived = flight.arrives_at.is_some_and(|at| at <= rendered.view.now);
-        flight.packet.to == node && has_arrived && frame.news(&flight.packet).is_some()
-    });
-    let (count, shown) = (waiting.count().to_string(), texts(queue, "text").concat());
-    let is_paused = frame
-        .node(node)
-        .is_some_and(|node| matches!(node.state, NodeState::Paused(_)));
-    ensure(is_paused && shown == count, || {
-        format!("{shown} messages wait at {node}, but it is {count}")
-    })
+        EventKind::Program {
+            event: ProgramEvent::Typed(words),
+            ..
+        } => {
+            let has = |verbs: &[&str]| words.iter().any(|word| verbs.contains(&word.as_str()));
+            let [.., before, last] = &words[..] else {
+                return false;
+            };
+            has(&["put", "set", "create"]) && writes(before.as_bytes(), last.as_bytes())
+                || has(&["get"]) && does("get", last.as_bytes())
+                || has(&["delete"]) && does("del", last.as_bytes())
+        }
+        _ => false,
+    }
 }

@@ -12,13 +12,14 @@ mod known;
 mod logs;
 mod logs_view;
 mod messages;
-mod network;
 mod nodes;
 mod notes;
+mod partition;
 mod rendered;
 pub(super) mod rows;
 mod status;
 mod tokens;
+mod wires;
 
 use glassraft_lessons::scene::{Picture, SceneSource};
 use glassraft_run::Run;
@@ -39,7 +40,8 @@ const CHECKS: &[Check] = &[
     counters::check,
     messages::check,
     clients::check,
-    network::check,
+    wires::check,
+    partition::check,
     notes::check,
 ];
 

@@ -11,7 +11,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     rendered.read(".names");
     check_timers(rendered)?;
     check_leases(rendered)?;
-    check_heading(rendered)?;
+    check_footer(rendered)?;
     for label in rendered.read(".modified") {
         let names = rendered
             .frame
@@ -117,7 +117,7 @@ pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
 }
 
 /// “4 of 12 keys; the nodes differ on 3”, or an explanation if all keys are shown.
-fn check_heading(rendered: &Rendered<'_>) -> Result<(), String> {
+fn check_footer(rendered: &Rendered<'_>) -> Result<(), String> {
     let nodes = || {
         rendered
             .frame
@@ -153,7 +153,7 @@ fn check_heading(rendered: &Rendered<'_>) -> Result<(), String> {
         count => format!("the nodes differ on {count} keys"),
     };
     for summary in rendered
-        .read(".catalog-heading")
+        .read(".catalog-footer")
         .into_iter()
         .flat_map(|heading| texts(heading, ".summary"))
     {

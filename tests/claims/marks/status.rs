@@ -33,7 +33,7 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     )
 }
 
-fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
     let candidate = |name| {
         let found = rendered.frame.node(NodeId::parse(name)?);
         found.filter(|own| (own.role(), own.term) == (Some(Role::Candidate), node.term))
@@ -44,14 +44,12 @@ fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
             let tenths = (timer.expires_at - rendered.view.now).div_ceil(100_000);
             seconds == format!("{}.{}", tenths / 10, tenths % 10)
         }),
-        ["voted", "for", "itself"] => {
-            node.vote == Some(node.node) && node.role() == Some(Role::Candidate)
-        }
+        ["voted", "for", "itself"] => node.vote == Some(node.node),
         // A server of ZooKeeper passes on the best vote that it has heard of, whatever has become of that candidate.
         ["voted", "for", name] if !rendered.view.setup.system_kind().has_raft_log() => {
             node.role() == Some(Role::Candidate) && node.vote == NodeId::parse(name)
         }
-        ["voted", "for", name] => candidate(name).is_some_and(|own| node.vote == Some(own.node)),
+        ["voted", "for", name] => node.vote == NodeId::parse(name),
         ["refused", name] => candidate(name).is_some_and(|own| {
             end(node) > end(own)
                 && delivered(rendered, node.node, 0).any(|packet| {

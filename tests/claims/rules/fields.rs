@@ -93,8 +93,8 @@ fn holds(field: &Field, message: &RaftMessage, f: &Facts<'_>) -> Option<bool> {
             let last = index + u64::from(packet.entries);
             let real = match packet.entries {
                 0 => "none".to_owned(),
-                1 => last.to_string(),
-                _ => format!("{}–{last}", index + 1),
+                1 => format!("#{last}"),
+                _ => format!("#{}–{last}", index + 1),
             };
             field.value == real && last <= is.last_index()
         }

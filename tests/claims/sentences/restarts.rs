@@ -17,6 +17,23 @@ pub(super) const CLAIMS: &[Claim] = &[
         holds: |moment, args| has_crashed(moment, args.node(0)) && was_leader(moment, args.node(0)),
     },
     Claim {
+        says: &[
+            "It had {number} of the {number} votes that it needed, and its voters do not get theirs back.",
+        ],
+        holds: |moment, args| {
+            let candidate = moment.before.node(moment.event.node()).unwrap();
+            let voters = candidate.configuration.voters.len() as u64;
+            let is_kept = |voter: &NodeId| {
+                *voter == candidate.node
+                    || moment.node(*voter).vote == moment.before.node(*voter).unwrap().vote
+            };
+            candidate.role() == Some(Role::Candidate)
+                && (args.number(0), args.number(1))
+                    == (candidate.votes.len() as u64, voters / 2 + 1)
+                && candidate.votes.iter().all(is_kept)
+        },
+    },
+    Claim {
         says: &["It loses one entry that had not yet reached its disk."],
         holds: |moment, _| lost_entries(moment) == 1,
     },

@@ -34,17 +34,20 @@ other-cluster = abgelehnt: Knoten aus verschiedenen Clustern
 # other-member = rejected: it was meant for a member that has been removed
 other-member = abgelehnt: an ein entferntes Mitglied gerichtet
 
-# append = append { $index }
-append = Append { $index }
+# vote-request = vote? t{ $term }
+vote-request = Stimme? t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = Append { $first }–{ $last }
+# pre-vote-request = pre-vote? t{ $term }
+pre-vote-request = PreVote? t{ $term }
 
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote T{ $term }
+# vote = ✓ vote
+vote = ✓ Stimme
 
-# pre-vote-request = PreVote t{ $term }
-pre-vote-request = PreVote T{ $term }
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ PreVote
+
+# no-vote = ✕ no vote
+no-vote = ✕ Absage
 
 # yes = yes
 yes = ja
@@ -52,29 +55,77 @@ yes = ja
 # no = no
 no = nein
 
-# no-match = no match
-no-match = passt nicht
+# no-match = ✕ no match
+no-match = ✕ passt nicht
+
+# refused = ✕ rejected
+refused = ✕ abgelehnt
 
 # proposal = proposal
 proposal = Vorschlag
 
+# forwarded-write = write { $write }
+forwarded-write = schreibe { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = lies bei { $index }
+# read-index = read at #{ $index }
+read-index = lies bei #{ $index }
 
 # lease-request = lease?
 lease-request = Lease?
 
-# lease = lease
-lease = Lease
+# lease = ✓ lease
+lease = ✓ Lease
 
-# no-lease = no lease
-no-lease = keine Lease
+# no-lease = ✕ no lease
+no-lease = ✕ keine Lease
 
-# snapshot = snapshot
-snapshot = Snapshot
+# snapshot = snapshot #{ $index }
+snapshot = Snapshot #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = Übergabe
+
+# heartbeat = heartbeat
+heartbeat = Heartbeat
+
+# reply = reply
+reply = Antwort
+
+# lost-label = lost: { $label }
+lost-label = verloren: { $label }
+
+# commit-short = commit
+commit-short = Commit
+
+# vote-request-short = vote?
+vote-request-short = Stimme?
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = Pre?
+
+# read-short = read?
+read-short = lesen?
+
+# cut = cut
+cut = getrennt
+
+# lossy = lossy
+lossy = Verluste
+
+# slow = slow
+slow = langsam
+
+# changed = changed
+changed = geändert
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = von { $from } zu { $to }: { $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }, { $from } an { $to }
@@ -90,6 +141,15 @@ with-entries = { $entries ->
 
 # rejected = { $message }, rejected
 rejected = { $message }, abgelehnt
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = { $messages ->
+    [one] 1 Nachricht
+   *[other] { $messages } Nachrichten
+}
 
 # with-label = { $label }: { $message }
 with-label = { $label }: { $message }
@@ -118,26 +178,17 @@ commit = Commit-Index
 # says = answer
 says = Antwort
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = { $messages ->
-    [one] 1 Nachricht wartet, bis { $node } weiterläuft
-   *[other] { $messages } Nachrichten warten, bis { $node } weiterläuft
-}
+# waiting = waits for its receiver to resume
+waiting = wartet, bis der Empfänger weiterläuft
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } geht an { $receiver }, doch diesen Knoten gibt es nicht
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node } hat Eintrag { $index }
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ hat #{ $index }
 
-# vote-from = vote from { $node }
-vote-from = Stimme von { $node }
+# commit-up-to = commit #{ $index }
+commit-up-to = Commit #{ $index }
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = PreVote von { $node }
-
-# entry-committed = entry { $index } committed
-entry-committed = Eintrag { $index } committet
+# probe = has #{ $index }?
+probe = hast #{ $index }?

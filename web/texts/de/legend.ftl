@@ -181,8 +181,8 @@ faulty-about = Diese Beschriftung sagt, was mit dem Rechner des Knotens nicht st
 # client = Client
 client = Client
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = Ein Client ist ein Programm, das Daten liest oder schreibt, wie ein Leser am Pult der Bibliothek. Er erscheint beim gefragten Knoten, mit der Antwort oder solange er darauf wartet.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Ein Client ist ein Programm, das Daten liest oder schreibt, wie ein Leser am Pult der Bibliothek. Sein Kasten zeigt die Antwort oder dass er darauf wartet, und eine Leitung führt zum gefragten Knoten.
 
 # client-forms = client, clients
 client-forms = Client, Clients
@@ -193,20 +193,20 @@ node-menu = Menü eines Knotens
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = Hinter den drei Punkten kannst du einen Knoten zum Beispiel pausieren oder isolieren.
 
-# messages = Lines and messages
-messages = Linien und Nachrichten
+# messages = Wires and messages
+messages = Leitungen und Nachrichten
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = Die Linien sind Netzverbindungen, und die Formen, die darauf wandern, sind Nachrichten. Nur aus ihnen erfährt ein Knoten etwas über die anderen.
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = Die Leitungen sind Netzverbindungen, und jeder Pfeil darauf ist eine Nachricht, die auf ihren Empfänger zeigt: gefüllt als Anfrage, hohl als Antwort. Nur aus diesen Nachrichten erfährt ein Knoten etwas über die anderen.
 
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. Die kleinen wandernden Punkte sind Heartbeats und die Antworten darauf.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. Die kleinen Zeichen ohne Beschriftung sind Heartbeats und die Antworten darauf.
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. In Consul können die kleinen wandernden Punkte auch Gossip sein.
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = Ein Heartbeat ist die regelmäßige Nachricht des Leaders, die Follower von einer Wahl abhält. In Consul können die kleinen Zeichen ohne Beschriftung auch Gossip sein.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = Heartbeat, Heartbeats
@@ -259,8 +259,8 @@ proposal-about = Ein Vorschlag ist der Write eines Clients, den ein Follower wei
 # read-index = Question to the leader
 read-index = Frage an den Leader
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = Bevor ein Follower einen Read beantwortet, fragt er den Leader, wie weit das Log committet ist; das heißt ReadIndex (R). Auch Fragen zu Leases (L) gehen an den Leader.
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = Bevor ein Follower einen Read beantwortet, fragt er den Leader, wie weit das Log committet ist; das heißt ReadIndex. Auch Fragen zu Leases gehen an den Leader.
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex, Read-Index
@@ -298,8 +298,8 @@ changed-link-about = Diese Verbindung hat eigene Einstellungen, kann also langsa
 # cut-link = Cut link
 cut-link = Getrennte Verbindung
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen, sodass Nachrichten verloren gehen. Über die drei Punkte neben einem Knoten kannst du eine seiner Verbindungen trennen.
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = Diese Verbindung ist in beiden Richtungen oder in der des Pfeils unterbrochen, sodass Nachrichten verloren gehen. Klicke auf eine Leitung, um sie zu trennen, zu verlangsamen oder zu reparieren.
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = Diese Verbindung ist in einer oder beiden Richtungen unterbrochen. TCP hält ihre Nachrichten zurück, sodass sie noch ankommen können, wenn die Verbindung wiederhergestellt ist.

@@ -10,6 +10,9 @@ leadership-of-node = { $node }: Führung übergeben
 # link = Link { $a } – { $b }
 link = Verbindung { $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = Nachrichten von { $from } an { $to }
+
 # message = Message
 message = Nachricht
 
@@ -145,14 +148,8 @@ hold = Festhalten
 # release = Release
 release = Freigeben
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = Verbindung { $a } – { $b }: Klick zeigt Aktionen
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = Verbindung { $a } – { $b } getrennt: Klick zeigt Aktionen
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to } getrennt: Klick zeigt Aktionen
+# link-hint = { $link }: click for actions
+link-hint = { $link }: Klick zeigt Aktionen
 
 # join-side = Join { $node }'s side
 join-side = Auf die Seite von { $node }

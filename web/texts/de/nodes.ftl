@@ -79,3 +79,6 @@ client-watches = Client verfolgt
 
 # client-renews = client renews
 client-renews = Client verlängert
+
+# client-at = { $client } at { $node }
+client-at = { $client } bei { $node }

@@ -178,6 +178,9 @@ last-messages = Seine letzten Nachrichten sind noch unterwegs.
 # down = { $nodes } are now down.
 down = { $nodes } sind jetzt aus.
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = Er hatte { $votes } der { $needed } nötigen Stimmen, und seine Wähler bekommen ihre nicht zurück.
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node } startet neu mit dem, was auf seiner Platte steht: Term { $term } und sein Log bis Eintrag { $last }.
 

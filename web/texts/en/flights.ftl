@@ -5,6 +5,7 @@ held = held
 doomed = will be lost: the link is cut or the receiver is down
 delayed = delayed
 copy = duplicate
+waiting = waits for its receiver to resume
 
 # Why it was lost.
 receiver-down = lost: the receiver is down
@@ -16,22 +17,47 @@ no-receiver = lost: the receiver is not in the cluster
 other-cluster = rejected: the two nodes belong to different clusters
 other-member = rejected: it was meant for a member that has been removed
 
-# The label beside a message, of about 14 characters at most. RequestVote, PreVote and ReadIndex are not translated.
-# “t2” is term 2.
-append = append { $index }
-append-several = append { $first }–{ $last }
-vote-request = RequestVote t{ $term }
-pre-vote-request = PreVote t{ $term }
-yes = yes
-no = no
-no-match = no match
+# The label on a message, of about 11 characters at most. “#4” is the entry at index 4, and “t2” is term 2.
+# The names in CamelCase are not translated.
+has-entry = ✓ has #{ $index }
+commit-up-to = commit #{ $index }
+# An AppendEntries without entries checks whether the follower's log has this one.
+probe = has #{ $index }?
+vote-request = vote? t{ $term }
+pre-vote-request = pre-vote? t{ $term }
+vote = ✓ vote
+pre-vote = ✓ pre-vote
+no-vote = ✕ no vote
+no-match = ✕ no match
+refused = ✕ rejected
 proposal = proposal
+# A client's write that a follower passes on to the leader, such as “dune” or “x←5”.
+forwarded-write = write { $write }
 read-index-request = ReadIndex
-read-index = read at { $index }
+read-index = read at #{ $index }
 lease-request = lease?
-lease = lease
-no-lease = no lease
-snapshot = snapshot
+lease = ✓ lease
+no-lease = ✕ no lease
+snapshot = snapshot #{ $index }
+timeout-now = TimeoutNow
+transfer = transfer
+heartbeat = heartbeat
+reply = reply
+lost-label = lost: { $label }
+
+# The same labels on a short wire, in about 6 characters.
+commit-short = commit
+vote-request-short = vote?
+pre-vote-request-short = pre?
+read-short = read?
+
+# The sign of a fault on a wire, in about 7 characters.
+cut = cut
+lossy = lossy
+slow = slow
+changed = changed
+# For screen readers. $fault is one of the four words above.
+fault-from-to = { $fault } from { $from } to { $to }
 
 # What a screen reader says.
 from-to = { $name }, { $from } to { $to }
@@ -40,6 +66,10 @@ with-entries = { $entries ->
    *[other] { $message }, { $entries } entries starting at index { $index }
 }
 rejected = { $message }, rejected
+several = { $messages ->
+    [one] 1 message
+   *[other] { $messages } messages
+}
 with-label = { $label }: { $message }
 with-state = { $message }, { $state }
 
@@ -54,18 +84,8 @@ entries = entries
 commit = commit index
 # Its value is “yes” or “no”.
 says = answer
-
-# The messages that are queued at a paused node.
-waiting = { $messages ->
-    [one] 1 message is waiting for { $node } to resume
-   *[other] { $messages } messages are waiting for { $node } to resume
-}
+yes = yes
+no = no
 
 # A student's program has sent a message to a receiver that does not exist.
 no-such-node = { $message } is addressed to { $receiver }, but there is no such node
-
-# What a message says, in about 18 characters at most.
-has-entry = { $node } has entry { $index }
-vote-from = vote from { $node }
-pre-vote-from = pre-vote from { $node }
-entry-committed = entry { $index } committed

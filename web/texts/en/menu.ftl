@@ -5,6 +5,7 @@ node = Node { $node }
 links-of-node = { $node }'s links
 leadership-of-node = { $node }: transfer leadership
 link = Link { $a } – { $b }
+messages = Messages from { $from } to { $to }
 message = Message
 
 nothing = No actions available
@@ -59,10 +60,8 @@ delay = Delay…
 hold = Hold
 release = Release
 
-# The tooltips of links, which open their menus.
-whole-link = Link { $a } – { $b }: click for actions
-cut-link = Link { $a } – { $b } is cut: click for actions
-half-cut-link = { $from } → { $to } is cut: click for actions
+# The tooltip of a link, which opens its menu. $link names it and its faults.
+link-hint = { $link }: click for actions
 
 # Moves a node to another side of a partition.
 join-side = Join { $node }'s side

@@ -46,3 +46,5 @@ client-holds = client holds
 client-queues = client wants
 client-watches = client watches
 client-renews = client renews
+# One of several clients. $client is one of the labels above.
+client-at = { $client } at { $node }

@@ -82,6 +82,8 @@ falls-back = Its catalog was last saved before { $entry }, which survives in its
 pending = It had not committed { $entry }, which is on { SPELL($count) } of { SPELL($of) } disks.
 last-messages = Its last messages are still on their way.
 down = { $nodes } are now down.
+# Follows “n3 has crashed.”, if n3 was a candidate.
+crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
 restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 lags = Its catalog lags behind until it learns what is committed.
 stored-snapshot = { $node } has stored the snapshot, so it sends { $leader } an acknowledgement.

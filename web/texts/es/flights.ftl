@@ -34,17 +34,20 @@ other-cluster = rechazado: los dos nodos son de clústeres distintos
 # other-member = rejected: it was meant for a member that has been removed
 other-member = rechazado: iba dirigido a un miembro ya eliminado
 
-# append = append { $index }
-append = añade { $index }
+# vote-request = vote? t{ $term }
+vote-request = ¿voto? t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = añade { $first }–{ $last }
+# pre-vote-request = pre-vote? t{ $term }
+pre-vote-request = ¿prevoto? t{ $term }
 
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote m{ $term }
+# vote = ✓ vote
+vote = ✓ voto
 
-# pre-vote-request = PreVote t{ $term }
-pre-vote-request = PreVote m{ $term }
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ prevoto
+
+# no-vote = ✕ no vote
+no-vote = ✕ sin voto
 
 # yes = yes
 yes = sí
@@ -52,29 +55,77 @@ yes = sí
 # no = no
 no = no
 
-# no-match = no match
-no-match = no coincide
+# no-match = ✕ no match
+no-match = ✕ no coincide
+
+# refused = ✕ rejected
+refused = ✕ rechazado
 
 # proposal = proposal
 proposal = propone
 
+# forwarded-write = write { $write }
+forwarded-write = escribe { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = lee en { $index }
+# read-index = read at #{ $index }
+read-index = lee en #{ $index }
 
 # lease-request = lease?
 lease-request = ¿lease?
 
-# lease = lease
-lease = lease
+# lease = ✓ lease
+lease = ✓ lease
 
-# no-lease = no lease
-no-lease = sin lease
+# no-lease = ✕ no lease
+no-lease = ✕ sin lease
 
-# snapshot = snapshot
-snapshot = snapshot
+# snapshot = snapshot #{ $index }
+snapshot = snapshot #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = traspaso
+
+# heartbeat = heartbeat
+heartbeat = latido
+
+# reply = reply
+reply = respuesta
+
+# lost-label = lost: { $label }
+lost-label = perdido: { $label }
+
+# commit-short = commit
+commit-short = commit
+
+# vote-request-short = vote?
+vote-request-short = ¿voto?
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = ¿pre?
+
+# read-short = read?
+read-short = ¿leer?
+
+# cut = cut
+cut = cortado
+
+# lossy = lossy
+lossy = pérdidas
+
+# slow = slow
+slow = lento
+
+# changed = changed
+changed = alterado
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = de { $from } a { $to }: { $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }, de { $from } a { $to }
@@ -90,6 +141,15 @@ with-entries = { $entries ->
 
 # rejected = { $message }, rejected
 rejected = { $message }, rechazo
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = { $messages ->
+    [one] 1 mensaje
+   *[other] { $messages } mensajes
+}
 
 # with-label = { $label }: { $message }
 with-label = { $label }: { $message }
@@ -118,26 +178,17 @@ commit = commitIndex
 # says = answer
 says = respuesta
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = { $messages ->
-    [one] 1 mensaje espera a que { $node } se reanude
-   *[other] { $messages } mensajes esperan a que { $node } se reanude
-}
+# waiting = waits for its receiver to resume
+waiting = espera a que el receptor se reanude
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } va a { $receiver }, pero ese nodo no existe
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node } tiene la entrada { $index }
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ tiene #{ $index }
 
-# vote-from = vote from { $node }
-vote-from = voto de { $node }
+# commit-up-to = commit #{ $index }
+commit-up-to = commit #{ $index }
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = prevoto de { $node }
-
-# entry-committed = entry { $index } committed
-entry-committed = entrada { $index } confirmada
+# probe = has #{ $index }?
+probe = ¿tienes #{ $index }?

@@ -181,8 +181,8 @@ faulty-about = Esta etiqueta dice qué falla en la máquina del nodo. Un disco l
 # client = Client
 client = Cliente
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = Un cliente es un programa que lee o escribe datos, como un lector en el mostrador de la biblioteca. Aparece junto al nodo al que preguntó, con la respuesta o mientras la espera.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Un cliente es un programa que lee o escribe datos, como un lector en el mostrador de la biblioteca. Su recuadro muestra la respuesta o que la está esperando, y un cable lleva al nodo al que preguntó.
 
 # client-forms = client, clients
 client-forms = cliente, clientes
@@ -193,20 +193,20 @@ node-menu = Menú de un nodo
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = Los tres puntos abren más acciones sobre un nodo, como pausarlo o aislarlo.
 
-# messages = Lines and messages
-messages = Líneas y mensajes
+# messages = Wires and messages
+messages = Cables y mensajes
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = Las líneas son conexiones de red, y las figuras que las recorren son mensajes. Un nodo solo sabe de los demás por estos mensajes.
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = Los cables son conexiones de red, y cada flecha en un cable es un mensaje que apunta a su receptor: rellena si es una petición y hueca si es una respuesta. Un nodo solo sabe de los demás por estos mensajes.
 
 # heartbeat = Heartbeat
 heartbeat = Latido
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. Los puntitos que se mueven son latidos y sus respuestas.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. Las marquitas sin rótulo son latidos y sus respuestas.
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. En Consul, los puntitos que se mueven también pueden ser gossip.
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = Un latido es el mensaje periódico del líder que evita que los seguidores convoquen una elección. En Consul, las marquitas sin rótulo también pueden ser gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = latido, latidos
@@ -259,8 +259,8 @@ proposal-about = Una propuesta es la escritura de un cliente que un seguidor ree
 # read-index = Question to the leader
 read-index = Pregunta al líder
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = Antes de responder a una lectura, un seguidor pregunta al líder hasta dónde está confirmado el log, lo que se llama ReadIndex (R). Las preguntas sobre leases (L) también van al líder.
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = Antes de responder a una lectura, un seguidor pregunta al líder hasta dónde está confirmado el log, lo que se llama ReadIndex. Las preguntas sobre leases también van al líder.
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
@@ -298,8 +298,8 @@ changed-link-about = Esta conexión tiene ajustes propios, así que puede ser m�
 # cut-link = Cut link
 cut-link = Enlace cortado
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = Esta conexión está rota en uno o ambos sentidos, así que los mensajes se pierden en ella. Los tres puntos junto a un nodo permiten cortar uno de sus enlaces.
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = Esta conexión está rota en ambos sentidos, o en el de la flecha, así que los mensajes se pierden en ella. Haz clic en un cable para cortarlo, ralentizarlo o repararlo.
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = Esta conexión está rota en uno o ambos sentidos. TCP retiene sus mensajes, así que aún pueden llegar cuando se restablezca el enlace.

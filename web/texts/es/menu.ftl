@@ -10,6 +10,9 @@ leadership-of-node = { $node }: ceder el liderazgo
 # link = Link { $a } – { $b }
 link = Enlace { $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = Mensajes de { $from } a { $to }
+
 # message = Message
 message = Mensaje
 
@@ -145,14 +148,8 @@ hold = Retener
 # release = Release
 release = Liberar
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = Enlace { $a } – { $b }: clic para ver acciones
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = Enlace { $a } – { $b } cortado: clic para ver acciones
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to } cortado: clic para ver acciones
+# link-hint = { $link }: click for actions
+link-hint = { $link }: clic para ver acciones
 
 # join-side = Join { $node }'s side
 join-side = Unirse al lado de { $node }

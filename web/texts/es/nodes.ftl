@@ -79,3 +79,6 @@ client-watches = observa
 
 # client-renews = client renews
 client-renews = renueva
+
+# client-at = { $client } at { $node }
+client-at = { $client } en { $node }

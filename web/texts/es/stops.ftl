@@ -178,6 +178,9 @@ last-messages = Sus últimos mensajes siguen en camino.
 # down = { $nodes } are now down.
 down = Ahora { $nodes } están caídos.
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = Tenía { $votes } de los { $needed } votos que necesitaba, y sus votantes no recuperan el suyo.
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node } se reinicia con lo que conserva su disco: el mandato { $term } y su log hasta la entrada { $last }.
 

@@ -34,17 +34,20 @@ other-cluster = rejeté : les deux nœuds sont de clusters différents
 # other-member = rejected: it was meant for a member that has been removed
 other-member = rejeté : destiné à un membre retiré
 
-# append = append { $index }
-append = ajout { $index }
+# vote-request = vote? t{ $term }
+vote-request = voix ? t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = ajout { $first }–{ $last }
+# pre-vote-request = pre-vote? t{ $term }
+pre-vote-request = pré-vote ? t{ $term }
 
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote m{ $term }
+# vote = ✓ vote
+vote = ✓ voix
 
-# pre-vote-request = PreVote t{ $term }
-pre-vote-request = PreVote m{ $term }
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ pré-vote
+
+# no-vote = ✕ no vote
+no-vote = ✕ refus
 
 # yes = yes
 yes = oui
@@ -52,29 +55,77 @@ yes = oui
 # no = no
 no = non
 
-# no-match = no match
-no-match = discordance
+# no-match = ✕ no match
+no-match = ✕ discordance
+
+# refused = ✕ rejected
+refused = ✕ rejeté
 
 # proposal = proposal
 proposal = proposition
 
+# forwarded-write = write { $write }
+forwarded-write = écrire { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = lire à { $index }
+# read-index = read at #{ $index }
+read-index = lire à #{ $index }
 
 # lease-request = lease?
 lease-request = bail ?
 
-# lease = lease
-lease = bail
+# lease = ✓ lease
+lease = ✓ bail
 
-# no-lease = no lease
-no-lease = pas de bail
+# no-lease = ✕ no lease
+no-lease = ✕ pas de bail
 
-# snapshot = snapshot
-snapshot = snapshot
+# snapshot = snapshot #{ $index }
+snapshot = snapshot #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = transfert
+
+# heartbeat = heartbeat
+heartbeat = heartbeat
+
+# reply = reply
+reply = réponse
+
+# lost-label = lost: { $label }
+lost-label = perdu : { $label }
+
+# commit-short = commit
+commit-short = valider
+
+# vote-request-short = vote?
+vote-request-short = voix ?
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = pré ?
+
+# read-short = read?
+read-short = lire ?
+
+# cut = cut
+cut = coupé
+
+# lossy = lossy
+lossy = pertes
+
+# slow = slow
+slow = lent
+
+# changed = changed
+changed = modifié
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = de { $from } à { $to } : { $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }, de { $from } à { $to }
@@ -90,6 +141,15 @@ with-entries = { $entries ->
 
 # rejected = { $message }, rejected
 rejected = { $message }, refus
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = { $messages ->
+    [one] { $messages } message
+   *[other] { $messages } messages
+}
 
 # with-label = { $label }: { $message }
 with-label = { $label } : { $message }
@@ -118,26 +178,17 @@ commit = index de commit
 # says = answer
 says = réponse
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = { $messages ->
-    [one] 1 message attend que { $node } reprenne
-   *[other] { $messages } messages attendent que { $node } reprenne
-}
+# waiting = waits for its receiver to resume
+waiting = attend la reprise de son destinataire
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } est adressé à { $receiver }, mais ce nœud n’existe pas
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node } a l’entrée { $index }
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ a #{ $index }
 
-# vote-from = vote from { $node }
-vote-from = voix de { $node }
+# commit-up-to = commit #{ $index }
+commit-up-to = valider #{ $index }
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = pré-vote de { $node }
-
-# entry-committed = entry { $index } committed
-entry-committed = entrée { $index } validée
+# probe = has #{ $index }?
+probe = as-tu #{ $index } ?

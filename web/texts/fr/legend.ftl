@@ -181,8 +181,8 @@ faulty-about = Cette étiquette dit ce qui ne va pas sur l’ordinateur du nœud
 # client = Client
 client = Client
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = Un client est un programme qui lit ou écrit des données, tel un lecteur au guichet. Il apparaît près du nœud qu’il a interrogé, avec la réponse ou en l’attendant.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Un client est un programme qui lit ou écrit des données, tel un lecteur au guichet. Son cadre montre la réponse ou indique qu’il l’attend, et un fil mène au nœud qu’il a interrogé.
 
 # client-forms = client, clients
 client-forms = client, clients
@@ -193,20 +193,20 @@ node-menu = Menu d’un nœud
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = Les trois points offrent d’autres actions sur un nœud, comme le mettre en pause ou l’isoler.
 
-# messages = Lines and messages
-messages = Lignes et messages
+# messages = Wires and messages
+messages = Fils et messages
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = Les lignes sont des connexions réseau, et les formes qui les parcourent sont des messages. Un nœud ne sait des autres que ce que ces messages lui apprennent.
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = Les fils sont des connexions réseau, et chaque flèche sur un fil est un message qui pointe vers son destinataire, pleine pour une requête et creuse pour une réponse. Un nœud ne sait des autres que ce que ces messages lui apprennent.
 
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Les petits points mobiles sont les heartbeats et leurs réponses.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Les petites marques sans étiquette sont les heartbeats et leurs réponses.
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Dans Consul, les petits points mobiles peuvent aussi être du gossip.
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = Un heartbeat est le message régulier du leader qui évite que les suiveurs ne lancent une élection. Dans Consul, les petites marques sans étiquette peuvent aussi être du gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = heartbeat, heartbeats
@@ -259,8 +259,8 @@ proposal-about = Une proposition est l’écriture d’un client qu’un suiveur
 # read-index = Question to the leader
 read-index = Question au leader
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = Avant de répondre à une lecture, un suiveur demande au leader jusqu’où le journal est validé : c’est ReadIndex (R). Les questions sur les baux (L) vont aussi au leader.
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = Avant de répondre à une lecture, un suiveur demande au leader jusqu’où le journal est validé : c’est ReadIndex. Les questions sur les baux vont aussi au leader.
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
@@ -298,8 +298,8 @@ changed-link-about = Cette connexion a ses propres réglages et peut donc être 
 # cut-link = Cut link
 cut-link = Lien coupé
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = Cette connexion est rompue dans un sens ou dans les deux, si bien que des messages s’y perdent. Les trois points à côté d’un nœud permettent de couper l’un de ses liens.
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = Cette connexion est rompue dans les deux sens, ou dans celui de la flèche, si bien que des messages s’y perdent. Un clic sur un fil permet de le couper, de le ralentir ou de le réparer.
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = Cette connexion est rompue dans un sens ou dans les deux. TCP retient ses messages, qui peuvent donc encore arriver une fois le lien rétabli.

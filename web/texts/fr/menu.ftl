@@ -10,6 +10,9 @@ leadership-of-node = { $node } : passer la main
 # link = Link { $a } – { $b }
 link = Lien { $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = Messages de { $from } à { $to }
+
 # message = Message
 message = Message
 
@@ -145,14 +148,8 @@ hold = Retenir
 # release = Release
 release = Libérer
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = Lien { $a } – { $b } : cliquer pour agir
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = Lien { $a } – { $b } coupé : cliquer pour agir
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to } coupé : cliquer pour agir
+# link-hint = { $link }: click for actions
+link-hint = { $link } : cliquer pour agir
 
 # join-side = Join { $node }'s side
 join-side = Rejoindre le côté de { $node }

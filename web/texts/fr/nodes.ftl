@@ -79,3 +79,6 @@ client-watches = observe
 
 # client-renews = client renews
 client-renews = renouvelle
+
+# client-at = { $client } at { $node }
+client-at = { $client } sur { $node }

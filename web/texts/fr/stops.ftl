@@ -178,6 +178,9 @@ last-messages = Ses derniers messages sont encore en route.
 # down = { $nodes } are now down.
 down = { $nodes } sont maintenant en panne.
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = Il avait { $votes } des { $needed } voix nécessaires, et ses électeurs ne récupèrent pas la leur.
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node } redémarre avec ce que son disque a gardé : le mandat { $term } et son journal jusqu’à l’entrée { $last }.
 

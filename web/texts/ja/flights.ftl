@@ -34,17 +34,20 @@ other-cluster = 拒否：別のクラスターのノード
 # other-member = rejected: it was meant for a member that has been removed
 other-member = 拒否：削除済みのメンバー宛て
 
-# append = append { $index }
-append = 追加{ $index }
+# vote-request = vote? t{ $term }
+vote-request = 投票依頼 t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = 追加{ $first }–{ $last }
-
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote t{ $term }
-
-# pre-vote-request = PreVote t{ $term }
+# pre-vote-request = pre-vote? t{ $term }
 pre-vote-request = PreVote t{ $term }
+
+# vote = ✓ vote
+vote = ✓ 投票
+
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ PreVote
+
+# no-vote = ✕ no vote
+no-vote = ✕ 投票拒否
 
 # yes = yes
 yes = 承諾
@@ -52,29 +55,77 @@ yes = 承諾
 # no = no
 no = 拒否
 
-# no-match = no match
-no-match = 不一致
+# no-match = ✕ no match
+no-match = ✕ 不一致
+
+# refused = ✕ rejected
+refused = ✕ 拒否
 
 # proposal = proposal
 proposal = 提案
 
+# forwarded-write = write { $write }
+forwarded-write = 書込 { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = 読取位置{ $index }
+# read-index = read at #{ $index }
+read-index = 読取位置#{ $index }
 
 # lease-request = lease?
 lease-request = リース？
 
-# lease = lease
-lease = リース
+# lease = ✓ lease
+lease = ✓ リース
 
-# no-lease = no lease
-no-lease = リースなし
+# no-lease = ✕ no lease
+no-lease = ✕ リースなし
 
-# snapshot = snapshot
-snapshot = 全データ
+# snapshot = snapshot #{ $index }
+snapshot = 全データ #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = 移譲
+
+# heartbeat = heartbeat
+heartbeat = ハートビート
+
+# reply = reply
+reply = 応答
+
+# lost-label = lost: { $label }
+lost-label = 消失：{ $label }
+
+# commit-short = commit
+commit-short = コミット
+
+# vote-request-short = vote?
+vote-request-short = 投票？
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = Pre？
+
+# read-short = read?
+read-short = 読取？
+
+# cut = cut
+cut = 切断
+
+# lossy = lossy
+lossy = 消失多
+
+# slow = slow
+slow = 低速
+
+# changed = changed
+changed = 変更済
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = { $from }から{ $to }へ：{ $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }、{ $from }から{ $to }へ
@@ -90,6 +141,12 @@ with-entries = { $entries ->
 
 # rejected = { $message }, rejected
 rejected = { $message }、拒否
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = メッセージ{ $messages }件
 
 # with-label = { $label }: { $message }
 with-label = { $label }：{ $message }
@@ -118,23 +175,17 @@ commit = コミット位置
 # says = answer
 says = 返答
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = メッセージ{ $messages }件が{ $node }の再開を待っています
+# waiting = waits for its receiver to resume
+waiting = 受信側の再開待ち
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message }の宛先は{ $receiver }ですが、そのノードは存在しません
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node }がエントリ{ $index }を保存
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ #{ $index }保存
 
-# vote-from = vote from { $node }
-vote-from = { $node }の票
+# commit-up-to = commit #{ $index }
+commit-up-to = #{ $index }コミット
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = { $node }のPreVote
-
-# entry-committed = entry { $index } committed
-entry-committed = エントリ{ $index }コミット済み
+# probe = has #{ $index }?
+probe = #{ $index }はある？

@@ -181,8 +181,8 @@ faulty-about = このラベルは、ノードのコンピューターの異常�
 # client = Client
 client = クライアント
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = クライアントはデータを読み書きするプログラムで、窓口の利用者に当たります。応答を待つ間や受け取ったとき、問い合わせ先のノードに表示されます。
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = クライアントはデータを読み書きするプログラムで、窓口の利用者に当たります。枠には応答か待機中であることが表示され、配線が問い合わせ先のノードにつながります。
 
 # client-forms = client, clients
 client-forms = クライアント
@@ -193,20 +193,20 @@ node-menu = ノードのメニュー
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = 3つの点から、一時停止や孤立などの操作を選べます。
 
-# messages = Lines and messages
-messages = 線とメッセージ
+# messages = Wires and messages
+messages = 配線とメッセージ
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = 線はネットワーク接続、その上を動く図形はメッセージです。ノードはメッセージでしか他のノードの様子を知ることができません。
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = 配線はネットワーク接続で、その上の矢印は受信側を指すメッセージです（塗りつぶしは要求、白抜きは応答）。ノードはメッセージでしか他のノードの様子を知ることができません。
 
 # heartbeat = Heartbeat
 heartbeat = ハートビート
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。動く小さな点が、ハートビートとその応答です。
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。ラベルのない小さな印が、ハートビートとその応答です。
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。Consulでは、動く小さな点がゴシップの場合もあります。
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = ハートビートは、フォロワーが選挙を始めないようリーダーが定期的に送るメッセージです。Consulでは、ラベルのない小さな印がゴシップの場合もあります。
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = ハートビート
@@ -259,8 +259,8 @@ proposal-about = 提案は、フォロワーが転送するクライアントの
 # read-index = Question to the leader
 read-index = リーダーへの問い合わせ
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = フォロワーは読み取りに答える前に、どこまでコミット済みかをリーダーに尋ねます。これがReadIndex（R）で、リース（L）についてもリーダーに尋ねます。
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = フォロワーは読み取りに答える前に、どこまでコミット済みかをリーダーに尋ねます。これがReadIndexで、リースについてもリーダーに尋ねます。
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
@@ -298,8 +298,8 @@ changed-link-about = この接続には個別の設定があり、他より遅�
 # cut-link = Cut link
 cut-link = 切断されたリンク
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = この接続は片方向または双方向で切れていて、メッセージが失われます。ノード横の3つの点から、そのリンクを切断できます。
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = この接続は双方向、または矢印の向きで切れていて、メッセージが失われます。配線をクリックすると、切断、低速化、修復ができます。
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = この接続は片方向または双方向で切れています。TCPがメッセージを保留するので、リンクの復旧後に届くことがあります。

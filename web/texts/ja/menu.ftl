@@ -10,6 +10,9 @@ leadership-of-node = { $node }：リーダーを移譲
 # link = Link { $a } – { $b }
 link = リンク{ $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = { $from }から{ $to }へのメッセージ
+
 # message = Message
 message = メッセージ
 
@@ -145,14 +148,8 @@ hold = 保留
 # release = Release
 release = 解放
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = リンク{ $a } – { $b }：クリックで操作
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = リンク{ $a } – { $b }は切断中：クリックで操作
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to }は切断中：クリックで操作
+# link-hint = { $link }: click for actions
+link-hint = { $link }：クリックで操作
 
 # join-side = Join { $node }'s side
 join-side = { $node }の側に移る

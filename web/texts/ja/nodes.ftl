@@ -79,3 +79,6 @@ client-watches = ウォッチ中
 
 # client-renews = client renews
 client-renews = 更新中
+
+# client-at = { $client } at { $node }
+client-at = { $node }の{ $client }

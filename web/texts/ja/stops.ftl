@@ -178,6 +178,9 @@ last-messages = 最後に送ったメッセージはまだ配送中です。
 # down = { $nodes } are now down.
 down = 現在、{ $nodes }がダウンしています。
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = 必要な{ $needed }票のうち{ $votes }票を得ていました。投じられた票は戻りません。
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node }は、ディスクに残った任期{ $term }とエントリ{ $last }までのログで再起動します。
 

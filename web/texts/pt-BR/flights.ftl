@@ -34,17 +34,20 @@ other-cluster = rejeitada: os dois nós são de clusters diferentes
 # other-member = rejected: it was meant for a member that has been removed
 other-member = rejeitada: era para um membro que foi removido
 
-# append = append { $index }
-append = append { $index }
+# vote-request = vote? t{ $term }
+vote-request = voto? t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = append { $first }–{ $last }
+# pre-vote-request = pre-vote? t{ $term }
+pre-vote-request = pré-voto? t{ $term }
 
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote m{ $term }
+# vote = ✓ vote
+vote = ✓ voto
 
-# pre-vote-request = PreVote t{ $term }
-pre-vote-request = PreVote m{ $term }
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ pré-voto
+
+# no-vote = ✕ no vote
+no-vote = ✕ sem voto
 
 # yes = yes
 yes = sim
@@ -52,29 +55,77 @@ yes = sim
 # no = no
 no = não
 
-# no-match = no match
-no-match = diverge
+# no-match = ✕ no match
+no-match = ✕ diverge
+
+# refused = ✕ rejected
+refused = ✕ rejeitada
 
 # proposal = proposal
 proposal = proposta
 
+# forwarded-write = write { $write }
+forwarded-write = gravar { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = ler em { $index }
+# read-index = read at #{ $index }
+read-index = ler em #{ $index }
 
 # lease-request = lease?
 lease-request = lease?
 
-# lease = lease
-lease = lease
+# lease = ✓ lease
+lease = ✓ lease
 
-# no-lease = no lease
-no-lease = sem lease
+# no-lease = ✕ no lease
+no-lease = ✕ sem lease
 
-# snapshot = snapshot
-snapshot = snapshot
+# snapshot = snapshot #{ $index }
+snapshot = snapshot #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = transferir
+
+# heartbeat = heartbeat
+heartbeat = heartbeat
+
+# reply = reply
+reply = resposta
+
+# lost-label = lost: { $label }
+lost-label = perdida: { $label }
+
+# commit-short = commit
+commit-short = efetivar
+
+# vote-request-short = vote?
+vote-request-short = voto?
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = pré?
+
+# read-short = read?
+read-short = ler?
+
+# cut = cut
+cut = cortado
+
+# lossy = lossy
+lossy = perdas
+
+# slow = slow
+slow = lento
+
+# changed = changed
+changed = alterado
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = de { $from } para { $to }: { $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }, de { $from } para { $to }
@@ -90,6 +141,15 @@ with-entries = { $entries ->
 
 # rejected = { $message }, rejected
 rejected = { $message }, rejeição
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = { $messages ->
+    [one] { $messages } mensagem
+   *[other] { $messages } mensagens
+}
 
 # with-label = { $label }: { $message }
 with-label = { $label }: { $message }
@@ -118,26 +178,17 @@ commit = índice de commit
 # says = answer
 says = resposta
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = { $messages ->
-    [1] 1 mensagem espera { $node } voltar
-   *[other] { $messages } mensagens esperam { $node } voltar
-}
+# waiting = waits for its receiver to resume
+waiting = espera o destinatário ser retomado
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } vai para { $receiver }, mas esse nó não existe
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node } tem a entrada { $index }
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ tem #{ $index }
 
-# vote-from = vote from { $node }
-vote-from = voto de { $node }
+# commit-up-to = commit #{ $index }
+commit-up-to = efetivar #{ $index }
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = pré-voto de { $node }
-
-# entry-committed = entry { $index } committed
-entry-committed = entrada { $index } efetivada
+# probe = has #{ $index }?
+probe = tem #{ $index }?

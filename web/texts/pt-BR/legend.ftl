@@ -181,8 +181,8 @@ faulty-about = Este rótulo diz o que há de errado com o computador do nó. Um 
 # client = Client
 client = Cliente
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = Um cliente é um programa que lê ou escreve dados, como um leitor no balcão da biblioteca. Ele aparece junto ao nó que consultou, com a resposta ou à espera dela.
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = Um cliente é um programa que lê ou escreve dados, como um leitor no balcão da biblioteca. Sua caixa mostra a resposta ou que ele está à espera dela, e um fio leva ao nó que ele consultou.
 
 # client-forms = client, clients
 client-forms = cliente, clientes
@@ -193,20 +193,20 @@ node-menu = Menu de um nó
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = Os três pontos abrem mais ações para um nó, como pausá-lo ou isolá-lo.
 
-# messages = Lines and messages
-messages = Linhas e mensagens
+# messages = Wires and messages
+messages = Fios e mensagens
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = As linhas são conexões de rede, e as formas que as percorrem são mensagens. Um nó só sabe dos outros por essas mensagens.
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = Os fios são conexões de rede, e cada seta em um fio é uma mensagem que aponta para o destinatário: cheia se é um pedido e vazada se é uma resposta. Um nó só sabe dos outros por essas mensagens.
 
 # heartbeat = Heartbeat
 heartbeat = Heartbeat
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. Os pontinhos em movimento são heartbeats e suas respostas.
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. As pequenas marcas sem rótulo são heartbeats e suas respostas.
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. No Consul, os pontinhos em movimento também podem ser gossip.
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = Um heartbeat é a mensagem periódica do líder que evita que os seguidores convoquem uma eleição. No Consul, as pequenas marcas sem rótulo também podem ser gossip.
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = heartbeat, heartbeats
@@ -259,8 +259,8 @@ proposal-about = Uma proposta é a escrita de um cliente que um seguidor encamin
 # read-index = Question to the leader
 read-index = Pergunta ao líder
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = Antes de responder a uma leitura, o seguidor pergunta ao líder até onde o log está efetivado, o que se chama ReadIndex (R). Perguntas sobre leases (L) também vão ao líder.
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = Antes de responder a uma leitura, o seguidor pergunta ao líder até onde o log está efetivado, o que se chama ReadIndex. Perguntas sobre leases também vão ao líder.
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
@@ -298,8 +298,8 @@ changed-link-about = Esta conexão tem ajustes próprios, então pode ser mais l
 # cut-link = Cut link
 cut-link = Enlace cortado
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = Esta conexão está rompida em um ou nos dois sentidos, então as mensagens se perdem nela. Os três pontos ao lado de um nó permitem cortar um dos seus enlaces.
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = Esta conexão está rompida nos dois sentidos, ou no da seta, então as mensagens se perdem nela. Clique em um fio para cortá-lo, deixá-lo lento ou consertá-lo.
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = Esta conexão está rompida em um ou nos dois sentidos. O TCP retém as mensagens, então elas ainda podem chegar quando o enlace for restabelecido.

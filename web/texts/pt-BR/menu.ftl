@@ -10,6 +10,9 @@ leadership-of-node = { $node }: transferir a liderança
 # link = Link { $a } – { $b }
 link = Enlace { $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = Mensagens de { $from } para { $to }
+
 # message = Message
 message = Mensagem
 
@@ -145,14 +148,8 @@ hold = Reter
 # release = Release
 release = Liberar
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = Enlace { $a } – { $b }: clique para ver ações
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = Enlace { $a } – { $b } cortado: clique para ver ações
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to } cortado: clique para ver ações
+# link-hint = { $link }: click for actions
+link-hint = { $link }: clique para ver ações
 
 # join-side = Join { $node }'s side
 join-side = Ir para o lado de { $node }

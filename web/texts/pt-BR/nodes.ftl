@@ -79,3 +79,6 @@ client-watches = observador
 
 # client-renews = client renews
 client-renews = cliente renova
+
+# client-at = { $client } at { $node }
+client-at = { $client } em { $node }

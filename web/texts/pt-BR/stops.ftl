@@ -178,6 +178,9 @@ last-messages = Suas últimas mensagens ainda estão a caminho.
 # down = { $nodes } are now down.
 down = Agora { $nodes } estão fora do ar.
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = Ele tinha { $votes } dos { $needed } votos necessários, e quem votou nele não recebe o voto de volta.
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node } reinicia com o que ficou no disco: o mandato { $term } e o log até a entrada { $last }.
 

@@ -34,17 +34,20 @@ other-cluster = 被拒收：两个节点属于不同集群
 # other-member = rejected: it was meant for a member that has been removed
 other-member = 被拒收：原定的接收方已被移除
 
-# append = append { $index }
-append = 追加 { $index }
+# vote-request = vote? t{ $term }
+vote-request = 请投票 t{ $term }
 
-# append-several = append { $first }–{ $last }
-append-several = 追加 { $first }–{ $last }
+# pre-vote-request = pre-vote? t{ $term }
+pre-vote-request = 预投票？t{ $term }
 
-# vote-request = RequestVote t{ $term }
-vote-request = RequestVote t{ $term }
+# vote = ✓ vote
+vote = ✓ 选票
 
-# pre-vote-request = PreVote t{ $term }
-pre-vote-request = PreVote t{ $term }
+# pre-vote = ✓ pre-vote
+pre-vote = ✓ 预投票
+
+# no-vote = ✕ no vote
+no-vote = ✕ 不投票
 
 # yes = yes
 yes = 同意
@@ -52,29 +55,77 @@ yes = 同意
 # no = no
 no = 拒绝
 
-# no-match = no match
-no-match = 不匹配
+# no-match = ✕ no match
+no-match = ✕ 不匹配
+
+# refused = ✕ rejected
+refused = ✕ 拒绝
 
 # proposal = proposal
 proposal = 提议
 
+# forwarded-write = write { $write }
+forwarded-write = 写入 { $write }
+
 # read-index-request = ReadIndex
 read-index-request = ReadIndex
 
-# read-index = read at { $index }
-read-index = 读索引 { $index }
+# read-index = read at #{ $index }
+read-index = 读索引 #{ $index }
 
 # lease-request = lease?
 lease-request = 租约？
 
-# lease = lease
-lease = 租约
+# lease = ✓ lease
+lease = ✓ 租约
 
-# no-lease = no lease
-no-lease = 无租约
+# no-lease = ✕ no lease
+no-lease = ✕ 无租约
 
-# snapshot = snapshot
-snapshot = 快照
+# snapshot = snapshot #{ $index }
+snapshot = 快照 #{ $index }
+
+# timeout-now = TimeoutNow
+timeout-now = TimeoutNow
+
+# transfer = transfer
+transfer = 移交
+
+# heartbeat = heartbeat
+heartbeat = 心跳
+
+# reply = reply
+reply = 回复
+
+# lost-label = lost: { $label }
+lost-label = 丢失：{ $label }
+
+# commit-short = commit
+commit-short = 提交
+
+# vote-request-short = vote?
+vote-request-short = 投票？
+
+# pre-vote-request-short = pre?
+pre-vote-request-short = 预投？
+
+# read-short = read?
+read-short = 读？
+
+# cut = cut
+cut = 切断
+
+# lossy = lossy
+lossy = 丢包
+
+# slow = slow
+slow = 慢
+
+# changed = changed
+changed = 已更改
+
+# fault-from-to = { $fault } from { $from } to { $to }
+fault-from-to = 从 { $from } 到 { $to }：{ $fault }
 
 # from-to = { $name }, { $from } to { $to }
 from-to = { $name }，从 { $from } 到 { $to }
@@ -87,6 +138,12 @@ with-entries = { $message }，从索引 { $index } 起的 { $entries } 个条目
 
 # rejected = { $message }, rejected
 rejected = { $message }，已拒绝
+
+# several = { $messages ->
+#     [one] 1 message
+#    *[other] { $messages } messages
+# }
+several = { $messages } 条消息
 
 # with-label = { $label }: { $message }
 with-label = { $label }：{ $message }
@@ -115,23 +172,17 @@ commit = 提交索引
 # says = answer
 says = 答复
 
-# waiting = { $messages ->
-#     [one] 1 message is waiting for { $node } to resume
-#    *[other] { $messages } messages are waiting for { $node } to resume
-# }
-waiting = { $messages } 条消息在等 { $node } 恢复运行
+# waiting = waits for its receiver to resume
+waiting = 等待接收方恢复
 
 # no-such-node = { $message } is addressed to { $receiver }, but there is no such node
 no-such-node = { $message } 发往 { $receiver }，但该节点不存在
 
-# has-entry = { $node } has entry { $index }
-has-entry = { $node } 已有条目 { $index }
+# has-entry = ✓ has #{ $index }
+has-entry = ✓ 已有 #{ $index }
 
-# vote-from = vote from { $node }
-vote-from = { $node } 的选票
+# commit-up-to = commit #{ $index }
+commit-up-to = 提交 #{ $index }
 
-# pre-vote-from = pre-vote from { $node }
-pre-vote-from = { $node } 的预投票
-
-# entry-committed = entry { $index } committed
-entry-committed = 条目 { $index } 已提交
+# probe = has #{ $index }?
+probe = 有 #{ $index } 吗？

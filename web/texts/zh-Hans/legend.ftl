@@ -181,8 +181,8 @@ faulty-about = 这个标签说明节点所在的电脑出了什么问题。磁�
 # client = Client
 client = 客户端
 
-# client-about = A client is a program that reads or writes data, like a reader at the library's desk. It appears at the node that it has asked, with the answer or while it waits for one.
-client-about = 客户端是读写数据的程序，好比服务台前的读者。等待或收到答复时，它会出现在所询问的节点旁。
+# client-about = A client is a program that reads or writes data, like a reader at the library's desk. Its box shows the answer or that it is waiting for one, and a wire leads to the node that it has asked.
+client-about = 客户端是读写数据的程序，好比服务台前的读者。它的方框显示答复或正在等待，一条连线通向它所询问的节点。
 
 # client-forms = client, clients
 client-forms = 客户端
@@ -193,20 +193,20 @@ node-menu = 节点菜单
 # node-menu-about = The three dots open more things to do with a node, such as pausing it or cutting it off.
 node-menu-about = 点击三个点可对节点做更多操作，如暂停或隔离。
 
-# messages = Lines and messages
+# messages = Wires and messages
 messages = 连线和消息
 
-# messages-about = The lines are network connections, and the shapes that move along them are messages. A node learns about the others only from these messages.
-messages-about = 连线是网络连接，沿线移动的图形是消息。节点只能通过这些消息了解其他节点。
+# messages-about = The wires are network connections, and each arrow on a wire is a message that points at its receiver, filled for a request and hollow for a reply. A node learns about the others only from these messages.
+messages-about = 连线是网络连接，线上的每个箭头是一条指向接收方的消息，实心的是请求，空心的是回复。节点只能通过这些消息了解其他节点。
 
 # heartbeat = Heartbeat
 heartbeat = 心跳
 
-# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small moving dots are heartbeats and the replies to them.
-heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。移动的小圆点就是心跳及其回复。
+# heartbeat-about = A heartbeat is the leader's regular message that keeps followers from starting an election. The small marks without a label are heartbeats and the replies to them.
+heartbeat-about = 心跳是领导者定期发出的消息，让跟随者不发起选举。没有文字的小标记就是心跳及其回复。
 
-# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small moving dots can also be gossip.
-heartbeat-in-consul = 心跳是领导者定期发出的消息，让跟随者不发起选举。在 Consul 中，移动的小圆点也可能是 gossip 消息。
+# heartbeat-in-consul = A heartbeat is the leader's regular message that keeps followers from starting an election. In Consul, the small marks without a label can also be gossip.
+heartbeat-in-consul = 心跳是领导者定期发出的消息，让跟随者不发起选举。在 Consul 中，没有文字的小标记也可能是 gossip 消息。
 
 # heartbeat-forms = heartbeat, heartbeats
 heartbeat-forms = 心跳
@@ -259,8 +259,8 @@ proposal-about = 提议是跟随者转发的客户端写入，因为只有领导
 # read-index = Question to the leader
 read-index = 向领导者询问
 
-# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex (R). Questions about leases (L) go to the leader too.
-read-index-about = 跟随者在答复读取前，先问领导者日志提交到了哪里，这叫 ReadIndex（R）。有关租约的询问（L）也发给领导者。
+# read-index-about = Before it answers a read, a follower asks the leader how far the log is committed, which is called ReadIndex. Questions about leases go to the leader too.
+read-index-about = 跟随者在答复读取前，先问领导者日志提交到了哪里，这叫 ReadIndex。有关租约的询问也发给领导者。
 
 # read-index-forms = ReadIndex
 read-index-forms = ReadIndex
@@ -298,8 +298,8 @@ changed-link-about = 这条连接有单独的设置，可能比其他连接更�
 # cut-link = Cut link
 cut-link = 切断的链路
 
-# cut-link-about = This connection is broken in one or both directions, so messages are lost on it. The three dots beside a node let you cut one of its links.
-cut-link-about = 这条连接单向或双向中断，消息会在这里丢失。点节点旁的三个点，可以切断它的某条链路。
+# cut-link-about = This connection is broken in both directions, or in that of the arrow, so messages are lost on it. Click a wire to cut, slow or repair it.
+cut-link-about = 这条连接在两个方向或箭头所指的方向上中断，消息会在这里丢失。点击连线可以切断、减慢或修复它。
 
 # cut-link-over-tcp = This connection is broken in one or both directions. TCP holds its messages back, so they can still arrive once the link is restored.
 cut-link-over-tcp = 这条连接单向或双向中断。TCP 会暂存消息，所以链路恢复后它们仍可能送达。

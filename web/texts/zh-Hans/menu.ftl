@@ -10,6 +10,9 @@ leadership-of-node = { $node }：移交领导权
 # link = Link { $a } – { $b }
 link = 链路 { $a } – { $b }
 
+# messages = Messages from { $from } to { $to }
+messages = 从 { $from } 到 { $to } 的消息
+
 # message = Message
 message = 消息
 
@@ -145,14 +148,8 @@ hold = 扣留
 # release = Release
 release = 放行
 
-# whole-link = Link { $a } – { $b }: click for actions
-whole-link = 链路 { $a } – { $b }：点击进行操作
-
-# cut-link = Link { $a } – { $b } is cut: click for actions
-cut-link = 链路 { $a } – { $b } 已切断：点击进行操作
-
-# half-cut-link = { $from } → { $to } is cut: click for actions
-half-cut-link = { $from } → { $to } 已切断：点击进行操作
+# link-hint = { $link }: click for actions
+link-hint = { $link }：点击进行操作
 
 # join-side = Join { $node }'s side
 join-side = 加入 { $node } 一侧

@@ -79,3 +79,6 @@ client-watches = 客户端监听
 
 # client-renews = client renews
 client-renews = 客户端续约
+
+# client-at = { $client } at { $node }
+client-at = { $node } 的{ $client }

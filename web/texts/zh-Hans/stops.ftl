@@ -178,6 +178,9 @@ last-messages = 它最后发出的消息仍在途中。
 # down = { $nodes } are now down.
 down = { $nodes } 现在都已宕机。
 
+# crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
+crashed-candidate = 它已得到所需 { $needed } 票中的 { $votes } 票，投给它的票不会退回。
+
 # restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
 restarts = { $node } 凭磁盘上保留的内容重启：任期 { $term }，以及截至条目 { $last } 的日志。
 

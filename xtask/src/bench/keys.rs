@@ -92,7 +92,7 @@ fn costs(tools: &Tools, url: Option<&str>, keys: usize) -> Result<Vec<f64>> {
         pass_frames(session)?;
         let ms = (busy_seconds(session)? - before) * 1_000.0 / f64::from(FRAMES);
         let heading =
-            session.eval("document.querySelector('.catalog-heading .summary').textContent")?;
+            session.eval("document.querySelector('.catalog-footer .summary').textContent")?;
         say(format_args!("{ms:.2} ms per frame {name}, at {heading}"));
         Ok(ms)
     };

@@ -63,7 +63,7 @@ pub use lecture::{Draft, DraftError, Prompt};
 pub use manual::ManualPage;
 pub use members::members_label;
 pub use menu::{MenuAction, MenuTarget};
-pub use node::{DisplayState, MessageFlag};
+pub use node::{DisplayState, LinkFault, MessageFlag};
 pub use notice::{CommandError, Notice};
 pub use page::{ExportFormat, PageDialog, PageView, Tab};
 pub use path::{Item, Topic, built_in_source, parsed};

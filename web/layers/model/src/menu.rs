@@ -1,7 +1,7 @@
 //! The menus of nodes, links and messages.
 
 use glassraft_base::NodeId;
-use glassraft_world::{EventId, SystemKind};
+use glassraft_world::{EventId, Packet, SystemKind};
 
 use super::form::FormSubject;
 
@@ -74,6 +74,8 @@ pub enum MenuAction {
     /// The settings of the direction from the first node to the second.
     DirectionSettings(NodeId, NodeId),
     // Messages.
+    /// Open the menu of the message that this event has sent.
+    Message(EventId, Packet),
     /// Deliver the message now.
     Deliver,
     Drop,
@@ -110,6 +112,9 @@ impl MenuAction {
 
     /// The name for tests: `CutOneWay(NodeId(1), NodeId(2), true)` is `cut-one-way-1-2-true`.
     pub fn test_id(self) -> String {
+        if let Self::Message(sent, _) = self {
+            return format!("message-{}", sent.0);
+        }
         let debug = format!("{self:?}").replace("NodeId", "");
         let mut name = String::new();
         for char in debug.chars() {
@@ -136,6 +141,8 @@ pub enum MenuTarget {
     Link(NodeId, NodeId),
     /// The message that was sent by this event.
     Message(EventId),
+    /// The list of the messages from the first node to the second.
+    Messages(NodeId, NodeId),
     /// The nodes that can take over from this leader.
     TransferLeadership(NodeId),
     /// A form in place of entries.
@@ -150,7 +157,9 @@ impl MenuTarget {
                 format!("node-{}", node.number())
             }
             Self::Form(subject) => subject.test_id().to_owned(),
-            Self::Link(a, b) => format!("link-{}-{}", a.number(), b.number()),
+            Self::Link(a, b) | Self::Messages(a, b) => {
+                format!("link-{}-{}", a.min(b).number(), a.max(b).number())
+            }
             Self::Message(sent) => format!("message-{}", sent.0),
         }
     }

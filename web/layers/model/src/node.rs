@@ -1,4 +1,4 @@
-//! The states of nodes and messages in the view.
+//! The states of nodes, links and messages in the view.
 
 use glassraft_base::Role;
 use glassraft_run::{Frame, InFlightMessage, NodeFrame, NodeState};
@@ -41,6 +41,16 @@ impl MessageFlag {
             Some(_) => flight.is_copy.then_some(Self::Copy),
         }
     }
+}
+
+/// What is wrong with one direction of a link, from the least to the worst.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum LinkFault {
+    /// The link has its own rate of duplicated or reordered messages, or its own bandwidth.
+    Changed,
+    Slow,
+    Lossy,
+    Cut,
 }
 
 /// The state of a node as the app shows it.

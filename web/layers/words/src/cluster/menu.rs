@@ -2,7 +2,8 @@
 
 use glassraft_base::NodeId;
 
-use crate::model::{MenuAction, MenuTarget};
+use crate::cluster::views::{fault_name, message_summary};
+use crate::model::{LinkFault, MenuAction, MenuTarget};
 use crate::texts::{self, Phrase, phrase};
 
 pub fn title(target: MenuTarget) -> String {
@@ -12,20 +13,31 @@ pub fn title(target: MenuTarget) -> String {
         MenuTarget::TransferLeadership(node) => texts::menu::leadership_of_node(node),
         MenuTarget::Form(subject) => return crate::shared::form::title(subject),
         MenuTarget::Link(a, b) => phrase!(texts::menu::Link, a, b),
+        MenuTarget::Messages(from, to) => phrase!(texts::menu::Messages, from, to),
         MenuTarget::Message(_) => texts::menu::message().into(),
     };
     title.text()
 }
 
-/// The tooltip of a link with its cut directions.
-pub fn link_hint(a: NodeId, b: NodeId, cut: [bool; 2]) -> String {
-    let hint = match cut {
-        [false, false] => phrase!(texts::menu::WholeLink, a, b),
-        [true, true] => phrase!(texts::menu::CutLink, a, b),
-        [true, false] => phrase!(texts::menu::HalfCutLink, from = a, to = b),
-        [false, true] => phrase!(texts::menu::HalfCutLink, from = b, to = a),
-    };
-    hint.text()
+/// The tooltip of a link. `faults` are those from the first node to the second, and back.
+pub fn link_hint([a, b]: [NodeId; 2], faults: [Option<LinkFault>; 2]) -> String {
+    let mut said = vec![phrase!(texts::menu::Link, a = a.min(b), b = a.max(b))];
+    match faults {
+        [Some(there), Some(back)] if there == back => said.push(fault_name(there).into()),
+        [there, back] => {
+            let one_way = |fault: Option<LinkFault>, from: NodeId, to: NodeId| {
+                Some(phrase!(
+                    texts::flights::FaultFromTo,
+                    fault = fault_name(fault?),
+                    from,
+                    to
+                ))
+            };
+            said.extend(one_way(there, a, b));
+            said.extend(one_way(back, b, a));
+        }
+    }
+    texts::menu::link_hint(texts::series(said)).text()
 }
 
 pub fn item(action: MenuAction) -> String {
@@ -79,6 +91,7 @@ pub fn item(action: MenuAction) -> String {
         MenuAction::DirectionSettings(from, to) => {
             phrase!(texts::menu::DirectionSettings, from, to)
         }
+        MenuAction::Message(_, packet) => message_summary(&packet),
         MenuAction::Deliver => texts::menu::deliver().into(),
         MenuAction::Drop => texts::menu::drop().into(),
         MenuAction::Duplicate => texts::menu::duplicate().into(),

@@ -149,7 +149,7 @@ fn entries(append: &Packet) -> String {
     let first = u64::from(append.index) + 1;
     match u64::from(append.entries) {
         0 => raft_rules::no_entries().to_owned(),
-        1 => first.to_string(),
-        count => format!("{first}–{}", first + count - 1),
+        1 => format!("#{first}"),
+        count => format!("#{first}–{}", first + count - 1),
     }
 }

@@ -7,7 +7,7 @@ use glassraft_run::{ChainEnd, StreamUse, systems};
 use glassraft_world::{LossReason, MessageKind, Packet, SystemKind};
 
 use crate::cluster::message_fields::Fields;
-use crate::model::{DisplayState, MessageFlag};
+use crate::model::{DisplayState, LinkFault, MessageFlag};
 use crate::shared::key_labels::key_label;
 use crate::shared::user_text::{beginning, readable};
 use crate::texts::{
@@ -494,42 +494,73 @@ pub fn message_name(voice: Voice, packet: &Packet) -> Phrase {
     }
 }
 
-/// The short name of a message on its way.
-pub fn message_label(system: SystemKind, packet: &Packet) -> Option<String> {
-    let Packet {
-        kind,
-        term,
-        index,
-        entries,
-        reject,
-        ..
-    } = *packet;
-    if packet.label != 0 {
-        return (!kind.is_heartbeat()).then(|| systems::message_name(packet).to_owned());
-    }
-    let label: Phrase = match kind {
-        MessageKind::Append if entries == 1 => flights::append(index + 1),
-        MessageKind::Append if entries > 1 => phrase!(
-            flights::AppendSeveral,
-            first = index + 1,
-            last = index + u32::from(entries)
+/// A message in a list of others on the same link, with what tells it apart from them.
+pub(crate) fn message_summary(packet: &Packet) -> Phrase {
+    let name = kind_name(Voice::Technical, packet);
+    match packet.kind {
+        _ if packet.label != 0 => name.into(),
+        _ if packet.reject => flights::rejected(name),
+        MessageKind::Append if packet.entries > 0 => phrase!(
+            flights::WithEntries,
+            message = name,
+            index = packet.index + 1,
+            entries = packet.entries
         ),
-        MessageKind::VoteRequest => flights::vote_request(term),
-        MessageKind::PreVoteRequest => flights::pre_vote_request(term),
-        MessageKind::VoteResponse | MessageKind::PreVoteResponse => yes_or_no(reject).into(),
-        // In the paper, a rejection does not say whether the term or the log was the reason.
-        MessageKind::AppendResponse if reject && system == SystemKind::Raft => flights::no().into(),
-        MessageKind::AppendResponse if reject => flights::no_match().into(),
-        MessageKind::Proposal => flights::proposal().into(),
-        MessageKind::ReadIndex => flights::read_index_request().into(),
-        MessageKind::LeaseRequest => flights::lease_request().into(),
-        MessageKind::LeaseResponse if reject => flights::no_lease().into(),
-        MessageKind::ReadIndexResponse => flights::read_index(index),
-        MessageKind::LeaseResponse => flights::lease().into(),
-        MessageKind::Snapshot => flights::snapshot().into(),
-        _ => return None,
+        MessageKind::Append | MessageKind::Heartbeat => {
+            texts::series([name.into(), flights::commit_up_to(packet.commit)])
+        }
+        MessageKind::AppendResponse => {
+            texts::series([name.into(), flights::has_entry(packet.index)])
+        }
+        _ => name.into(),
+    }
+}
+
+pub(crate) fn fault_name(fault: LinkFault) -> &'static str {
+    match fault {
+        LinkFault::Cut => flights::cut(),
+        LinkFault::Lossy => flights::lossy(),
+        LinkFault::Slow => flights::slow(),
+        LinkFault::Changed => flights::changed(),
+    }
+}
+
+/// The sign of a fault where its name has no room.
+fn fault_symbol(fault: LinkFault) -> &'static str {
+    match fault {
+        LinkFault::Cut => "✕",
+        LinkFault::Lossy => "%",
+        LinkFault::Slow => "◷",
+        LinkFault::Changed => "!",
+    }
+}
+
+/// The texts for the sign of a fault in both directions of a link, the longest first.
+pub fn fault_both_ways(fault: LinkFault) -> Vec<String> {
+    let name = match fault {
+        LinkFault::Cut => format!("✕ {}", fault_name(fault)),
+        _ => fault_name(fault).to_owned(),
     };
-    Some(label.text())
+    vec![name, fault_symbol(fault).to_owned()]
+}
+
+/// The texts for the sign of a fault in one direction, the longest first. Their arrow points as the direction does in the picture.
+pub fn fault_one_way(
+    fault: LinkFault,
+    [left, right]: [NodeId; 2],
+    heads_right: bool,
+) -> Vec<String> {
+    let arrow = if heads_right { "→" } else { "←" };
+    let symbol = fault_symbol(fault);
+    let name = match fault {
+        LinkFault::Cut => symbol,
+        _ => fault_name(fault),
+    };
+    vec![
+        format!("{name} {left} {arrow} {right}"),
+        format!("{name} {arrow}"),
+        format!("{symbol}{arrow}"),
+    ]
 }
 
 fn yes_or_no(reject: bool) -> &'static str {

@@ -7,6 +7,7 @@ mod completion;
 pub(crate) mod event_list;
 mod events;
 mod first_run;
+mod forwarded;
 mod futures;
 pub(crate) mod futures_state;
 #[cfg(all(test, not(target_family = "wasm")))]

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use crate::session::use_view;
 use crate::texts::{Piece, help};
 use crate::ui::cluster::views::{
-    marks_of_cluster, marks_of_logs, marks_of_nodes_and_messages, marks_of_sequence,
+    marks_of_cluster, marks_of_logs, marks_of_message_shapes, marks_of_nodes, marks_of_sequence,
 };
 use crate::ui::shared::widgets::{manual_link, phrase_html};
 use crate::words;
@@ -34,9 +34,14 @@ pub(crate) fn Legend() -> Html {
     let (picture, system) = use_view(|view| (view.picture, view.setup.system_kind()));
     let samples = match picture {
         Picture::Sequence => marks_of_sequence(),
-        Picture::Logs => [marks_of_nodes_and_messages(system), marks_of_logs()].concat(),
-        Picture::Roles => marks_of_nodes_and_messages(system),
-        _ => [marks_of_nodes_and_messages(system), marks_of_cluster()].concat(),
+        Picture::Logs => [
+            marks_of_nodes(),
+            marks_of_message_shapes(system),
+            marks_of_logs(),
+        ]
+        .concat(),
+        Picture::Roles => [marks_of_nodes(), marks_of_message_shapes(system)].concat(),
+        _ => [marks_of_nodes(), marks_of_cluster()].concat(),
     };
     let item = |mark: &Mark| {
         let shapes = Vec::from_iter(samples.iter().filter(|(of, _)| of == mark).map(|(_, shape)| {

@@ -9,8 +9,11 @@ use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, LinkChange, MessageFault, ProgramAction, Setup,
 };
 
-use crate::model::{FormSubject, MenuAction, MenuTarget, Prompt};
+use crate::model::{FormSubject, MenuAction, MenuTarget, MessageFlag, Prompt};
 use crate::session::View;
+
+/// The most messages that the menu of a merged arrow lists.
+const MAX_LISTED_MESSAGES: usize = 12;
 
 /// The effect of an item.
 #[derive(Clone, Debug, PartialEq)]
@@ -81,6 +84,7 @@ pub(super) fn items(target: MenuTarget, view: &View) -> Vec<MenuItem> {
         // A form has fields and no items.
         MenuTarget::Form(_) => {}
         MenuTarget::Link(a, b) => link_rows(&mut rows, frame, (a, b), &view.setup),
+        MenuTarget::Messages(from, to) => messages_on_link(&mut rows, frame, from, to),
         MenuTarget::Message(sent) => {
             if frame.in_flight.get(sent).is_some() {
                 message_rows(&mut rows, frame, sent);
@@ -403,6 +407,23 @@ fn link_rows(rows: &mut Rows, frame: &Frame, (a, b): (NodeId, NodeId), setup: &S
         rows.form(
             MenuAction::DirectionSettings(from, to),
             FormSubject::Direction(from, to),
+        );
+    }
+}
+
+/// Adds an item for each of the oldest messages from one node to another. Plain heartbeats are left out.
+fn messages_on_link(rows: &mut Rows, frame: &Frame, from: NodeId, to: NodeId) {
+    let flights = frame.in_flight.by_age().into_iter().filter(|flight| {
+        let packet = &flight.packet;
+        let is_plain = frame.is_heartbeat(packet)
+            && frame.news(packet).is_none()
+            && MessageFlag::of(frame, flight).is_none_or(|flag| flag == MessageFlag::Doomed);
+        (packet.from, packet.to) == (from, to) && !is_plain
+    });
+    for flight in flights.take(MAX_LISTED_MESSAGES) {
+        rows.row(
+            MenuAction::Message(flight.sent, flight.packet),
+            MenuChoice::Open(MenuTarget::Message(flight.sent)),
         );
     }
 }

@@ -10,11 +10,10 @@ use crate::session::{View, use_view};
 use crate::ui::learn::experiment::ExperimentChart;
 
 use super::class_vote::Voted;
-use super::cluster::{ClusterPicture, Layout, use_needs};
+use super::cluster::{ClusterPicture, KnownPicture, Layout, use_needs};
 use super::display::DisplayKind;
 use super::logs::LogsPicture;
 use super::roles::RolesPicture;
-use super::seen_by_node::KnownPicture;
 use super::sequence::SequencePicture;
 
 /// The picture of the run, or the chart that a lesson shows in its place.

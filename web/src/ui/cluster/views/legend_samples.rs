@@ -7,9 +7,7 @@ use yew::prelude::*;
 use crate::model::{DisplayState, MessageFlag};
 use crate::words::legend::Mark;
 
-use super::node_and_message_shapes::{
-    cross, cut_mark, flag_shape, message_shape, node_shape, tick,
-};
+use super::node_and_message_shapes::{cross, cut_mark, flag_shape, message_shape, node_shape};
 
 const NODES: [(Mark, DisplayState); 10] = [
     (Mark::Leader, DisplayState::Up(Role::Leader)),
@@ -37,14 +35,19 @@ const MESSAGES: [(Mark, MessageKind); 10] = [
     (Mark::ReadIndex, MessageKind::ReadIndexResponse),
 ];
 
-pub(crate) fn marks_of_nodes_and_messages(system: SystemKind) -> Vec<(Mark, Html)> {
+pub(crate) fn marks_of_nodes() -> Vec<(Mark, Html)> {
+    Vec::from(NODES.map(|(mark, state)| (mark, node_shape(state, 11.0))))
+}
+
+/// The small shapes that messages have in the Logs view.
+pub(crate) fn marks_of_message_shapes(system: SystemKind) -> Vec<(Mark, Html)> {
     let message = |kind| {
         example(kind)
             .map(|packet| message_shape(&packet, 1.0))
             .unwrap_or_default()
     };
-    let mut samples = Vec::from(NODES.map(|(mark, state)| (mark, node_shape(state, 11.0))));
-    // The messages of other systems have their names beside them.
+    let mut samples = Vec::new();
+    // The messages of Consul's own protocols borrow these shapes.
     if matches!(system, SystemKind::Etcd | SystemKind::Raft) {
         samples.extend(MESSAGES.map(|(mark, kind)| (mark, message(kind))));
     }
@@ -55,7 +58,6 @@ pub(crate) fn marks_of_nodes_and_messages(system: SystemKind) -> Vec<(Mark, Html
         ));
     }
     samples.extend([
-        (Mark::CommitNotice, tick(1.0)),
         (Mark::Lost, cross(1.0)),
         (
             Mark::CutLink,

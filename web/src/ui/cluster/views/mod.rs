@@ -1,5 +1,4 @@
-//! The Cluster, Logs, Sequence and Roles views, each in its folder, and one node's view in `seen_by_node.rs`.
-//! The other files are their frame and what they share.
+//! The Cluster, Logs, Sequence and Roles views, each in its folder. The other files are their frame and what they share.
 
 mod appearance;
 mod bare_picture;
@@ -17,14 +16,12 @@ mod legend_samples;
 mod lesson_focus;
 mod log_table;
 mod logs;
-mod message_marks;
-mod message_wording;
+mod message_button;
+mod messages_in_flight;
 mod node_and_message_shapes;
 mod node_controls;
 mod practice_question;
 mod roles;
-mod seen_by_node;
-mod seen_messages;
 mod sequence;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) mod static_html;
@@ -41,7 +38,7 @@ pub(crate) use cluster::{is_mesh, marks_of_cluster};
 pub(crate) use display::DisplayKind;
 pub(crate) use geometry::Area;
 pub(crate) use lab_trace::{trace_indexes, trace_logs};
-pub(crate) use legend_samples::marks_of_nodes_and_messages;
+pub(crate) use legend_samples::{marks_of_message_shapes, marks_of_nodes};
 pub(crate) use log_table::{badge, entry_classes, fate_class, figure_svg, verdict_sign};
 pub(crate) use logs::marks_of_logs;
 pub(crate) use node_and_message_shapes::{hatch, node_shape};
@@ -65,10 +62,9 @@ use crate::{browser, texts};
 
 use caption::CaptionBar;
 use class_vote::Voted;
-use cluster::{ClusterPicture, Drag, Layout, Mesh, entry_below, use_ordered_needs};
+use cluster::{ClusterPicture, Drag, KnownPicture, Layout, Mesh, entry_below, use_ordered_needs};
 use logs::LogsPicture;
 use roles::RolesPicture;
-use seen_by_node::KnownPicture;
 use sequence::SequencePicture;
 use switch::PictureSwitch;
 
@@ -168,6 +164,10 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let message = pointed_at
         .filter(|_| menu.is_none() && seen_by.is_none())
         .and_then(|sent| sent_message(&store, sent));
+    let selected = match menu.map(|open| open.target) {
+        Some(MenuTarget::Message(sent)) => Some(sent),
+        _ => *pointed_at,
+    };
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
         <section class="card views" aria-label={texts::views::cluster_view()} {onpointerdown}>
@@ -199,7 +199,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     <Mesh {size} on_point={on_point.clone()} />
                 } else if is_drawn {
                     <ClusterPicture layout={layout.clone()} {glides} is_usable=true shows_all={props.shows_all}
-                        on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
+                        {selected} on_point={on_point.clone()} {on_entry} {asking} {open_menu} />
                     <Drag {layout} {picture} {on_order} />
                 }
                 if let Some(open) = *menu {

@@ -70,7 +70,7 @@ fn crown(r: f64) -> String {
     format!("M{}Z", corners.join("L"))
 }
 
-/// The shape of a message around the origin.
+/// The small shape of a message in the Logs view, around the origin.
 pub(crate) fn message_shape(packet: &Packet, view_scale: f64) -> Html {
     let s = view_scale.max(0.8);
     let Packet {
@@ -123,22 +123,23 @@ pub(crate) fn message_shape(packet: &Packet, view_scale: f64) -> Html {
 
 /// The mark of a flag, over the shape of the message.
 pub(crate) fn flag_shape(flag: MessageFlag, view_scale: f64) -> Html {
-    let (class, mark) = match flag {
-        MessageFlag::Held => ("held", "M8.2-12.4v5M11.8-12.4v5"),
-        MessageFlag::Doomed => ("doomed", "M-11 11 11-11"),
-        MessageFlag::Delayed => ("delayed", "M10-13v3.4l2.4 1.6"),
-        MessageFlag::Copy => ("copy", "M10-13v6M7-10h6"),
-    };
-    let badge = (flag != MessageFlag::Doomed).then(|| {
-        html! { <circle class="flag-body" cx="10" cy="-10" r="6" /> }
-    });
     html! {
-        <g class={classes!("flag", class)} transform={format!("scale({:.2})", view_scale.max(0.8))}>
+        <g class={classes!("flag", flag.name())} transform={format!("scale({:.2})", view_scale.max(0.8))}>
             <circle class="flag-ring" r="12.5" />
-            <>{ badge }</>
-            <path d={mark} />
+            <g transform="translate(10 -10)">{ flag_sign(flag) }</g>
         </g>
     }
+}
+
+/// The round sign of a flag, which has a radius of 6 around the origin.
+pub(super) fn flag_sign(flag: MessageFlag) -> Html {
+    let d = match flag {
+        MessageFlag::Held => "M-1.8-2.4v5M1.8-2.4v5",
+        MessageFlag::Doomed => "M-2.4-2.4l4.8 4.8M2.4-2.4l-4.8 4.8",
+        MessageFlag::Delayed => "M0-3v3.4l2.4 1.6",
+        MessageFlag::Copy => "M0-3v6M-3 0h6",
+    };
+    html! { <><circle class="flag-body" r="6" /><path class="flag-line" {d} /></> }
 }
 
 fn circle(r: f64) -> Html {
@@ -193,16 +194,6 @@ fn letter(text: &str, s: f64) -> Html {
 
 fn stroke(s: f64, d: &'static str) -> Html {
     html! { <path class="glyph-line" {d} transform={format!("scale({s:.2})")} /> }
-}
-
-/// The news of a commit, where its word has no room.
-pub(super) fn tick(scale: f64) -> Html {
-    html! {
-        <g class="tick" transform={format!("scale({scale:.2})")}>
-            <circle r="8.5" />
-            <path d="M-4 .2-1.2 3.2 4-3" />
-        </g>
-    }
 }
 
 /// The end of a message that does not arrive.

@@ -8,6 +8,7 @@ use crate::session::{SessionCommand, Store, View};
 use crate::ui::cluster::actions::open_form;
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::rules;
+use crate::ui::shared::widgets::px;
 use crate::words::{self, Piece};
 
 /// What the pointer and the keys do at a node, in every view.
@@ -82,6 +83,8 @@ pub(super) fn is_named(view: &View, node: NodeId) -> bool {
     }
 }
 
+const DOTS_RADIUS_PX: f64 = 8.5;
+
 pub(super) const UPPER_RIGHT: (f64, f64) = (1.0, -1.0);
 
 /// The button that opens the menu. Keyboard users open it from the node itself. `towards` is its direction from the
@@ -92,16 +95,27 @@ pub(super) fn dots(
     towards: (f64, f64),
     onclick: Callback<MouseEvent>,
 ) -> Html {
-    // The button must not cover the name of a small node.
-    let at = (radius * 0.86).max(radius * 0.5 + 9.5);
-    let scale = (radius / 36.0).clamp(1.0, 2.0);
+    let (at, scale) = offset_and_scale(radius);
     html! {
         <g class="dots" transform={format!("translate({:.1} {:.1}) scale({scale:.2})", at * towards.0, at * towards.1)}
             data-testid={format!("more-{}", id.number())}
             aria-hidden="true" {onclick}>
             <circle class="reach" r="13" />
-            <circle class="dots-body" r="8.5" />
+            <circle class="dots-body" r={px(DOTS_RADIUS_PX)} />
             <path class="dots-mark" d="M-4 0h.01M0 0h.01M4 0h.01" />
         </g>
     }
+}
+
+/// The direction of a menu's button that is to the upper right, but no higher than a card that begins `head` above the centre.
+pub(super) fn within_card(radius: f64, head: f64) -> (f64, f64) {
+    let (at, scale) = offset_and_scale(radius);
+    let up = ((head - DOTS_RADIUS_PX * scale) / at).clamp(0.0, 1.0);
+    ((2.0 - up * up).sqrt(), -up)
+}
+
+/// How far a menu's button is from the centre along each axis, and its scale. It must not cover the name of a small node.
+fn offset_and_scale(radius: f64) -> (f64, f64) {
+    let at = (radius * 0.86).max(radius * 0.5 + DOTS_RADIUS_PX + 1.0);
+    (at, (radius / 36.0).clamp(1.0, 2.0))
 }

@@ -22,6 +22,7 @@ const STYLES: &str = concat!(
     include_str!("../../../../style/base.css"),
     include_str!("../../../../style/views.css"),
     include_str!("../../../../style/figures.css"),
+    include_str!("../../../../style/network.css"),
     include_str!("../../../../style/catalog.css"),
     include_str!("../../../../style/logs.css"),
     include_str!("../../../../style/sequence.css"),

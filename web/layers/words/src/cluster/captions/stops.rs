@@ -2,8 +2,8 @@
 
 use std::ops::RangeInclusive;
 
-use glassraft_base::NodeId;
 use glassraft_base::etcd_api::lock_name;
+use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::{Sentence, Subject, Tally};
 use glassraft_explanation::stop::{
     Count, Highlight, MemberFate, ReadResult, ReadStep, RefusedWrite, Stop, Verdict,
@@ -62,6 +62,13 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 && let Some(lock) = lock_name(key) =>
         {
             phrase!(clients::Queues, node, lock = names::key(lock))
+        }
+        Highlight::Narrated(said @ Sentence::Crashed { node: crashed, .. }, _)
+            if *crashed == node
+                && setup.system_kind().has_raft_log()
+                && let Some(votes) = votes_at_crash(stop) =>
+        {
+            sentence(voice, setup.system_kind(), said).then(votes)
         }
         Highlight::Narrated(said, _) => {
             let told = sentence(voice, setup.system_kind(), said);
@@ -198,6 +205,25 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::CatalogLags => stops::lags().into(),
         Highlight::Majority(changed) => majority(stop, changed),
     }
+}
+
+/// How near to winning a candidate was when it crashed.
+fn votes_at_crash(stop: &Stop) -> Option<Phrase> {
+    let was = &stop.was;
+    if was.role() != Some(Role::Candidate) || !was.configuration.outgoing.is_empty() {
+        return None;
+    }
+    let votes = Tally::of(&was.configuration.voters, |voter| {
+        was.votes.contains(&voter)
+    });
+    if votes.count == 0 || votes.count >= votes.majority() {
+        return None;
+    }
+    Some(phrase!(
+        stops::CrashedCandidate,
+        votes = votes.count,
+        needed = votes.majority()
+    ))
 }
 
 pub(crate) fn refused(write: &RefusedWrite, entry: Phrase) -> Phrase {

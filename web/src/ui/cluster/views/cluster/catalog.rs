@@ -39,7 +39,7 @@ pub(super) fn catalog(
         let own_key = (!keys.are_services).then_some(&*row.key);
         let identity = own_key.map_or_else(|| place.to_string(), |key| key.escape_ascii().to_string());
         let entry = value.source.and_then(|source| content.rows.iter().find(|of_log| of_log.indexes.contains(&source.index)));
-        let below_entry = entry.map(|of_log| measures.log_height - of_log.y + measures.heading + top);
+        let below_entry = entry.map(|of_log| measures.log_height - of_log.y + measures.catalog_gap + top);
         html! {
             <g key={identity} class={classes!("card-row", asking.is_chosen(node.node, own_key).then_some("asked"))}
                 onclick={asking.onclick(node.node, own_key)} transform={format!("translate({inset:.1} {top:.1})")}>

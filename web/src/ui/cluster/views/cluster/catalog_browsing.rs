@@ -40,7 +40,7 @@ pub(super) struct BrowsingProps {
     pub(super) children: Html,
 }
 
-/// The controls at the end of the heading.
+/// The controls at the end of the line below the catalogs.
 #[component]
 pub(super) fn Controls(props: &BrowsingProps) -> Html {
     let (store, place, browsing) = (use_store(), use_node_ref(), &props.browsing);
@@ -48,10 +48,7 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
         (place.clone(), Rc::clone(&props.content.layout)),
         |(controls, layout)| {
             let (measures, size) = (&layout.measures, layout.size);
-            let middle = layout
-                .rows
-                .first()
-                .map_or(0.0, |row| row.catalog - measures.heading / 2.0);
+            let middle = layout.footer_middle();
             set_style(
                 controls,
                 "top",
@@ -60,12 +57,12 @@ pub(super) fn Controls(props: &BrowsingProps) -> Html {
             set_style(
                 controls,
                 "right",
-                &format!("{:.2}%", 100.0 * (1.0 - layout.heading_end() / size.width)),
+                &format!("{:.2}%", 100.0 * (1.0 - layout.footer_end() / size.width)),
             );
             set_style(
                 controls,
                 "font-size",
-                &format!("{:.1}px", measures.heading_font()),
+                &format!("{:.1}px", measures.footer_font),
             );
         },
     );

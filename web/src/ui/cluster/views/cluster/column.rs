@@ -1,4 +1,4 @@
-//! The column of a node: its log and its catalog.
+//! The card of a node, with its log and its catalog.
 
 use std::rc::Rc;
 
@@ -6,7 +6,6 @@ use glassraft_base::NodeId;
 use glassraft_run::NodeState;
 use yew::prelude::*;
 
-use crate::session::use_view;
 use crate::texts;
 use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::views::appearance::state_class;
@@ -21,14 +20,14 @@ use super::content::{Content, NodeContent};
 use super::layout::Layout;
 use super::log::{LogCell, applied_mark, entry_below, subject_frame, text_length};
 use super::measures::inset;
-use super::status::compared_entries;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct ColumnsProps {
     pub(super) layout: Rc<Layout>,
     pub(super) content: Rc<Content>,
-    /// How high each node stands, by [`NodeId::index`].
-    pub(super) lifts: Rc<[f64]>,
+    /// The entries that a voter has compared before refusing a candidate.
+    #[prop_or_default]
+    pub(super) compared: Vec<(NodeId, u64)>,
     /// Called with the entry that the user clicks.
     pub(super) on_entry: Callback<EntryId>,
     pub(super) asking: Asking,
@@ -36,7 +35,6 @@ pub(super) struct ColumnsProps {
 
 #[component]
 pub(super) fn Columns(props: &ColumnsProps) -> Html {
-    let compared = use_view(compared_entries);
     let pointed = use_state_eq(|| None::<Source>);
     let (point, leave) = (pointed.setter(), pointed.setter());
     let onpointerover = move |event: PointerEvent| {
@@ -48,7 +46,6 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     };
     let nodes = || props.content.nodes.iter();
     let shared = Shared {
-        compared,
         pointed: *pointed,
         names_terms: !use_named().hides_terms,
         longest: nodes()
@@ -68,8 +65,6 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
 
 /// What the columns have in common.
 struct Shared {
-    /// The entries that a voter has compared before refusing a candidate.
-    compared: Vec<(NodeId, u64)>,
     /// The entry that the user points at, in a log or by a value that it has written.
     pointed: Option<Source>,
     /// The width of the longest command in any log.
@@ -85,9 +80,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let Some(column) = layout.columns.get(index) else {
         return html! {};
     };
-    let lift = props.lifts.get(index).copied().unwrap_or(0.0);
-    let (Some(row), Some(center)) = (layout.rows.get(column.row), layout.center(index, lift))
-    else {
+    let Some(row) = layout.rows.get(column.row) else {
         return html! {};
     };
     let end = if layout.has_catalogs {
@@ -98,19 +91,20 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     let note = disk_note(layout, content, node, column.width);
     let log = log(props, node, column.width, shared);
     html! {
-        <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"))}
+        <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"),
+                (!node.is_known).then_some("unknown"))}
             data-column={node.node.number().to_string()}
             transform={format!("translate({:.1} 0)", column.x)}>
-            <rect class="column-body" y={px(center.y)} width={px(column.width)} height={px(end - center.y)} rx="14" />
+            <rect class="column-body" y={px(row.card)} width={px(column.width)} height={px(end - row.card)} rx="10" />
             <g transform={format!("translate(0 {:.1})", row.log)}>{ log }</g>
-            if layout.has_catalogs {
+            if layout.has_catalogs && node.is_known {
                 <g transform={format!("translate(0 {:.1})", row.catalog)}>
                     { catalog(content, node, column.width, &props.asking, shared.pointed) }
                 </g>
             }
             if let Some((note, font)) = note {
-                <text class="kept" x={px(column.width / 2.0)} y={px(f64::midpoint(row.catalog + layout.measures.catalog_height, row.end))}
-                    dy="0.3em" font-size={px(font)}>{ note }</text>
+                <text class="kept" x={px(column.width / 2.0)} y={px(row.center + layout.measures.foot())} dy="1em"
+                    font-size={px(font)}>{ note }</text>
             }
         </g>
     }
@@ -120,7 +114,7 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
     let (width, longest) = (column - 2.0 * inset(column), shared.longest);
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
-        let is_compared = shared.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        let is_compared = props.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
@@ -143,7 +137,7 @@ fn disk_note(
     node: &NodeContent,
     width: f64,
 ) -> Option<(&'static str, f64)> {
-    let is_down = matches!(node.state, NodeState::Down | NodeState::Removed);
+    let is_down = node.is_known && matches!(node.state, NodeState::Down | NodeState::Removed);
     let measures = &layout.measures;
     let is_short = width < 10.0 * measures.least;
     // Above a saved catalog that lacks a value of the log, a plain “kept on disk” would seem to contradict it.
@@ -157,12 +151,12 @@ fn disk_note(
         (_, true, false) => texts::views::log_kept(),
         (_, false, _) => "",
     };
-    let sizes = (
-        measures.least,
-        (measures.heading_font() * 0.9).max(measures.least),
-    );
+    let sizes = (measures.least, (measures.small * 0.9).max(measures.least));
     let kept_font = fitting_font(text_em(kept), width - 2.0, sizes);
-    let has_room = layout.has_note && (node.keeps_catalog || !content.rows.is_empty());
+    // The note leaves room for the node's status label.
+    let has_line = measures.meter - measures.status >= sizes.1;
+    let has_room =
+        has_line && layout.has_catalogs && (node.keeps_catalog || !content.rows.is_empty());
     let kept = Some(kept).filter(|kept| is_down && has_room && !kept.is_empty());
     kept.zip(kept_font)
 }

@@ -19,7 +19,6 @@ use crate::ui::cluster::views::display::drawn_size;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::shared::widgets::px;
 
-use super::content::lift;
 use super::layout::Layout;
 
 /// A pointer that moves less than this has clicked.
@@ -75,7 +74,7 @@ fn outcome(view: &View, layout: &Layout, node: NodeId, at: Point) -> Outcome {
     let mut centers = frame
         .nodes
         .iter()
-        .filter_map(|other| layout.center(other.node.index(), lift(other)));
+        .filter_map(|other| layout.center(other.node.index()));
     let is_away = centers.all(|center| distance(center, at) > AWAY * layout.measures.radius);
     let others = host.map_or(Vec::new(), |host| companions(frame, node, host.node));
     let mut actions = move_node(frame, node, &others);
@@ -113,7 +112,7 @@ fn order(layout: &Layout, node: NodeId, alone: Option<Point>) -> Vec<NodeId> {
     let middle = |of: NodeId| {
         let side = others().filter(|other| side_of(*other) == side_of(of));
         let places: Vec<f64> = side
-            .filter_map(|other| layout.center(other.index(), 0.0))
+            .filter_map(|other| layout.center(other.index()))
             .map(along)
             .collect();
         places.iter().sum::<f64>() / places.len() as f64

@@ -2,10 +2,10 @@
 
 use std::rc::Rc;
 
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, Role};
 use yew::prelude::*;
 
-use crate::session::use_view;
+use crate::session::{View, use_view};
 use crate::ui::cluster::views::timer_arc::{arc, passed};
 use crate::ui::shared::widgets::px;
 
@@ -19,28 +19,38 @@ const SMALLEST_PX: f64 = 16.0;
 pub(super) struct ElectionTimerProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
-    pub(super) lift: f64,
 }
 
 #[component]
 pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
-    let ElectionTimerProps { node, layout, lift } = props;
+    let ElectionTimerProps { node, layout } = props;
     let id = *node;
     let (of_timeout, is_first) =
-        use_view(move |view| (passed(view, id), is_first_to_time_out(view, id)));
-    let Some(center) = layout.center(id.index(), *lift) else {
+        use_view(move |view| (passed_at_follower(view, id), is_first_to_time_out(view, id)));
+    let Some(center) = layout.center(id.index()) else {
         return html! { <g /> };
     };
-    let outer = layout
-        .measures
-        .timer_radius()
-        .min(layout.columns[id.index()].width / 2.0 + 1.5);
-    let thickness = (outer - layout.measures.radius - 1.0).max(1.0);
-    let radius = outer - thickness / 2.0;
-    let passed = of_timeout.filter(|_| layout.measures.radius >= SMALLEST_PX && *lift == 0.0);
+    let (radius, thickness) = ring(layout, id);
+    let passed = of_timeout.filter(|_| layout.measures.radius >= SMALLEST_PX);
     let arc = passed.map(|part| arc(radius, part));
     html! {
         <g class={classes!("at-node", "ring", is_first.then_some("first"))} stroke-width={px(thickness)}
             transform={format!("translate({:.1} {:.1})", center.x, center.y)}>{ arc }</g>
     }
+}
+
+/// The radius and the thickness of the ring around a node.
+pub(super) fn ring(layout: &Layout, node: NodeId) -> (f64, f64) {
+    let widest = layout.columns[node.index()].width / 2.0 + 1.5;
+    let outer = layout.measures.timer_radius().min(widest);
+    let thickness = (outer - layout.measures.radius - 1.0).max(1.0);
+    (outer - thickness / 2.0, thickness)
+}
+
+/// The part of a node's timeout that has passed. Only the circle of a follower has room for a ring.
+fn passed_at_follower(view: &View, node: NodeId) -> Option<f64> {
+    if view.frame.node(node)?.role() != Some(Role::Follower) {
+        return None;
+    }
+    passed(view, node)
 }

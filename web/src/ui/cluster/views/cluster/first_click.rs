@@ -6,8 +6,8 @@ use yew::prelude::*;
 
 use crate::model::PageView;
 use crate::session::use_view;
-use crate::ui::cluster::views::client;
 use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::messages_in_flight::is_quiet;
 use crate::ui::cluster::views::text_width::bold_em;
 use crate::ui::shared::widgets::px;
 use crate::{browser, texts, words};
@@ -57,7 +57,7 @@ pub(super) struct FirstClickProps {
     pub(super) layout: Rc<Layout>,
 }
 
-/// The label stands below the leader, or beside it if its column is too small. It gives way to a meter, and there to a client.
+/// The label stands below the leader, or above it if its column is too small. It gives way to a meter, and there to messages.
 #[component]
 pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
     let is_wanted = use_first_click();
@@ -69,17 +69,17 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
         Some((
             leader.node.index(),
             view.setup.system_kind(),
-            client::all(view).is_empty(),
+            is_quiet(view),
         ))
     });
-    let label = idle.and_then(|(leader, system, is_alone)| {
+    let label = idle.and_then(|(leader, system, has_free_band)| {
         let lines = [
             words::systems::first_click(system, browser::is_touch_screen()),
             texts::systems::it_crashes(),
         ];
         let width_em = bold_em(lines[0]).max(bold_em(lines[1])) + 0.6;
         let (area, tip) = below(&props.layout, leader, width_em)
-            .or_else(|| beside(&props.layout, leader, width_em).filter(|_| is_alone))?;
+            .or_else(|| above(&props.layout, leader, width_em).filter(|_| has_free_band))?;
         Some(draw(lines, area, tip))
     });
     html! { <g>{ label }</g> }
@@ -87,7 +87,7 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
 
 /// The place of the label, and the point of its edge that has the tip.
 fn below(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
-    let room = layout.meter_area(leader, 1.0)?;
+    let room = layout.meter_area(leader)?;
     let font = (room.width / width_em)
         .min((room.height - TIP_PX) / HEIGHT_EM)
         .min(FONTS_PX.1);
@@ -102,18 +102,14 @@ fn below(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)>
     (font >= FONTS_PX.0).then(|| (Area::around(middle, width_em * font, HEIGHT_EM * font), tip))
 }
 
-fn beside(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
-    let (node, font) = (layout.center(leader, 1.0)?, FONTS_PX.0);
-    let inwards = -(node.x - layout.size.width / 2.0).signum();
-    let tip = Point {
-        x: node.x + inwards * (layout.measures.radius + TIP_PX),
-        y: (node.y - layout.measures.radius * 0.5).max(HEIGHT_EM * font / 2.0),
-    };
-    let middle = Point {
-        x: tip.x + inwards * width_em * font / 2.0,
-        ..tip
-    };
-    Some((Area::around(middle, width_em * font, HEIGHT_EM * font), tip))
+fn above(layout: &Layout, leader: usize, width_em: f64) -> Option<(Area, Point)> {
+    let width = width_em * FONTS_PX.0;
+    let height = HEIGHT_EM * FONTS_PX.0;
+    let bottom = (layout.row_of(leader)?.card - TIP_PX).max(height);
+    let tip = Point::new(layout.center(leader)?.x, bottom);
+    let x = tip.x.min(layout.size.width - width / 2.0).max(width / 2.0);
+    let middle = Point::new(x, bottom - height / 2.0);
+    Some((Area::around(middle, width, height), tip))
 }
 
 fn draw([what, why]: [&'static str; 2], area: Area, tip: Point) -> Html {

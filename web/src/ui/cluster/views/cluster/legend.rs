@@ -14,7 +14,7 @@ use crate::words::legend::Mark;
 use crate::words::{self, ClientStatus};
 
 use super::log::applied_mark;
-use super::message_queues::stack;
+use super::network::marks_of_network;
 
 pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     let count = |class: &'static str| {
@@ -26,19 +26,7 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
     let value =
         |class: &'static str| html! { <g {class}>{ rect("value-paper") }{ rect("card-edge") }</g> };
     let entry = |class: &'static str, cover: Option<Html>| html! { <g {class}>{ rect("paper") }{ rect("box") }{ cover }</g> };
-    vec![
-        (
-            Mark::Messages,
-            html! { <path class="link" d="M-17 0H17" /> },
-        ),
-        (
-            Mark::ChangedLink,
-            html! { <path class="link changed" d="M-17 0H17" /> },
-        ),
-        (
-            Mark::Queue,
-            html! { <g class="queue" transform="scale(0.6)">{ stack(2) }</g> },
-        ),
+    let mut marks = vec![
         (
             Mark::Client,
             bubble(0, &ClientStatus::Waiting(1), Point::default(), 1.0),
@@ -83,5 +71,7 @@ pub(crate) fn marks_of_cluster() -> Vec<(Mark, Html)> {
             Mark::Stale,
             html! { <>{ value("value old") }<path class="tag" d="M13-10v9l-9-9z" /></> },
         ),
-    ]
+    ];
+    marks.extend(marks_of_network());
+    marks
 }

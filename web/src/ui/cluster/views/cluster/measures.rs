@@ -43,30 +43,46 @@ const NARROW_LOG_FONT_PX: f64 = 14.0;
 /// The largest height of a status label, as a part of the meter's height.
 const MAX_STATUS_SHARE: f64 = 0.56;
 
-/// The height of the catalogs' heading on a projector, in rows of a log. On a page it takes a whole row.
-const PROJECTED_HEADING_ROWS: f64 = 0.78;
-const MIN_HEADING_EM: f64 = 1.1;
+/// The space between a log and its catalog, in the smallest letters.
+const CATALOG_GAP_EM: f64 = 0.3;
 
-/// The largest part of the heading's height that its letters take.
-const LETTERS_IN_HEADING: f64 = 0.95;
+/// The height of the line below the catalogs, as a multiple of its font size.
+const FOOTER_LINE: f64 = 1.2;
+
+/// The least height of that line, whose controls have to be large enough for a finger.
+const MIN_FOOTER_PX: f64 = 19.0;
 
 /// The distance from the centre of a node to the texts below it, apart from [`TEXT_GAP_PX`].
-const TEXT_BELOW_RADII: f64 = 1.2;
+const TEXT_BELOW_RADII: f64 = 1.17;
 const TEXT_GAP_PX: f64 = 1.0;
 
 /// The font size of a message, as a part of that of a log entry.
 const MESSAGE_FONT_SHARE: f64 = 0.88;
 
-/// The font size of a message with several words, as a part of that of a note.
-const PILL_FONT_SHARE: f64 = 0.8;
-const MIN_PILL_FONT_EM: f64 = 1.15;
-const HEXAGON_RADII: f64 = 1.05;
+/// The least font size of a message on a projector, where the last row has to read it while it moves.
+const MIN_PROJECTED_MESSAGE_PX: f64 = 18.0;
 
-/// The distance from the centre of a leader to the top of its crown, in radii of its hexagon.
-const CROWN_TOP_RADII: f64 = 1.42;
-const TIMER_RADII: f64 = 1.24;
+/// The height of a message, and the distance between two lanes, as multiples of a message's font size.
+const MESSAGE_HEIGHT_EM: f64 = 1.22;
+const LANE_PITCH_EM: f64 = 1.34;
 
-/// The font size at which the shapes of messages have a scale of 1.
+/// The height that the band has for arrowheads below its lowest lane, as a multiple of a message's font size.
+const BAND_FOOT_EM: f64 = 0.45;
+
+/// The height that the band has for a client's wire above its highest lane.
+pub(super) const BAND_HEAD_PX: f64 = 2.5;
+
+/// The distance from the top of a card to the centre of its node, in radii. A leader's crown rises above the card.
+const CARD_TOP_RADII: f64 = 1.24;
+
+/// The distance from the centre of a leader to the top of its crown, in radii.
+const CROWN_TOP_RADII: f64 = 1.5;
+
+/// Half the width of a crown, in radii.
+const CROWN_RADII: f64 = 0.4;
+const TIMER_RADII: f64 = 1.18;
+
+/// The font size at which small signs have a scale of 1.
 const UNSCALED_MESSAGE_FONT_PX: f64 = 11.0;
 
 /// The [`inset`] as a part of the column's width.
@@ -91,6 +107,10 @@ pub(super) struct Measures {
     pub(super) small: f64,
     /// The smallest legible font size. A text that would need a smaller one is shortened or left out.
     pub(super) least: f64,
+    /// The font size of a message.
+    pub(super) message: f64,
+    /// The number of lanes in the band.
+    pub(super) lanes: usize,
     pub(super) details: Details,
     /// The radius of a node.
     pub(super) radius: f64,
@@ -102,8 +122,10 @@ pub(super) struct Measures {
     /// The distance from one row of a log to the next.
     pub(super) pitch: f64,
     pub(super) log_height: f64,
-    /// The space between log and catalog, for the heading of the catalogs.
-    pub(super) heading: f64,
+    /// The space between a log and its catalog.
+    pub(super) catalog_gap: f64,
+    /// The font size of the line below the catalogs.
+    pub(super) footer_font: f64,
     pub(super) catalog_rows: usize,
     pub(super) catalog_height: f64,
 }
@@ -149,18 +171,28 @@ impl Measures {
             (MAX_VALUE_SHARE, MAX_RADIUS_SHARE)
         };
         let radius = (proportions.radius * unit).min(column * radius_share);
+        let log = font(base.log, (column * MAX_LOG_SHARE).max(NARROW_LOG_FONT_PX));
+        let small = font(base.small, f64::MAX);
+        let is_projector = least >= LEAST_PROJECTED_PX;
+        let least_message = if is_projector {
+            MIN_PROJECTED_MESSAGE_PX
+        } else {
+            least
+        };
         Self {
             value: font(base.value, column * value_share),
             second: font(base.second, column * MAX_SECOND_SHARE),
-            log: font(base.log, (column * MAX_LOG_SHARE).max(NARROW_LOG_FONT_PX)),
+            log,
             title: font(base.title, f64::MAX),
             key: font(base.key, f64::MAX),
-            small: font(base.small, f64::MAX),
+            small,
             least,
+            message: (log * MESSAGE_FONT_SHARE).max(least_message),
+            lanes: proportions.lanes,
             details: Details::new(
                 radius / least,
                 column / least,
-                proportions.has_line_for_role() || least >= LEAST_PROJECTED_PX,
+                proportions.has_line_for_role() || is_projector,
             ),
             radius,
             meter: proportions.meter * unit,
@@ -172,14 +204,8 @@ impl Measures {
             log_rows,
             pitch: pitch * unit,
             log_height: log_rows as f64 * pitch * unit,
-            heading: (pitch
-                * if kind == DisplayKind::Page {
-                    1.0
-                } else {
-                    PROJECTED_HEADING_ROWS
-                })
-            .max(MIN_HEADING_EM)
-                * unit,
+            catalog_gap: CATALOG_GAP_EM * unit,
+            footer_font: if is_projector { unit } else { small },
             catalog_rows,
             catalog_height: catalog_rows as f64 * catalog_pitch * unit,
         }
@@ -201,10 +227,14 @@ impl Measures {
         }
     }
 
-    pub(super) fn heading_font(&self) -> f64 {
-        self.small
-            .min(self.heading * LETTERS_IN_HEADING)
-            .max(self.least)
+    /// The height of the line below the catalogs.
+    pub(super) fn footer(&self) -> f64 {
+        (self.footer_font * FOOTER_LINE).max(MIN_FOOTER_PX)
+    }
+
+    /// The distance from the top of a card to the centre of its node.
+    pub(super) fn head(&self) -> f64 {
+        self.radius * CARD_TOP_RADII
     }
 
     /// The distance from the centre of a node to the end of so many lines below it.
@@ -217,26 +247,33 @@ impl Measures {
         self.below(self.details.lines_below())
     }
 
-    /// The font size on and beside messages.
-    pub(super) fn message(&self) -> f64 {
-        (self.log * MESSAGE_FONT_SHARE).max(self.least)
+    pub(super) fn message_height(&self) -> f64 {
+        self.message * MESSAGE_HEIGHT_EM
     }
 
-    /// The font size on a message that says several words.
-    pub(super) fn pill(&self) -> f64 {
-        (self.small * PILL_FONT_SHARE)
-            .max(self.least * MIN_PILL_FONT_EM)
-            .min(self.message())
+    pub(super) fn lane_pitch(&self) -> f64 {
+        self.message * LANE_PITCH_EM
     }
 
-    /// The radius of the hexagon of a leader.
-    pub(super) fn hexagon(&self) -> f64 {
-        self.radius * HEXAGON_RADII
+    /// The distance from the top of the cards to the middle of the lowest lane.
+    pub(super) fn lowest_lane(&self) -> f64 {
+        self.message * BAND_FOOT_EM + self.message_height() / 2.0
     }
 
-    /// The distance from the centre of a leader to the top of its crown.
+    /// The height of the band.
+    pub(super) fn band(&self) -> f64 {
+        let upper_lanes = self.lanes.saturating_sub(1) as f64 * self.lane_pitch();
+        self.lowest_lane() + upper_lanes + self.message_height() / 2.0 + BAND_HEAD_PX
+    }
+
+    /// How far a leader's crown rises above its card.
+    pub(super) fn crown_top(&self) -> f64 {
+        self.radius * CROWN_TOP_RADII - self.head()
+    }
+
+    /// Half the width of a leader's crown.
     pub(super) fn crown(&self) -> f64 {
-        self.hexagon() * CROWN_TOP_RADII
+        self.radius * CROWN_RADII
     }
 
     /// The outer radius of the election timer around a follower.
@@ -244,9 +281,9 @@ impl Measures {
         self.radius * TIMER_RADII
     }
 
-    /// The factor for the shapes of messages.
+    /// The factor for small signs, such as the cross of a lost message.
     pub(super) fn scale(&self) -> f64 {
-        self.message() / UNSCALED_MESSAGE_FONT_PX
+        self.message / UNSCALED_MESSAGE_FONT_PX
     }
 }
 

@@ -21,24 +21,16 @@ const NAME_EM: f64 = 8.0;
 #[derive(PartialEq, Properties)]
 pub(super) struct MemberHealthProps {
     pub(super) layout: Rc<Layout>,
-    pub(super) lifts: Rc<[f64]>,
     pub(super) report: Rc<ClusterReport>,
 }
 
 #[component]
 pub(super) fn MemberHealth(props: &MemberHealthProps) -> Html {
-    let MemberHealthProps {
-        layout,
-        lifts,
-        report,
-    } = props;
+    let MemberHealthProps { layout, report } = props;
     let states: Vec<_> = use_view(|view| view.frame.nodes.iter().map(|node| node.state).collect());
     let column = |(node, member): (NodeId, &MemberReport)| {
         let (index, place) = (node.index(), layout.columns.get(node.index())?);
-        let (top, end) = (
-            layout.center(index, *lifts.get(index)?)?.y,
-            layout.rows[place.row].end,
-        );
+        let (top, end) = (layout.rows[place.row].card, layout.rows[place.row].end);
         let facts = [
             (real_cluster::entries_behind(), behind(report, member)),
             (real_cluster::of_quota(), fill(member)),

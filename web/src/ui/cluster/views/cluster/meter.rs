@@ -25,8 +25,6 @@ use super::{meter_drawing, status_label};
 #[derive(PartialEq, Properties)]
 pub(super) struct MetersProps {
     pub(super) layout: Rc<Layout>,
-    /// How high each node stands, by [`NodeId::index`].
-    pub(super) lifts: Rc<[f64]>,
 }
 
 #[component]
@@ -39,8 +37,7 @@ pub(super) fn Meters(props: &MetersProps) -> Html {
             .collect::<Vec<_>>()
     });
     let drawn = nodes.into_iter().filter_map(|(node, count, status)| {
-        let lift = *props.lifts.get(node.index())?;
-        let room = props.layout.meter_area(node.index(), lift)?;
+        let room = props.layout.meter_area(node.index())?;
         Some(draw(node, count, status, &props.layout.measures, room))
     });
     html! { <g class="fronts">{ for drawn }</g> }

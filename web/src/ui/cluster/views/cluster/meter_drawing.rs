@@ -12,7 +12,7 @@ use crate::ui::shared::widgets::{MeterShape, px};
 use super::measures::{LINE, Measures};
 
 /// The height of a row of boxes with names, the width of a box beside its name, and the space below a meter, in em.
-const BOX_EM: f64 = 1.75;
+const BOX_EM: f64 = 1.6;
 const PADDING_EM: f64 = 0.36;
 const BELOW_EM: f64 = 0.25;
 

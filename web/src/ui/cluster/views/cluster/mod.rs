@@ -1,4 +1,4 @@
-//! The Cluster view: the nodes in a row, each with its log and its catalog, and the messages between them.
+//! The Cluster view: the nodes in a row, each with its log and its catalog, below a band in which their messages travel.
 //!
 //! Start with [`picture`], which stacks the parts. Before anything is drawn, [`layout`] gives each node a column, and [`content`]
 //! chooses the entries and keys that have room in it.
@@ -10,46 +10,40 @@
 //! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
 //! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
-//! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_heading`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
-//! | messages and clients | [`traffic`], [`message_placement`], [`message_paths`], [`message_queues`], [`client_box`], [`free_space`] |
-//! | the network | [`links`], [`partition`], [`drag`] |
+//! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_footer`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
+//! | wires, messages and clients | [`network`] |
+//! | partitions | [`partition`], [`drag`] |
+//! | what one node knows | [`seen_by_node`] |
 //! | notices and help | [`first_click`], [`broken_rules`], [`legend`] |
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
 //! | a real cluster | [`member_health`] |
-//!
-//! Leaders and candidates stand above the followers. How far a node is raised is its *lift*, from 0 to 1.
 
 mod broken_rules;
 mod caption_focus;
 mod catalog;
 mod catalog_browsing;
-mod catalog_heading;
+mod catalog_footer;
 mod catalog_table;
 mod catalog_value;
-mod client_box;
 mod column;
 mod content;
 mod drag;
 mod election_timer;
 mod first_click;
-mod free_space;
 mod layout;
 mod layout_needs;
 mod leases;
 mod legend;
-mod links;
 mod log;
 mod measures;
 mod member_health;
 mod mesh;
 mod mesh_places;
-mod message_paths;
-mod message_placement;
-mod message_queues;
 mod meter;
 mod meter_counts;
 mod meter_drawing;
 mod meter_replicas;
+mod network;
 mod node;
 mod node_label;
 mod partition;
@@ -57,10 +51,10 @@ mod picture;
 mod program_exits;
 mod proportions;
 mod row_labels;
+mod seen_by_node;
 mod status;
 mod status_label;
 mod stray_messages;
-mod traffic;
 
 pub(super) use drag::Drag;
 pub(super) use layout::Layout;
@@ -72,3 +66,4 @@ pub(crate) use mesh::is_mesh;
 #[cfg(all(test, not(target_family = "wasm")))]
 pub(crate) use meter_replicas::meter_of;
 pub(super) use picture::ClusterPicture;
+pub(super) use seen_by_node::KnownPicture;

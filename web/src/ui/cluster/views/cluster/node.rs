@@ -11,22 +11,18 @@ use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice};
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::appearance::{NodeAppearance, role};
-use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::lesson_focus::{Named, use_named};
 use crate::ui::cluster::views::node_and_message_shapes::node_shape;
-use crate::ui::cluster::views::node_controls::{NodeControls, UPPER_RIGHT, dots, is_named};
+use crate::ui::cluster::views::node_controls::{NodeControls, dots, is_named, within_card};
 use crate::words;
 
 use super::layout::Layout;
-use super::measures::Details;
 use super::node_label::NodeLabel;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct NodeProps {
     pub(super) node: NodeId,
     pub(super) layout: Rc<Layout>,
-    /// How high the node stands: 0 for a follower, 1 for a leader or a candidate.
-    pub(super) lift: f64,
     /// Whether the node leaves out its role and its term.
     pub(super) names_only: bool,
     /// What the node's catalog says, for screen readers.
@@ -39,7 +35,6 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let NodeProps {
         node: id,
         layout,
-        lift,
         names_only,
         catalog,
         open_menu,
@@ -50,7 +45,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
     let unknown_role = use_view(move |view| unknown_role(view, id));
     let is_named = use_view(move |view| is_named(view, id));
     let (store, named) = (use_store(), use_named());
-    let (Some(look), Some(center)) = (look, layout.center(id.index(), *lift)) else {
+    let (Some(look), Some(center)) = (look, layout.center(id.index())) else {
         return html! { <g /> };
     };
     let radius = layout.measures.radius;
@@ -68,7 +63,6 @@ pub(super) fn Node(props: &NodeProps) -> Html {
         DisplayState::Up(_) if named.hides_roles => DisplayState::Up(Role::Follower),
         state => state,
     };
-    let towards = menu_button_direction(layout, center, *lift);
     let menu_at = (center.x + radius * 0.9, center.y - radius * 0.6);
     let NodeControls {
         onclick,
@@ -87,7 +81,7 @@ pub(super) fn Node(props: &NodeProps) -> Html {
             {onclick} {onkeydown} {oncontextmenu}>
             { node_shape(shape, radius) }
             { label.draw(&look, &layout.measures) }
-            if !named.hides_logs { { dots(id, radius, towards, onmore) } }
+            if !named.hides_logs { { dots(id, radius, within_card(radius, layout.measures.head()), onmore) } }
         </g>
     }
 }
@@ -146,22 +140,6 @@ fn unknown_role(view: &View, id: NodeId) -> Option<&'static str> {
     let silent = member.filter(|known| known.status.is_none())?;
     let is_leader = view.frame.node(id)?.role().is_some();
     (!is_leader).then(|| words::real_cluster::unknown_role(silent))
-}
-
-/// The direction from a node's centre to the button of its menu.
-fn menu_button_direction(layout: &Layout, center: Point, lift: f64) -> (f64, f64) {
-    // The messages of a raised node would cover its button, unless that faces the edge of the picture.
-    let outwards = (center.x - layout.size.width / 2.0).signum();
-    if lift > 0.0 {
-        // Lower down, the button of a small node would cover its term.
-        if layout.measures.details == Details::BothInside {
-            (1.2 * outwards, 0.6)
-        } else {
-            (outwards, -1.0)
-        }
-    } else {
-        UPPER_RIGHT
-    }
 }
 
 /// Says which nodes are on this node's side of a partition; `None` if it is on no side.

@@ -77,8 +77,8 @@ impl NodeLabel {
         let second = (0.36, 0.4, 1.5);
         let placed = match details {
             Details::BothInside => [
-                inside(role, (0.06, 0.3, 1.72)),
-                inside(term, (0.48, 0.3, 1.3)),
+                inside(role, (0.03, 0.3, 1.72)),
+                inside(term, (0.45, 0.3, 1.3)),
             ],
             Details::RoleBelow => [below(role, 0.0, 0.0), inside(term, second)],
             Details::TwoLinesBelow => [below(role, 0.0, 0.0), below(term, 0.0, 1.0)],
@@ -96,7 +96,7 @@ impl NodeLabel {
         let lines = placed
             .map(|line| line.filter(|line| !lacks_term && text_em(&line.text) * line.font <= room));
         let (y, font) = match (lines.iter().flatten().any(|line| line.y < radius), details) {
-            (true, Details::BothInside) => (-0.4, 0.5),
+            (true, Details::BothInside) => (-0.42, 0.5),
             (true, _) => (-0.3, 0.6),
             (false, _) => (0.0, 0.72),
         };

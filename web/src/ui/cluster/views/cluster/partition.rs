@@ -15,6 +15,7 @@ use crate::ui::shared::widgets::px;
 use crate::words;
 
 use super::layout::{Column, Layout};
+use super::measures::LETTERS_IN_ROW;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct PartitionProps {
@@ -119,10 +120,15 @@ fn title(layout: &Layout, index: usize, voters: SideVoters, system: SystemKind) 
         (&long, None),
         (&short, None),
     ];
+    let least = layout.measures.least;
+    let largest = layout
+        .title_font()
+        .min(place.height * LETTERS_IN_ROW)
+        .max(least);
     forms.into_iter().find_map(|(count, verdict)| {
         let indent_em = bold_em(count) + 0.6;
         let width_em = verdict.map_or(text_em(count), |said| indent_em + text_em(said));
-        let font = fitting_font(width_em, place.width, (layout.measures.least, layout.title_font()))?;
+        let font = fitting_font(width_em, place.width, (least, largest))?;
         let y = place.y + place.height * 0.58;
         Some(html! {
             <>

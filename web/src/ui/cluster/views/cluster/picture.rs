@@ -20,23 +20,23 @@ use crate::ui::shared::widgets::px;
 use super::broken_rules::BrokenRulesLabel;
 use super::caption_focus::caption_focus;
 use super::catalog_browsing::{Controls, Scroller, controls_em};
-use super::catalog_heading::CatalogHeading;
+use super::catalog_footer::CatalogFooter;
 use super::catalog_table::spoken_table;
 use super::column::Columns;
-use super::content::{Browsing, Content, Interest, lift};
+use super::content::{Browsing, Content, Interest};
 use super::election_timer::ElectionTimer;
 use super::first_click::FirstClick;
 use super::layout::Layout;
 use super::leases::Leases;
-use super::links::Links;
 use super::member_health::MemberHealth;
 use super::meter::Meters;
+use super::network::Band;
 use super::node::Node;
 use super::partition::Partition;
 use super::program_exits::ProgramExits;
 use super::row_labels::RowLabels;
+use super::status::compared_entries;
 use super::stray_messages::StrayMessages;
-use super::traffic::Traffic;
 
 #[derive(PartialEq, Properties)]
 pub(in crate::ui::cluster::views) struct ClusterPictureProps {
@@ -55,6 +55,9 @@ pub(in crate::ui::cluster::views) struct ClusterPictureProps {
     pub(in crate::ui::cluster::views) on_entry: Callback<EntryId>,
     #[prop_or_default]
     pub(in crate::ui::cluster::views) asking: Asking,
+    /// The message that the user points at, or whose menu is open.
+    #[prop_or_default]
+    pub(in crate::ui::cluster::views) selected: Option<EventId>,
     /// Called with the message under the pointer.
     pub(in crate::ui::cluster::views) on_point: Callback<Option<EventId>>,
     pub(in crate::ui::cluster::views) open_menu: Callback<OpenMenu>,
@@ -75,7 +78,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let browsing = use_state_eq(Browsing::default);
     let content = use_content(&props.layout, &browsing);
     let layout = &content.layout;
-    let lifts = use_lifts(has_roles);
+    let compared = use_view(compared_entries);
     let is_asking = use_view(|view| {
         view.throttled
             .lesson
@@ -85,10 +88,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
     let real_cluster = use_view(|view| view.report().cloned());
     let (width, height) = (layout.size.width, layout.size.height);
     let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
-    let each_node = |draw: &dyn Fn(NodeId, f64) -> Html| {
-        let lift = |id: NodeId| lifts.get(id.index()).copied().unwrap_or(0.0);
-        ids.iter().map(|id| draw(*id, lift(*id))).collect::<Html>()
-    };
+    let each_node = |draw: &dyn Fn(NodeId) -> Html| ids.iter().copied().map(draw).collect::<Html>();
     let has_catalogs = layout.has_catalogs && real_cluster.is_none();
     // The first steps of the course have a single key, and as few controls as possible.
     let has_controls = props.is_usable && (!layout.needs.hides_logs || layout.is_enlarged());
@@ -104,33 +104,32 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             aria-label={texts::views::cluster_view()}>
             { hatch() }
             <Partition layout={Rc::clone(layout)} />
-            if has_roles { <Links layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} open_menu={open_menu.clone()} /> }
             if let Some(report) = real_cluster.clone() {
-                <MemberHealth layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} {report} />
+                <MemberHealth layout={Rc::clone(layout)} {report} />
             } else {
-                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} lifts={Rc::clone(&lifts)}
+                <Columns layout={Rc::clone(layout)} content={Rc::clone(&content)} {compared}
                     on_entry={on_entry.clone()} asking={asking.clone()} />
                 if has_catalogs {
-                    <CatalogHeading content={Rc::clone(&content)} controls_em={if has_controls { controls_em(layout) } else { 0.0 }} />
+                    <CatalogFooter content={Rc::clone(&content)} controls_em={if has_controls { controls_em(layout) } else { 0.0 }} />
                 }
                 <ProgramExits layout={Rc::clone(layout)} />
                 <Leases layout={Rc::clone(layout)} content={Rc::clone(&content)} />
-                if has_roles { <Meters layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} /> }
+                if has_roles { <Meters layout={Rc::clone(layout)} /> }
             }
             if has_roles {
-                <g>{ each_node(&|node, lift| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} {lift} /> }) }</g>
+                <g>{ each_node(&|node| html! { <ElectionTimer key={node.number()} {node} layout={Rc::clone(layout)} /> }) }</g>
             }
-            <g>{ each_node(&|node, lift| html! {
-                <Node key={node.number()} {node} layout={Rc::clone(layout)} {lift} names_only={props.names_only}
+            <g>{ each_node(&|node| html! {
+                <Node key={node.number()} {node} layout={Rc::clone(layout)} names_only={props.names_only}
                     catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
-            // Keys and messages follow after the nodes in the order of the Tab key.
+            // Keys, wires and messages follow after the nodes in the order of the Tab key.
             if real_cluster.is_none() {
                 <RowLabels layout={Rc::clone(layout)} content={Rc::clone(&content)} asking={has_controls.then(|| asking.clone())} />
             }
-            <Traffic layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} shows_all={*shows_all}
+            <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
                 on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
-            <StrayMessages layout={Rc::clone(layout)} lifts={Rc::clone(&lifts)} />
+            <StrayMessages layout={Rc::clone(layout)} />
             if props.is_usable { <FirstClick layout={Rc::clone(layout)} /> }
             <BrokenRulesLabel layout={Rc::clone(layout)} />
         </svg>
@@ -174,17 +173,5 @@ fn use_content(usual: &Rc<Layout>, chosen: &Browsing) -> Rc<Content> {
                 browsing,
             },
         )
-    })
-}
-
-/// How high each node stands, by [`NodeId::index`]. All stand level while a lesson hides their roles.
-#[hook]
-fn use_lifts(has_roles: bool) -> Rc<[f64]> {
-    use_view(move |view| {
-        view.frame
-            .nodes
-            .iter()
-            .map(|node| if has_roles { lift(node) } else { 0.0 })
-            .collect()
     })
 }

@@ -1,4 +1,4 @@
-//! How the nodes, the logs and the catalogs share the height of the view.
+//! How the network, the nodes, the logs and the catalogs share the height of the view.
 
 use crate::browser::Size;
 use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
@@ -6,6 +6,8 @@ use crate::ui::cluster::views::display::{DisplayKind, NARROW_PX, least_font};
 /// The heights of the parts of a column, as multiples of the smallest legible font size.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Proportions {
+    /// The most lanes of the band above the nodes.
+    pub(super) lanes: usize,
     /// The radius of a node.
     pub(super) radius: f64,
     /// The height of the meter below a leader.
@@ -23,17 +25,18 @@ pub(super) struct Proportions {
 impl Proportions {
     /// Whether a node that its column makes too small for its role gets a line for the role below it.
     pub(super) fn has_line_for_role(&self) -> bool {
-        self.radius > RADIUS_FOR_ROLE_EM
+        self.radius >= RADIUS_FOR_ROLE_EM
     }
 }
 
 /// The smallest radius of a node that has room for both its role and its term.
-pub(super) const RADIUS_FOR_ROLE_EM: f64 = 2.9;
+pub(super) const RADIUS_FOR_ROLE_EM: f64 = 2.4;
 
-/// The proportions that fill a projector of 1280 × 720.
+/// The proportions of a view that has enough height.
 pub(super) const USUAL: Proportions = Proportions {
-    radius: 2.95,
-    meter: 4.6,
+    lanes: 4,
+    radius: 2.5,
+    meter: 4.45,
     log_rows: 5,
     log_pitch: 1.8,
     catalog_rows: 3,
@@ -41,31 +44,33 @@ pub(super) const USUAL: Proportions = Proportions {
     zoom: 1.0,
 };
 
-/// The proportions for views that are too low for [`USUAL`], the highest first.
+/// The proportions for views that are too low for [`USUAL`], the highest first. The first fills a projector of 1280 × 720.
 #[rustfmt::skip] // One choice a line reads as the table that it is.
-const LOWER: [Proportions; 9] = [
-    Proportions { radius: 2.95, meter: 3.9, log_rows: 4, log_pitch: 1.7, catalog_rows: 3, catalog_pitch: 1.8, zoom: 1.0 },
-    Proportions { radius: 2.2, meter: 3.9, log_rows: 4, log_pitch: 1.6, catalog_rows: 3, catalog_pitch: 1.7, zoom: 1.0 },
-    Proportions { radius: 2.2, meter: 3.9, log_rows: 4, log_pitch: 1.5, catalog_rows: 2, catalog_pitch: 1.7, zoom: 1.0 },
-    Proportions { radius: 2.2, meter: 2.6, log_rows: 3, log_pitch: 1.45, catalog_rows: 2, catalog_pitch: 1.55, zoom: 1.0 },
-    Proportions { radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.35, catalog_rows: 2, catalog_pitch: 1.4, zoom: 1.0 },
-    Proportions { radius: 1.2, meter: 2.6, log_rows: 2, log_pitch: 1.3, catalog_rows: 1, catalog_pitch: 1.5, zoom: 1.0 },
-    Proportions { radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.25, catalog_rows: 1, catalog_pitch: 1.3, zoom: 1.0 },
-    Proportions { radius: 1.2, meter: 0.3, log_rows: 2, log_pitch: 1.2, catalog_rows: 1, catalog_pitch: 1.2, zoom: 1.0 },
+const LOWER: [Proportions; 10] = [
+    Proportions { lanes: 4, radius: 2.45, meter: 4.42, log_rows: 4, log_pitch: 1.64, catalog_rows: 3, catalog_pitch: 1.63, zoom: 1.0 },
+    Proportions { lanes: 4, radius: 2.45, meter: 3.2, log_rows: 4, log_pitch: 1.55, catalog_rows: 3, catalog_pitch: 1.55, zoom: 1.0 },
+    Proportions { lanes: 4, radius: 1.3, meter: 3.2, log_rows: 4, log_pitch: 1.45, catalog_rows: 3, catalog_pitch: 1.45, zoom: 1.0 },
+    Proportions { lanes: 4, radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.4, catalog_rows: 2, catalog_pitch: 1.45, zoom: 1.0 },
+    Proportions { lanes: 2, radius: 1.3, meter: 2.6, log_rows: 3, log_pitch: 1.35, catalog_rows: 2, catalog_pitch: 1.4, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 2.6, log_rows: 3, log_pitch: 1.3, catalog_rows: 2, catalog_pitch: 1.3, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 2.6, log_rows: 2, log_pitch: 1.3, catalog_rows: 1, catalog_pitch: 1.5, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.25, catalog_rows: 1, catalog_pitch: 1.3, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 0.3, log_rows: 2, log_pitch: 1.2, catalog_rows: 1, catalog_pitch: 1.2, zoom: 1.0 },
     LOWEST,
 ];
 
 /// The proportions with enlarged catalogs, the highest first. These catalogs also get all the height that is left.
 #[rustfmt::skip] // One choice a line reads as the table that it is.
 const ENLARGED: [Proportions; 4] = [
-    Proportions { radius: 1.3, meter: 2.6, log_rows: 2, log_pitch: 1.7, catalog_rows: 6, catalog_pitch: 1.7, zoom: 1.0 },
-    Proportions { radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.4, catalog_rows: 6, catalog_pitch: 1.6, zoom: 1.0 },
-    Proportions { radius: 1.2, meter: 0.3, log_rows: 1, log_pitch: 1.3, catalog_rows: 4, catalog_pitch: 1.4, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.3, meter: 2.6, log_rows: 2, log_pitch: 1.7, catalog_rows: 6, catalog_pitch: 1.7, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 1.3, log_rows: 2, log_pitch: 1.4, catalog_rows: 6, catalog_pitch: 1.6, zoom: 1.0 },
+    Proportions { lanes: 1, radius: 1.2, meter: 0.3, log_rows: 1, log_pitch: 1.3, catalog_rows: 4, catalog_pitch: 1.4, zoom: 1.0 },
     LOWEST,
 ];
 
 /// The last resort, which is used even if it does not fit.
 pub(super) const LOWEST: Proportions = Proportions {
+    lanes: 1,
     radius: 1.0,
     meter: 0.0,
     log_rows: 1,
@@ -134,7 +139,7 @@ impl ZoomLimits {
             },
             DisplayKind::Page => Self {
                 max_zoom: PAGE_ZOOM * (size.width / PAGE_WIDTH_PX).max(1.0),
-                log_rows: 6,
+                log_rows: 7,
                 catalog_rows: 4,
                 enlarged_catalog_rows: 12,
             },

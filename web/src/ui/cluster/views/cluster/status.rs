@@ -2,7 +2,7 @@
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_explanation::story::{Stage, StoryEvent};
-use glassraft_run::{NodeFrame, NodeState};
+use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::{MessageKind, SystemKind};
 
 use crate::session::View;
@@ -33,12 +33,20 @@ pub(super) enum Status {
 
 impl Status {
     pub(super) fn of(view: &View, node: &NodeFrame) -> Option<Self> {
-        let takes_part = matches!(node.state, NodeState::Up(_))
-            && view.setup.system_kind() != SystemKind::Maelstrom;
+        let takes_part =
+            node.state != NodeState::Removed && view.setup.system_kind() != SystemKind::Maelstrom;
         takes_part
             .then(|| Self::in_election(view, node))
             .flatten()
             .or_else(|| Self::of_machine(view, node))
+    }
+
+    pub(super) fn of_vote(voter: NodeId, candidate: NodeId) -> Self {
+        if voter == candidate {
+            Self::VotedForItself
+        } else {
+            Self::VotedFor(candidate)
+        }
     }
 
     fn in_election(view: &View, node: &NodeFrame) -> Option<Self> {
@@ -46,34 +54,29 @@ impl Status {
             left_us: left_us.next_multiple_of(ROUNDING_US),
             is_first: is_first_to_time_out(view, node.node),
         });
-        if view.setup.system_kind() == SystemKind::ZooKeeper && node.role() == Some(Role::Candidate)
-        {
-            return node.vote.map(|choice| {
-                if choice == node.node {
-                    Self::VotedForItself
-                } else {
-                    Self::VotedFor(choice)
-                }
-            });
+        let is_running = matches!(node.state, NodeState::Up(_));
+        let is_candidate = node.state == NodeState::Up(Role::Candidate);
+        if view.setup.system_kind() == SystemKind::ZooKeeper && is_candidate {
+            return node.vote.map(|choice| Self::of_vote(node.node, choice));
         }
         if !view.setup.system_kind().has_raft_log() {
             return waits;
         }
-        let is_decided = view
-            .frame
-            .leader()
-            .is_some_and(|leader| leader.term == node.term);
-        let chosen = node
-            .vote
-            .filter(|candidate| !is_decided && stands(view, *candidate, node.term));
-        match chosen {
+        // A crashed node does not notice that the others have gone on to another election.
+        let mut others = view.frame.nodes.iter();
+        let is_left_behind = node.role().is_none() && others.any(|other| other.term > node.term);
+        if is_left_behind || is_decided(&view.frame, node.term) {
+            return waits;
+        }
+        // A vote binds its node for the whole term, whatever becomes of the node or of the candidate.
+        match node.vote {
             // A candidate has no ring, so only its label can tell when it will try again.
-            Some(candidate) if candidate == node.node => waits.or(Some(Self::VotedForItself)),
-            Some(candidate) => Some(Self::VotedFor(candidate)),
-            None => refused_candidate(view, node)
-                .filter(|_| !is_decided)
-                .map(Self::Refused)
-                .or(waits),
+            Some(candidate) if candidate == node.node && is_candidate => {
+                waits.or(Some(Self::VotedForItself))
+            }
+            Some(candidate) => Some(Self::of_vote(node.node, candidate)),
+            None if is_running => refused_candidate(view, node).map(Self::Refused).or(waits),
+            None => None,
         }
     }
 
@@ -168,6 +171,16 @@ pub(super) fn is_first_to_time_out(view: &View, node: NodeId) -> bool {
                 .iter()
                 .filter_map(|other| time_left(view, other))
                 .min()
+}
+
+/// Whether the election of a term is over, because it has had a winner. That leader may be gone, so it is enough that a node
+/// remembers it, or has one of its entries.
+fn is_decided(frame: &Frame, term: u64) -> bool {
+    frame.nodes.iter().any(|node| {
+        let knows_leader = node.leader.is_some() || node.role() == Some(Role::Leader);
+        let has_entry = node.term_at(node.last_index()) == Some(term);
+        knows_leader && node.term == term || has_entry
+    })
 }
 
 fn stands(view: &View, node: NodeId, term: u64) -> bool {

@@ -18,8 +18,6 @@ use super::layout::Layout;
 #[derive(PartialEq, Properties)]
 pub(super) struct StrayMessagesProps {
     pub(super) layout: Rc<Layout>,
-    /// How high each node stands, by [`NodeId::index`].
-    pub(super) lifts: Rc<[f64]>,
 }
 
 #[component]
@@ -42,14 +40,13 @@ pub(super) fn StrayMessages(props: &StrayMessagesProps) -> Html {
     }
     let drawn = strays
         .iter()
-        .filter_map(|(node, stray)| draw(*node, stray, props));
+        .filter_map(|(node, stray)| draw(*node, stray, &props.layout));
     html! { <g>{ for drawn }</g> }
 }
 
-/// The end of the message, below the node on its left: its client stands above.
-fn draw(node: NodeId, stray: &StrayMessage, props: &StrayMessagesProps) -> Option<Html> {
-    let StrayMessagesProps { layout, lifts } = props;
-    let center = layout.center(node.index(), *lifts.get(node.index())?)?;
+/// The end of the message, below the node on its left.
+fn draw(node: NodeId, stray: &StrayMessage, layout: &Layout) -> Option<Html> {
+    let center = layout.center(node.index())?;
     let (radius, scale) = (layout.measures.radius, layout.measures.scale());
     let away = |times: f64| (center.x - radius * times, center.y + radius * times * 0.7);
     let ((from_x, from_y), (x, y)) = (away(0.8), away(1.3));

@@ -6,15 +6,17 @@ use glassraft_run::LostMessage;
 use glassraft_world::{EventId, LossReason, Packet};
 use yew::prelude::*;
 
-use crate::model::MessageFlag;
+use crate::model::{MenuTarget, MessageFlag, as_shown};
 use crate::session::use_view;
 use crate::texts::{self, phrase};
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::shared::widgets::px;
+use crate::words;
 
 use super::super::geometry::Point;
-use super::super::message_marks::{Mark, MovingMessage, moving};
-use super::super::node_and_message_shapes::cut_mark;
+use super::super::message_button::MessageButton;
+use super::super::messages_in_flight::{MovingMessage, moving};
+use super::super::node_and_message_shapes::{cross, cut_mark, flag_shape, message_shape};
 use super::lane::Lane;
 use super::layout::Layout;
 
@@ -70,7 +72,7 @@ pub(super) fn faults(layout: &Layout) -> Html {
         let members: Vec<_> = run.iter().map(NodeId::to_string).collect();
         Some(html! {
             <g class={classes!("side", if voters.is_majority { "yes" } else { "no" })} data-side={members.join(" ")}>
-                <title>{ crate::words::views::side_majority(voters.is_majority) }</title>
+                <title>{ words::views::side_majority(voters.is_majority) }</title>
                 <rect class="side-area" x={px(heights.margin)} y={px(top - half)} width={px(width)}
                     height={px(bottom - top + 2.0 * half)} rx={px(width * 0.35)} />
                 <text x={px(heights.margin + width / 2.0)} y={px(f64::midpoint(top, bottom))} dy="0.36em"
@@ -145,8 +147,8 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
             is_at_pause || loss.reason == LossReason::Cut || is_superseded(loss)
         })
     });
-    let (paused, voice) = use_view(|view| (!view.playing, view.voice));
-    let font = lane.heights.font;
+    let paused = use_view(|view| !view.playing);
+    messages.retain(|it| !it.is_waiting);
     messages.retain(|it| it.packet.from.index().max(it.packet.to.index()) < lane.rows);
     let mut places = Vec::new();
     for message in &messages {
@@ -160,23 +162,56 @@ pub(super) fn Flights(props: &FlightsProps) -> Html {
         ));
     }
     let marks = messages.into_iter().enumerate().map(|(number, message)| {
-        let MovingMessage { sent, packet, flag, lost, .. } = message;
+        let MovingMessage { sent, packet, flag, .. } = message;
         let (Packet { from, to, .. }, Point { x, y }) = (packet, places[number]);
         let class = classes!(
             (flag == Some(MessageFlag::Doomed)).then_some("in-vain"),
             (paused && lane.is_crowded(places[number], &places[number + 1..])).then_some("beneath"),
         );
+        let open_menu = props.open_menu.reform(move |target: MenuTarget| OpenMenu::new(target, (x + 10.0, y + 10.0)));
         let has_way = message.news.is_some() && flag != Some(MessageFlag::Doomed);
         html! {
             <g key={sent.0} {class}>
                 if has_way { <path class="way" d={lane.path(from, to)} /> }
                 <g transform={format!("translate({x:.1} {y:.1})")}>
-                    <Mark {sent} {packet} news={None} {flag} {lost} {paused} {voice} own_type={None} label={None}
-                        scale={lane.scale()} {font} on_point={props.on_point.clone()}
-                        open_menu={props.open_menu.reform(move |target| OpenMenu::new(target, (x + 10.0, y + 10.0)))} />
+                    <Shape button={MessageButton::new(&message, props.on_point.clone(), open_menu)} scale={lane.scale()} />
                 </g>
             </g>
         }
     });
     html! { <g class="messages">{ for marks }</g> }
+}
+
+#[derive(PartialEq, Properties)]
+struct ShapeProps {
+    button: MessageButton,
+    scale: f64,
+}
+
+/// The shape of a message, or the cross of a lost one.
+#[component]
+fn Shape(props: &ShapeProps) -> Html {
+    let ShapeProps { button, scale } = props;
+    let (system, voice, is_paused) =
+        use_view(|view| (view.setup.system_kind(), view.voice, !view.playing));
+    let shape = match button.lost {
+        Some(_) => cross(*scale),
+        None => message_shape(&as_shown(system, &button.packet), *scale),
+    };
+    let flag = button.flag.filter(|flag| *flag != MessageFlag::Doomed);
+    let content = html! {
+        <>
+            <circle class="reach" r={px((15.0 * scale).max(14.0))} />
+            <g aria-hidden="true">{ shape }</g>
+            { flag.map(|shown| flag_shape(shown, *scale)) }
+        </>
+    };
+    let name = words::views::message_name(voice, &button.packet);
+    let is_routine = !button.is_notable && system.is_heartbeat(&button.packet);
+    button.draw(
+        name,
+        classes!(is_routine.then_some("routine")),
+        is_paused,
+        content,
+    )
 }

@@ -43,7 +43,7 @@ pub(super) struct Content {
     pub(super) subject_key: Option<Rc<[u8]>>,
     pub(super) keys: ShownKeys,
     pub(super) known_keys: KnownKeys,
-    /// What each node has, by [`NodeId::index`].
+    /// What each node has, in the order of the nodes.
     pub(super) nodes: Vec<Rc<NodeContent>>,
 }
 
@@ -52,6 +52,8 @@ pub(super) struct Content {
 pub(super) struct NodeContent {
     pub(super) node: NodeId,
     pub(super) state: NodeState,
+    /// Whether the picture shows the node itself, and not merely what another node knows of it.
+    pub(super) is_known: bool,
     /// Whether the node leads an older term than another leader.
     pub(super) outdated: bool,
     /// The node's cell in each row of the logs.
@@ -84,7 +86,7 @@ pub(super) struct Interest<'a> {
 impl Content {
     /// What the catalog of a node says, for screen readers. Enlarged catalogs are left to their table.
     pub(super) fn spoken(&self, node: NodeId) -> String {
-        let Some(node) = self.nodes.get(node.index()) else {
+        let Some(node) = self.nodes.iter().find(|own| own.node == node) else {
             return String::new();
         };
         if node.has_empty_disk || self.layout.is_enlarged() {
@@ -182,6 +184,7 @@ impl Content {
                     NodeState::Up(_) if named.hides_roles => NodeState::Up(Role::Follower),
                     state => state,
                 },
+                is_known: true,
                 outdated: is_outdated(frame, frame_node),
                 applied: log::applied(frame_node, &rows).filter(|_| layout.has_catalogs),
                 cells: rows
@@ -212,13 +215,4 @@ impl Content {
 /// Whether the catalogs have anything to show.
 pub(super) fn has_data(frame: &Frame) -> bool {
     !newest_keys(frame, 1).is_empty() || !instances(frame).is_empty()
-}
-
-/// How high a node stands: one that leads above the others, and one that only asks for votes half-way.
-pub(super) fn lift(node: &NodeFrame) -> f64 {
-    match node.role() {
-        Some(Role::Leader | Role::Candidate) => 1.0,
-        Some(Role::PreCandidate) => 0.5,
-        Some(Role::Follower) | None => 0.0,
-    }
 }

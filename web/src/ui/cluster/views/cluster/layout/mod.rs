@@ -15,8 +15,8 @@ use super::measures::Measures;
 /// The rows that a log keeps when it gives rows to catalogs that have more keys than room.
 const MIN_SHARED_LOG_ROWS: usize = 4;
 
-/// The heading of the catalogs may reach at least this part of the view's width.
-const MIN_HEADING_END_SHARE: f64 = 0.9;
+/// The line below the catalogs may reach at least this part of the view's width.
+const MIN_FOOTER_END_SHARE: f64 = 0.9;
 const PHONE_INDENT_PX: f64 = 4.0;
 const PAGE_INDENT_PX: f64 = 10.0;
 
@@ -35,11 +35,14 @@ const METER_INSET_PX: f64 = 4.0;
 const PHONE_METER_INSET_PX: f64 = 1.0;
 
 /// The space above and below a meter.
-const METER_GAP_PX: f64 = 2.0;
+const METER_GAP_PX: f64 = 1.5;
 
 /// On a page, the font of a side's title exceeds that of a key by at most this much.
 const MAX_TITLE_OVER_KEY_PX: f64 = 1.0;
 const MIN_TITLE_FONT_PX: f64 = 13.0;
+
+/// The largest height of a side's title, which keeps it at the top of a side that has height to spare.
+const MAX_TITLE_EM: f64 = 1.8;
 
 /// The view's height as a multiple of the font size of the line that names the broken rules.
 const VIEW_HEIGHT_IN_BANNER_FONTS: f64 = 30.0;
@@ -94,11 +97,12 @@ impl Column {
 /// The vertical positions in a row of columns. Only a phone can have more than one row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) struct Row {
-    pub(super) top: f64,
-    /// The centre of a leader or a candidate.
-    pub(super) high: f64,
-    /// The centre of a follower.
-    pub(super) low: f64,
+    /// The top of the band, below the title of a side.
+    pub(super) band: f64,
+    /// The top of the cards, at which the wires end.
+    pub(super) card: f64,
+    /// The centre of the nodes.
+    pub(super) center: f64,
     /// The top of the logs.
     pub(super) log: f64,
     /// The top of the catalogs.
@@ -122,8 +126,6 @@ pub(in crate::ui::cluster::views) struct Layout {
     /// The width of the indexes and keys on the left of the columns.
     pub(super) labels: f64,
     pub(super) has_catalogs: bool,
-    /// Whether there is a line for a note below the catalogs.
-    pub(super) has_note: bool,
 }
 
 impl Layout {
@@ -157,9 +159,21 @@ impl Layout {
             .fold(self.labels, f64::max)
     }
 
-    /// Where the heading of the catalogs ends. It is longer than a single column is wide.
-    pub(super) fn heading_end(&self) -> f64 {
-        self.right().max(self.size.width * MIN_HEADING_END_SHARE)
+    /// Where the line below the catalogs ends. It is longer than a single column is wide.
+    pub(super) fn footer_end(&self) -> f64 {
+        self.right().max(self.size.width * MIN_FOOTER_END_SHARE)
+    }
+
+    /// The vertical middle of the line below the catalogs.
+    pub(super) fn footer_middle(&self) -> f64 {
+        let cards = self.rows.iter().map(|row| row.end);
+        let sides = self.sides.iter().map(Area::bottom);
+        cards.chain(sides).fold(0.0, f64::max) + self.measures.footer() / 2.0
+    }
+
+    /// The row in which a node stands.
+    pub(super) fn row_of(&self, node: usize) -> Option<&Row> {
+        self.rows.get(self.columns.get(node)?.row)
     }
 
     /// Where the texts at the left edge begin.
@@ -186,13 +200,14 @@ impl Layout {
             x: area.x + inset,
             y: area.y,
             width,
-            height: row.top - area.y,
+            height: (row.band - area.y).min(MAX_TITLE_EM * self.title_font()),
         })
     }
 
     /// The area between a node and its log, which holds its meter and its status label.
-    pub(super) fn meter_area(&self, node: usize, lift: f64) -> Option<Area> {
-        let (center, column) = (self.center(node, lift)?, self.columns.get(node)?);
+    pub(super) fn meter_area(&self, node: usize) -> Option<Area> {
+        let center = self.center(node)?;
+        let column = self.columns.get(node)?;
         let y = center.y + self.measures.foot() + METER_GAP_PX;
         let inset = if self.is_narrow() {
             PHONE_METER_INSET_PX
@@ -217,14 +232,10 @@ impl Layout {
         self.rows.len() > 1
     }
 
-    /// The centre of a node. `lift` is 0 for a follower, and 1 for a leader or a candidate.
-    pub(super) fn center(&self, node: usize, lift: f64) -> Option<Point> {
-        let column = self.columns.get(node)?;
-        let row = self.rows.get(column.row)?;
-        Some(Point {
-            x: column.middle(),
-            y: row.low + (row.high - row.low) * lift,
-        })
+    /// The centre of a node.
+    pub(super) fn center(&self, node: usize) -> Option<Point> {
+        let x = self.columns.get(node)?.middle();
+        Some(Point::new(x, self.row_of(node)?.center))
     }
 
     /// The size of the letters in the title of a side.
@@ -237,6 +248,13 @@ impl Layout {
                 .max(MIN_TITLE_FONT_PX),
             DisplayKind::Projected => self.measures.title,
         }
+    }
+
+    /// The index of the first cut that lies between two nodes; `None` if they are on one side of a partition, or on none.
+    pub(super) fn cut_between(&self, one: usize, other: usize) -> Option<usize> {
+        let own_side = self.columns.get(one)?.side?;
+        let other_side = self.columns.get(other)?.side?;
+        (own_side != other_side).then_some(own_side.min(other_side))
     }
 
     /// The position of the line between a side and the next, across the sides.

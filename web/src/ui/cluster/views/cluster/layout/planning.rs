@@ -8,7 +8,7 @@ use crate::ui::cluster::views::geometry::Area;
 
 use super::super::measures::{LINE, Measures};
 use super::super::proportions::{LOWEST, Proportions, choices};
-use super::{Base, Column, Layout, Needs, Row, banner_font};
+use super::{Base, Column, Layout, METER_GAP_PX, Needs, Row, banner_font};
 
 /// On a phone, more columns than this make two rows.
 const MAX_NARROW_COLUMNS: usize = 7;
@@ -29,17 +29,17 @@ const MAX_LOG_ROWS: usize = 10;
 /// The most rows of a log in a lesson in which nothing has been written.
 const MAX_IDLE_ROWS: usize = 3;
 
-/// A leader stands at most so many radii above the others, unless its meter needs more.
-const MAX_RISE: f64 = 3.0;
+/// A band with more lanes than this gives one to the titles of a partition's sides, because no wire has to span all nodes then.
+const MIN_LANES_BELOW_TITLE: usize = 2;
 
-/// The height of the lowest view whose columns end with a line for what a crashed node has kept.
-const LOWEST_WITH_NOTE_PX: f64 = 340.0;
+/// The least height of a side's title.
+const MIN_TITLE_PX: f64 = 18.0;
 
 /// The space above the box of a side, if the sides stand in one row.
 const SIDE_TOP_PX: f64 = 2.0;
 
-/// The sum of the spaces above and below the box of a side, if the sides stand in one row.
-const SIDE_MARGINS_PX: f64 = 3.0;
+/// The space between the cards and the bottom of their side's box.
+const SIDE_BOTTOM_PX: f64 = 3.0;
 
 /// The space between two sides that stand one above the other.
 const STACKED_CUT_PX: f64 = 10.0;
@@ -50,17 +50,11 @@ const STACKED_INSET_PX: f64 = 2.0;
 /// The space above the box of a stacked side.
 const STACKED_TOP_PX: f64 = 1.0;
 
-/// The sum of the spaces above and below the box of a stacked side.
-const STACKED_MARGINS_PX: f64 = 2.0;
-
 /// Keeps a rounding error from costing the logs a row.
 const ROUNDING_TOLERANCE_PX: f64 = 0.01;
 
-/// The height that the note below a catalog needs beyond its font size.
-const NOTE_PADDING_PX: f64 = 2.0;
-
-/// The space below a catalog without a note, on a wide view and on a phone.
-const CATALOG_PADDING_PX: (f64, f64) = (5.0, 2.0);
+/// The space below a catalog, on a wide view and on a phone.
+const CATALOG_PADDING_PX: (f64, f64) = (3.0, 2.0);
 
 /// The height of the lines about the end of a student's program, as a multiple of the font size of a note.
 const PROGRAM_END_FONTS: f64 = 3.0;
@@ -69,21 +63,17 @@ const PROGRAM_END_PADDING_PX: f64 = 14.0;
 /// The space below a log if nothing else stands there.
 const LOG_PADDING_PX: f64 = 8.0;
 
-/// The space below columns without a note, on a wide view and on a phone.
-const BOTTOM_MARGIN_PX: (f64, f64) = (6.0, 3.0);
-const BOTTOM_MARGIN_WITH_NOTE_PX: f64 = 3.0;
-
-/// The height that a node needs beyond its crown, its shape and its texts.
-const NODE_MARGINS_PX: f64 = 4.0;
-
-/// The space between a follower's texts and its status label.
-const FOLLOWER_GAP_PX: f64 = 2.0;
+/// The space below columns that have no catalogs, and so no line below them.
+const BOTTOM_MARGIN_PX: f64 = 5.0;
 
 /// The width that the labels on a phone need beyond that of a named key.
 const PHONE_KEY_PADDING_PX: f64 = 6.0;
 const MIN_PHONE_LABELS_PX: f64 = 50.0;
 const MAX_PHONE_LABELS_PX: f64 = 100.0;
 const PHONE_RIGHT_MARGIN_PX: f64 = 2.0;
+
+/// The further space on the right of two rows of columns, in which wires run from one row to the other.
+const WIRE_MARGIN_PX: f64 = 8.0;
 
 /// The width of the labels on a page, as a part of the view's width.
 const PAGE_LABELS_SHARE: f64 = 0.122;
@@ -219,7 +209,7 @@ impl Plan<'_> {
                 x: left,
                 y: top + SIDE_TOP_PX,
                 width: x - left,
-                height: self.free_height() - SIDE_MARGINS_PX,
+                height: 0.0,
             });
             if let (0, Some(bridge)) = (index, self.bridge)
                 && let Some(place) = places.get_mut(bridge.index())
@@ -234,14 +224,30 @@ impl Plan<'_> {
             }
             x += cut;
         }
-        let measures = self.largest_fitting(self.free_height(), width);
-        let row = self.row(top, self.free_height(), &measures);
+        let measures = self.largest_fitting(0.0, 1, width);
+        let row = self.row(top, self.row_height(0.0, 1, &measures), &measures);
+        for side in &mut sides {
+            side.height = row.end + SIDE_BOTTOM_PX - side.y;
+        }
         self.finish(measures, places, vec![row], sides, labels)
     }
 
-    /// The largest sizes that fit into a height. What is left of it gives the logs more rows, or else the enlarged catalogs.
-    fn largest_fitting(&self, height: f64, column: f64) -> Measures {
-        let spare = |measures: &Measures| self.rise(height, measures) - measures.meter;
+    /// The height of each of so many rows of columns, with `cut` between them.
+    fn row_height(&self, cut: f64, count: usize, measures: &Measures) -> f64 {
+        let below = if self.has_catalogs() {
+            measures.footer()
+        } else {
+            BOTTOM_MARGIN_PX
+        };
+        let cuts = cut * (count - 1) as f64;
+        (self.size.height - self.banner() - below - cuts) / count as f64
+    }
+
+    /// The largest sizes at which so many rows of columns fit. The height that is left gives the logs more rows, or else the
+    /// enlarged catalogs.
+    fn largest_fitting(&self, cut: f64, count: usize, column: f64) -> Measures {
+        let spare =
+            |measures: &Measures| self.row_height(cut, count, measures) - self.needed(measures);
         let is_enlarged = self.needs.base == Base::EnlargedCatalogs;
         let mut all =
             choices(self.kind, self.size, is_enlarged).map(|choice| self.measures(column, choice));
@@ -261,12 +267,12 @@ impl Plan<'_> {
 
     /// The sizes with these proportions, for the parts that the view has.
     fn measures(&self, column: f64, mut proportions: Proportions) -> Measures {
-        let (rows, keys) = (&mut proportions.log_rows, &mut proportions.catalog_rows);
-        // The title of a side takes the place of a row, so that nothing else changes its size.
-        *rows = (*rows - usize::from(self.is_split))
-            .max(1)
-            .min(self.max_log_rows());
-        *keys = self.needs.keys.max(*keys);
+        proportions.log_rows = proportions.log_rows.min(self.max_log_rows());
+        proportions.catalog_rows = proportions.catalog_rows.max(self.needs.keys);
+        proportions.lanes = proportions.lanes.min(self.needs.nodes.max(1));
+        if self.is_split && proportions.lanes > MIN_LANES_BELOW_TITLE {
+            proportions.lanes -= 1;
+        }
         let mut measures = Measures::new(self.kind, self.size, column, proportions);
         measures.log_height = measures.log_height.max(self.needs.log_height);
         measures
@@ -280,53 +286,56 @@ impl Plan<'_> {
         }
     }
 
-    /// The heights of a side's title, of what stands below the logs, and of the margin below the columns.
-    fn borders(&self, measures: &Measures) -> [f64; 3] {
-        let base = match self.needs.base {
-            Base::Catalogs if self.has_note() => {
-                measures.heading
-                    + measures.catalog_height
-                    + measures.heading_font()
-                    + NOTE_PADDING_PX
-            }
+    /// The height of a side's title. Together with the space below the cards, it is that of a lane unless those are low.
+    fn title(&self, measures: &Measures) -> f64 {
+        if self.is_split {
+            (measures.lane_pitch() - SIDE_BOTTOM_PX).max(MIN_TITLE_PX)
+        } else {
+            0.0
+        }
+    }
+
+    /// The space between the cards and the bottom of their row.
+    fn below_cards(&self) -> f64 {
+        if self.is_split { SIDE_BOTTOM_PX } else { 0.0 }
+    }
+
+    /// The height of what stands below a log in its card.
+    fn base(&self, measures: &Measures) -> f64 {
+        match self.needs.base {
             Base::Catalogs | Base::EnlargedCatalogs => {
-                measures.heading + measures.catalog_height + self.wide_or_narrow(CATALOG_PADDING_PX)
+                measures.catalog_gap
+                    + measures.catalog_height
+                    + self.wide_or_narrow(CATALOG_PADDING_PX)
             }
             Base::ProgramEnds => PROGRAM_END_PADDING_PX + PROGRAM_END_FONTS * measures.small,
             Base::Nothing => LOG_PADDING_PX,
-        };
-        [
-            if self.is_split { measures.pitch } else { 0.0 },
-            base,
-            if self.has_note() {
-                BOTTOM_MARGIN_WITH_NOTE_PX
-            } else {
-                self.wide_or_narrow(BOTTOM_MARGIN_PX)
-            },
-        ]
+        }
     }
 
-    /// How far a leader could stand above the others in a row of this height.
-    fn rise(&self, height: f64, measures: &Measures) -> f64 {
-        let node = measures.crown() + measures.foot() + NODE_MARGINS_PX;
-        height - self.borders(measures).iter().sum::<f64>() - measures.log_height - node
+    /// The height that a row of columns needs.
+    fn needed(&self, measures: &Measures) -> f64 {
+        let node = measures.head() + measures.foot() + measures.meter + 2.0 * METER_GAP_PX;
+        let card = node + measures.log_height + self.base(measures);
+        self.title(measures) + measures.band() + card + self.below_cards()
     }
 
     /// The vertical positions in a row that starts at `y`.
     fn row(&self, y: f64, height: f64, measures: &Measures) -> Row {
-        let [title, base, below] = self.borders(measures);
-        let highest = (MAX_RISE * measures.radius).max(measures.meter + measures.pitch);
-        // Height that the columns have no use for is shared between the top and the bottom.
-        let spare = (self.rise(height, measures) - highest).max(0.0) / 2.0;
-        let (top, end) = (y + title, y + height - below - spare);
-        let log = end - base - measures.log_height;
-        let low = log - measures.status - measures.foot() - FOLLOWER_GAP_PX;
+        // Of the height that is left, the meters get up to one row of a log, and the rest is shared between the top and the bottom.
+        let left = (height - self.needed(measures)).max(0.0);
+        let spare = (left - measures.pitch).max(0.0) / 2.0;
+        let band = y + self.title(measures) + spare;
+        let card = band + measures.band();
+        let center = card + measures.head();
+        let end = (y + height - spare - self.below_cards()).max(center);
+        let log = (end - self.base(measures) - measures.log_height).max(center);
         Row {
-            top,
-            high: (top + measures.crown() + spare).min(low),
-            low,
+            band,
+            card,
+            center,
             log,
-            catalog: (log + measures.log_height + measures.heading).min(end),
+            catalog: (log + measures.log_height + measures.catalog_gap).min(end),
             end,
         }
     }
@@ -337,13 +346,14 @@ impl Plan<'_> {
         let longest = self.groups.iter().map(Vec::len).max().unwrap_or(1).max(1);
         // A bridge has a place at the end of the first row.
         let places_in_row = longest + usize::from(self.bridge.is_some());
-        let pitch = (self.size.width - labels - right) / places_in_row as f64;
+        let count = self.groups.len().max(1);
+        let for_wires = if count > 1 { WIRE_MARGIN_PX } else { 0.0 };
+        let pitch = (self.size.width - labels - right - for_wires) / places_in_row as f64;
         let gap = self.gap(pitch);
         let width = pitch - gap;
         let cut = if self.is_split { STACKED_CUT_PX } else { 0.0 };
-        let count = self.groups.len().max(1) as f64;
-        let height = (self.free_height() - cut * (count - 1.0)) / count;
-        let measures = self.largest_fitting(height, width);
+        let measures = self.largest_fitting(cut, count, width);
+        let height = self.row_height(cut, count, &measures);
         let mut places = vec![None; self.needs.nodes];
         let (mut sides, mut rows) = (Vec::new(), Vec::new());
         for (index, group) in self.groups.iter().enumerate() {
@@ -369,7 +379,7 @@ impl Plan<'_> {
                 x: STACKED_INSET_PX,
                 y: top + STACKED_TOP_PX,
                 width: end - STACKED_INSET_PX,
-                height: height - STACKED_MARGINS_PX,
+                height: height - STACKED_TOP_PX,
             });
         }
         self.finish(measures, places, rows, sides, labels)
@@ -384,13 +394,8 @@ impl Plan<'_> {
         }
     }
 
-    fn has_note(&self) -> bool {
-        self.needs.base == Base::Catalogs && self.size.height >= LOWEST_WITH_NOTE_PX
-    }
-
-    /// The height that the banner leaves.
-    fn free_height(&self) -> f64 {
-        self.size.height - self.banner()
+    fn has_catalogs(&self) -> bool {
+        matches!(self.needs.base, Base::Catalogs | Base::EnlargedCatalogs)
     }
 
     /// Whether the groups stand one above the other.
@@ -473,8 +478,7 @@ impl Plan<'_> {
             rows,
             sides: if self.is_split { sides } else { Vec::new() },
             labels,
-            has_catalogs: matches!(self.needs.base, Base::Catalogs | Base::EnlargedCatalogs),
-            has_note: self.has_note(),
+            has_catalogs: self.has_catalogs(),
         }
     }
 }

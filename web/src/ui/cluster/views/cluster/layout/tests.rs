@@ -40,7 +40,14 @@ fn check(layout: &Layout) {
         );
     }
     for row in &layout.rows {
-        let heights = [row.top, row.high, row.low, row.log, row.catalog, row.end];
+        let heights = [
+            row.band,
+            row.card,
+            row.center,
+            row.log,
+            row.catalog,
+            row.end,
+        ];
         assert!(heights.is_sorted(), "{layout:?}");
     }
 }
@@ -98,7 +105,7 @@ fn the_sides_of_a_partition_have_boxes() {
                 let layout = Layout::new(&needs, size, kind);
                 assert_eq!(layout.sides.len(), groups.len(), "{groups:?} {size:?}");
                 check(&layout);
-                let middle = layout.center(0, 0.0).expect("a node");
+                let middle = layout.center(0).expect("a node");
                 let side = layout.sides[layout.columns[0].side.expect("a side")];
                 assert!(side.x < middle.x && middle.x < side.right());
             }

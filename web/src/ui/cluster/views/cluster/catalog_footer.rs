@@ -1,4 +1,4 @@
-//! The line above the catalogs, which says how many of the keys they show.
+//! The title of the catalogs, and the line below them that says how many of the keys they show.
 
 use std::rc::Rc;
 
@@ -8,13 +8,17 @@ use yew::prelude::*;
 use crate::browser;
 use crate::session::{use_store, use_view};
 use crate::texts::{self, catalog, phrase};
-use crate::ui::cluster::views::text_width::{bold_em, text_em};
+use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
 use crate::ui::shared::widgets::px;
+use crate::words;
 
 use super::content::{Content, Listing, ShownKeys, background};
 
+/// The space on the left and on the right of an index.
+const INDEX_MARGINS_PX: f64 = 14.0;
+
 #[derive(PartialEq, Properties)]
-pub(super) struct CatalogHeadingProps {
+pub(super) struct CatalogFooterProps {
     pub(super) content: Rc<Content>,
     /// The width of the controls at the end of the line.
     pub(super) controls_em: f64,
@@ -64,7 +68,7 @@ fn summaries(keys: &ShownKeys, is_enlarged: bool, invites_tap: bool) -> Vec<Stri
 }
 
 #[component]
-pub(super) fn CatalogHeading(props: &CatalogHeadingProps) -> Html {
+pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
     let (store, content) = (use_store(), &props.content);
     let (layout, measures) = (&content.layout, &content.layout.measures);
     let (system, has_lesson) =
@@ -94,14 +98,18 @@ pub(super) fn CatalogHeading(props: &CatalogHeadingProps) -> Html {
         SystemKind::Consul => texts::views::keys(),
         _ => texts::views::catalog(),
     };
-    let (font, title_font) = (
-        measures.heading_font(),
-        measures.title.min(measures.heading).max(measures.least),
-    );
-    let left = (layout.labels + 4.0).max(layout.indent() + (bold_em(title) + 0.6) * title_font);
+    let font = measures.footer_font;
+    let y = px(layout.footer_middle());
+    // A title that has no room beside the logs begins the line below the catalogs.
+    let beside_logs = catalog_title(content, title);
+    let after_title = layout.indent() + (bold_em(title) + 0.6) * font;
+    let left = match beside_logs {
+        Some(_) => layout.labels + 4.0,
+        None => after_title.max(layout.labels + 4.0),
+    };
     let choices = of_kubernetes.map(|count| texts::kubernetes::background(count).text());
     let fits =
-        |text: &String| left + (text_em(text) + props.controls_em) * font <= layout.heading_end();
+        |text: &String| left + (text_em(text) + props.controls_em) * font <= layout.footer_end();
     let summary = choices
         .into_iter()
         .chain(summaries(
@@ -116,26 +124,37 @@ pub(super) fn CatalogHeading(props: &CatalogHeadingProps) -> Html {
         .rows
         .iter()
         .find(|row| layout.is_enlarged() && Some(&row.key) == content.subject_key.as_ref());
-    let lines = layout.rows.iter().map(|row| {
-        let y = px(row.catalog - measures.heading / 2.0);
-        html! {
-            <g>
-                if !layout.needs.hides_logs {
-                    <rect class="band" x={px(layout.labels - 2.0)} y={px(row.catalog - measures.heading + 2.0)}
-                        width={px(layout.right() - layout.labels + 4.0)} height={px(measures.heading - 4.0)} />
-                }
-                <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(title_font)}>{ title }</text>
-                <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary.clone() }</text>
-                if let Some((top, bottom)) = subject.map(|key| key.span) {
-                    <rect class="subject-key" x={px(layout.indent() - 3.0)} y={px(row.catalog + measures.catalog_height * top)} rx="7"
-                        width={px(layout.right() - layout.indent() + 5.0)} height={px(measures.catalog_height * (bottom - top))} />
-                }
-            </g>
-        }
+    let frames = layout.rows.iter().filter_map(|row| {
+        let (top, bottom) = subject?.span;
+        Some(html! {
+            <rect class="subject-key" x={px(layout.indent() - 3.0)} y={px(row.catalog + measures.catalog_height * top)} rx="7"
+                width={px(layout.right() - layout.indent() + 5.0)} height={px(measures.catalog_height * (bottom - top))} />
+        })
     });
     html! {
-        <g class="catalog-heading" data-testid="catalog-heading" data-background={of_kubernetes.map(|count| count.to_string())}>
-            { for lines }
+        <g class="catalog-footer" data-testid="catalog-footer" data-background={of_kubernetes.map(|count| count.to_string())}>
+            <g>{ for frames }</g>
+            if let Some(titles) = beside_logs {
+                { titles }
+            } else {
+                <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(font)}>{ title }</text>
+            }
+            <text class="summary" x={px(left)} {y} dy="0.34em" font-size={px(font)}>{ summary }</text>
         </g>
     }
+}
+
+/// The title above the first key, if it has room beside the index of the last row of the logs.
+pub(super) fn catalog_title(content: &Content, title: &'static str) -> Option<Html> {
+    let layout = &content.layout;
+    let index = content.rows.last().map_or(0.0, |row| {
+        text_em(&words::views::indexes(&row.indexes)) * row.font.unwrap_or(0.0)
+    });
+    let room = layout.labels - layout.indent() - index - INDEX_MARGINS_PX;
+    let sizes = (layout.measures.least, layout.measures.title);
+    let font = fitting_font(bold_em(title), room, sizes)?;
+    let titles = layout.rows.iter().map(|row| {
+        html! { <text class="title" x={px(layout.indent())} y={px(row.catalog - 1.0)} font-size={px(font)}>{ title }</text> }
+    });
+    Some(titles.collect())
 }

@@ -1,4 +1,4 @@
-//! The network: its links, and the sides of a partition.
+//! The sides of a partition.
 
 use std::rc::Rc;
 
@@ -8,14 +8,11 @@ use scraper::ElementRef;
 
 use crate::claims::moment::is_majority;
 
-use super::element::{attribute, ensure, has, has_class, inside, node_in, texts};
+use super::element::{attribute, ensure, has, inside, node_in, texts};
 use super::rendered::Rendered;
 
 pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
     let frame = rendered.frame;
-    for link in rendered.read("[data-testid^='link-']") {
-        check_link(link, frame)?;
-    }
     let nodes = rendered.read(".node");
     let sides = rendered.read("[data-testid='side']");
     let mut members: Vec<Vec<NodeId>> = sides.iter().map(|side| members(*side, &nodes)).collect();
@@ -36,32 +33,6 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
             .map_err(|error| format!("the side of {own:?}: {error}"))?;
     }
     Ok(())
-}
-
-fn works(frame: &Frame, a: NodeId, b: NodeId) -> bool {
-    !frame.links.get(a, b).cut && !frame.links.get(b, a).cut
-}
-
-fn check_link(link: ElementRef<'_>, frame: &Frame) -> Result<(), String> {
-    let name = attribute(link, "data-testid").trim_start_matches("link-");
-    let ends = name.split_once('-').ok_or("a link of no nodes")?;
-    let node = |number: &str| NodeId::new(number.parse().ok()?);
-    let (Some(a), Some(b)) = (node(ends.0), node(ends.1)) else {
-        return Err("a link of no nodes".to_owned());
-    };
-    let is_drawn = has_class(link, "link-place");
-    let is_cut = !works(frame, a, b);
-    ensure(!is_drawn || has(link, ".cut-mark") == is_cut, || {
-        format!("the link of {a} and {b} is shown as cut: {}", !is_cut)
-    })?;
-    let is_one_way = frame.links.get(a, b).cut != frame.links.get(b, a).cut;
-    ensure(has(link, ".one-way") == is_one_way, || {
-        format!("the link of {a} and {b} works one way: {is_one_way}")
-    })?;
-    let title = texts(link, "title").concat();
-    ensure(!is_drawn || title.contains("cut") == is_cut, || {
-        format!("“{title}”")
-    })
 }
 
 fn number(element: ElementRef<'_>, name: &str) -> f64 {

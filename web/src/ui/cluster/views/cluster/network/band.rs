@@ -1,0 +1,232 @@
+//! The band of the whole cluster, with its wires, messages and clients.
+
+use std::rc::Rc;
+
+use glassraft_world::{EventId, LossReason, Packet};
+use yew::prelude::*;
+
+use crate::model::{LinkFault, MenuTarget};
+use crate::session::{View, use_store, use_view};
+use crate::ui::cluster::menu::OpenMenu;
+use crate::ui::cluster::views::geometry::Point;
+use crate::ui::cluster::views::lesson_focus::use_named;
+use crate::ui::cluster::views::messages_in_flight::{MovingMessage, is_acknowledgement, moving};
+
+use super::super::layout::Layout;
+use super::arrows::{Arrow, Traveller};
+use super::clients::Clients;
+use super::label_cache::use_labels;
+use super::message_drawing::{self, Controls};
+use super::queueing::Traffic;
+use super::wire_drawing::BusyWire;
+use super::wires::pair;
+use super::wiring::{Signs, Wires, Wiring, use_wiring};
+
+#[derive(PartialEq, Properties)]
+pub(in super::super) struct BandProps {
+    pub(in super::super) layout: Rc<Layout>,
+    /// Whether messages are drawn that tell their receivers nothing new.
+    pub(in super::super) shows_all: bool,
+    /// The message whose whole route stands out.
+    pub(in super::super) selected: Option<EventId>,
+    /// Called with the message under the pointer.
+    pub(in super::super) on_point: Callback<Option<EventId>>,
+    pub(in super::super) open_menu: Callback<OpenMenu>,
+}
+
+#[component]
+pub(in super::super) fn Band(props: &BandProps) -> Html {
+    let layout = &props.layout;
+    let named = use_named();
+    let (heartbeats, messages) = use_messages(layout, props.shows_all, named.hides_roles);
+    let arrived = use_view(arrived_reply);
+    let labelled = messages.iter().chain(&arrived);
+    let ends = |message: &MovingMessage| pair(message.packet.from, message.packet.to);
+    // The gossip and the pings of other systems would make wires flicker, so they only use those that are drawn anyway.
+    let needs_wire = |message: &&MovingMessage| {
+        let Packet {
+            from, to, label, ..
+        } = message.packet;
+        (label == 0 || props.shows_all) && layout.cut_between(from.index(), to.index()).is_none()
+    };
+    let busy = labelled
+        .clone()
+        .chain(heartbeats.iter().filter(needs_wire))
+        .map(ends);
+    let wiring = use_wiring(layout, busy.collect(), named.hides_roles);
+    let labels = use_labels(labelled.clone().copied().collect(), named.hides_logs);
+    let mut travellers = vec![Vec::new(); wiring.wires.len()];
+    for (message, label) in labelled.zip(labels) {
+        if let Some((place, is_outward)) = wiring.wire_of(&message.packet) {
+            travellers[place].push(Traveller {
+                message: *message,
+                label,
+                is_outward,
+                has_arrived: Some(message) == arrived.as_ref(),
+            });
+        }
+    }
+    let arrows = place_arrows(&wiring, &travellers);
+    let controls = use_controls(props, &arrows, &wiring);
+    let font = layout.measures.message;
+    let selected = heartbeats
+        .iter()
+        .chain(&messages)
+        .find(|message| Some(message.sent) == props.selected);
+    let selected_wire = selected.and_then(|message| wiring.wire_of(&message.packet));
+    let busy_wires = travellers.iter().enumerate().filter_map(|(place, own)| {
+        let is_selected = selected_wire.is_some_and(|(chosen, _)| chosen == place);
+        busy_wire(&wiring, place, own, is_selected, font)
+    });
+    let beats = heartbeats.iter().filter_map(|message| {
+        let (place, is_outward) = wiring.wire_of(&message.packet)?;
+        // The sign of a cut says more than the heartbeats that run into it.
+        if wiring.wires[place].fault(is_outward) == Some(LinkFault::Cut) {
+            return None;
+        }
+        let route = &wiring.routes.all[place];
+        Some(message_drawing::heartbeat(
+            message, route, is_outward, font, &controls,
+        ))
+    });
+    html! {
+        <g class="network">
+            <Clients layout={Rc::clone(layout)} routes={Rc::clone(&wiring.routes)} />
+            <Wires wiring={Rc::clone(&wiring)} reach={layout.measures.lane_pitch()} open_menu={&props.open_menu} />
+            <g class="busy-wires">{ for busy_wires }</g>
+            <g class="heartbeats">{ for beats }</g>
+            <Signs wiring={Rc::clone(&wiring)} {font} open_menu={&props.open_menu} />
+            <g class="messages">{ for arrows.iter().map(|arrow| message_drawing::arrow(arrow, font, Some(&controls))) }</g>
+        </g>
+    }
+}
+
+/// The colour and the arrowheads of a wire, if it has messages with labels or a selected one.
+fn busy_wire(
+    wiring: &Wiring,
+    place: usize,
+    travellers: &[Traveller],
+    is_selected: bool,
+    font: f64,
+) -> Option<Html> {
+    let look = |is_outward: bool| {
+        let mut under_way = travellers.iter().filter(|it| it.message.lost.is_none());
+        Some(under_way.find(|it| it.is_outward == is_outward)?.label.look)
+    };
+    let looks = [look(true), look(false)];
+    if looks == [None; 2] && !is_selected {
+        return None;
+    }
+    let wire = wiring.wires[place];
+    Some(html! {
+        <BusyWire key={place} route={wiring.routes.all[place].clone()} {looks} is_faulty={wire.outward.or(wire.inward).is_some()}
+            {is_selected} {font} />
+    })
+}
+
+fn place_arrows<'a>(wiring: &'a Wiring, travellers: &'a [Vec<Traveller>]) -> Vec<Arrow<'a>> {
+    let busy = travellers
+        .iter()
+        .enumerate()
+        .filter(|(_, own)| !own.is_empty());
+    let traffic = Vec::from_iter(busy.map(|(place, own)| Traffic {
+        stretch: wiring.routes.all[place].stretch,
+        sign: wiring.signs[place].as_ref(),
+        travellers: own,
+    }));
+    let mut arrows = wiring.marks.place_messages(&traffic);
+    // Yew would otherwise move elements within the page whenever one message passes another.
+    arrows.sort_by_key(|arrow| arrow.travellers[0].message.sent);
+    arrows
+}
+
+/// The plain heartbeats, and the messages that get a label.
+#[hook]
+fn use_messages(
+    layout: &Rc<Layout>,
+    shows_all: bool,
+    hides_roles: bool,
+) -> (Vec<MovingMessage>, Vec<MovingMessage>) {
+    let layout = Rc::clone(layout);
+    use_view(move |view| {
+        // The sides of a partition explain what is lost between them.
+        let all = moving(view, shows_all, |loss| {
+            let Packet { from, to, .. } = loss.packet;
+            loss.reason == LossReason::Cut && layout.cut_between(from.index(), to.index()).is_some()
+        });
+        let is_plain = |message: &MovingMessage| {
+            view.setup.system_kind().is_heartbeat(&message.packet)
+                && !message.is_notable()
+                && message.lost.is_none()
+        };
+        let (mut heartbeats, others): (Vec<_>, Vec<_>) = all.into_iter().partition(is_plain);
+        // Heartbeats would give away who leads.
+        if hides_roles {
+            heartbeats.clear();
+        }
+        (heartbeats, others)
+    })
+}
+
+/// The acknowledgement or the vote that has arrived at the moment at which the run is paused.
+fn arrived_reply(view: &View) -> Option<MovingMessage> {
+    let packet = view.arrived()?.packet;
+    let is_vote = packet.kind.is_vote() && packet.label == 0;
+    // No message in flight has the number of an event that is yet to happen.
+    let sent = EventId(view.frame.events);
+    (is_vote || is_acknowledgement(view, &packet)).then(|| MovingMessage::arrived(sent, packet))
+}
+
+/// The controls of the messages. They stay the same, so that a message moves without being rendered again, and yet a menu opens
+/// where its message is now.
+#[hook]
+fn use_controls(props: &BandProps, arrows: &[Arrow<'_>], wiring: &Rc<Wiring>) -> Controls {
+    let store = use_store();
+    let places = use_mut_ref(Vec::<(Packet, EventId, Point)>::new);
+    places.replace(Vec::from_iter(arrows.iter().map(|arrow| {
+        let message = &arrow.travellers[0].message;
+        (
+            message.packet,
+            message.sent,
+            Point::new(arrow.area.x, arrow.area.bottom()),
+        )
+    })));
+    let open_menu = use_callback(
+        (props.open_menu.clone(), Rc::clone(wiring)),
+        move |target: MenuTarget, (open, wired)| {
+            let is_target = |(packet, sent, _): &(Packet, EventId, Point)| {
+                [
+                    MenuTarget::Message(*sent),
+                    MenuTarget::Messages(packet.from, packet.to),
+                ]
+                .contains(&target)
+            };
+            let of_arrow = places
+                .borrow()
+                .iter()
+                .copied()
+                .find(is_target)
+                .map(|(.., point)| point);
+            if let Some(Point { x, y }) =
+                of_arrow.or_else(|| heartbeat_place(&store.view(), wired, target))
+            {
+                open.emit(OpenMenu::new(target, (x, y + 4.0)));
+            }
+        },
+    );
+    Controls {
+        on_point: props.on_point.clone(),
+        open_menu,
+    }
+}
+
+fn heartbeat_place(view: &View, wiring: &Wiring, target: MenuTarget) -> Option<Point> {
+    let MenuTarget::Message(sent) = target else {
+        return None;
+    };
+    let flight = view.frame.in_flight.get(sent)?;
+    let (place, is_outward) = wiring.wire_of(&flight.packet)?;
+    let part = flight.progress(view.now);
+    let from_hub = if is_outward { part } else { 1.0 - part };
+    Some(wiring.routes.all[place].at(from_hub).0)
+}

@@ -1,0 +1,311 @@
+//! The clients. The user's have their boxes on the left of the nodes, with a wire to the node that each talks to. Simulated clients
+//! are a mark at their node.
+
+use std::rc::Rc;
+
+use glassraft_base::{NodeId, Role};
+use glassraft_run::{Asked, Told};
+use yew::prelude::*;
+
+use crate::session::{View, use_view};
+use crate::texts::{self, Voice, phrase};
+use crate::ui::cluster::views::client::{self, AtNode, bubble, class, corner, result};
+use crate::ui::cluster::views::geometry::{Area, Point};
+use crate::ui::cluster::views::text_width::bold_em;
+use crate::ui::cluster::views::wrapped_text::{LEADING, line, wrap};
+use crate::ui::shared::widgets::px;
+use crate::words::{self, ClientStatus};
+
+use super::super::layout::Layout;
+use super::message_label::request;
+use super::routing::Routes;
+use super::wire_drawing::path;
+
+/// The largest width of a box, and the space above and below its lines together, in em.
+const MAX_WIDTH_EM: f64 = 9.0;
+const PADDING_EM: f64 = 0.5;
+
+/// The space between two boxes.
+const GAP_PX: f64 = 3.0;
+
+/// The space between the boxes and the first card, on a wide view and on a phone.
+const MARGIN_PX: (f64, f64) = (8.0, 1.0);
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ClientsProps {
+    pub(super) layout: Rc<Layout>,
+    pub(super) routes: Rc<Routes>,
+}
+
+/// A client with the request that it is waiting for.
+type Client = (AtNode, Option<String>);
+
+#[component]
+pub(super) fn Clients(props: &ClientsProps) -> Html {
+    let ClientsProps { layout, routes } = props;
+    let voice = use_view(|view| view.voice);
+    let clients: Vec<Client> = use_view(|view| {
+        let with_request = |at: AtNode| {
+            let awaited = awaited(view, &at);
+            (at, awaited)
+        };
+        client::all(view).into_iter().map(with_request).collect()
+    });
+    let crowned = use_view(|view| {
+        Vec::from_iter(
+            view.frame
+                .nodes
+                .iter()
+                .map(|node| node.role() == Some(Role::Leader)),
+        )
+    });
+    let mut boxed = Vec::new();
+    let mut drawn = Vec::new();
+    for row in 0..layout.rows.len() {
+        let is_here = |(at, _): &&Client| {
+            layout
+                .columns
+                .get(at.node)
+                .is_some_and(|column| column.row == row)
+        };
+        let of_user = Vec::from_iter(
+            clients
+                .iter()
+                .filter(is_here)
+                .filter(|(at, _)| at.user.is_some()),
+        );
+        let boxes = stack(&of_user, voice, layout, row);
+        boxed.extend(boxes.iter().map(|own| own.client.node));
+        drawn.push(html! { <g>{ wires(&boxes, layout, routes, row, &crowned) }<>{ for boxes.iter().map(ClientBox::draw) }</></g> });
+    }
+    let marks = clients
+        .iter()
+        .filter(|(at, _)| !boxed.contains(&at.node))
+        .filter_map(|(at, _)| mark(at, layout));
+    html! { <g class="clients"><>{ for drawn }</><g>{ for marks }</g></g> }
+}
+
+/// The one write or deletion for which the user's client at a node is waiting.
+fn awaited(view: &View, client: &AtNode) -> Option<String> {
+    if !matches!(client.user, Some((ClientStatus::Waiting(1), _))) {
+        return None;
+    }
+    let mut exchanges = view.frame.exchanges().iter();
+    let open =
+        exchanges.rfind(|own| own.node.index() == client.node && own.told == Told::Waiting)?;
+    (open.asked != Asked::Read).then(|| request(&open.key, &open.asked))
+}
+
+/// What the first line of a box says. Several boxes share one wire, so each has to name its node.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Naming {
+    Plain,
+    WithNode,
+    OnlyNode,
+}
+
+struct ClientBox<'a> {
+    client: &'a AtNode,
+    /// The lines of text, each with its class.
+    lines: Vec<(&'static str, String)>,
+    font: f64,
+    area: Area,
+}
+
+/// The boxes of a row of nodes, one below the other. They begin level with the cards, and rise into the band if they need to. The
+/// clients for which there is no room even then get a mark instead.
+fn stack<'a>(
+    clients: &[&'a Client],
+    voice: Voice,
+    layout: &Layout,
+    row: usize,
+) -> Vec<ClientBox<'a>> {
+    let measures = &layout.measures;
+    let row = &layout.rows[row];
+    // The title of the logs stands above them.
+    let bottom = row.log - 1.3 * measures.title;
+    let height = |boxes: &[ClientBox<'_>]| {
+        boxes
+            .iter()
+            .map(|own| own.area.height + GAP_PX)
+            .sum::<f64>()
+            - GAP_PX
+    };
+    let in_form = |font: f64, naming: Naming| {
+        let boxes = clients
+            .iter()
+            .filter_map(|client| ClientBox::new(client, naming, voice, font, layout));
+        Vec::from_iter(boxes)
+    };
+    let naming = if clients.len() > 1 {
+        Naming::WithNode
+    } else {
+        Naming::Plain
+    };
+    let mut boxes = in_form(measures.small, naming);
+    if height(&boxes) > bottom - row.card || !boxes.iter().all(ClientBox::is_roomy) {
+        boxes = in_form(measures.least, naming);
+    }
+    if naming == Naming::WithNode && !boxes.iter().all(ClientBox::is_roomy) {
+        boxes = in_form(measures.least, Naming::OnlyNode);
+    }
+    while height(&boxes) > bottom - row.band && boxes.pop().is_some() {}
+    let mut y = row.card.min(bottom - height(&boxes));
+    for own in &mut boxes {
+        own.area.y = y;
+        y += own.area.height + GAP_PX;
+    }
+    boxes
+}
+
+impl<'a> ClientBox<'a> {
+    fn new(
+        (client, awaited): &'a Client,
+        naming: Naming,
+        voice: Voice,
+        font: f64,
+        layout: &Layout,
+    ) -> Option<Self> {
+        let (status, read) = client.user.as_ref()?;
+        let (right, left) = if layout.is_narrow() {
+            (layout.labels - MARGIN_PX.1, MARGIN_PX.1)
+        } else {
+            (layout.labels - MARGIN_PX.0, MARGIN_PX.0)
+        };
+        let width = (right - left).min(MAX_WIDTH_EM * font);
+        let plain = words::views::client(voice, status);
+        let node = NodeId::new(u8::try_from(client.node + 1).ok()?)?;
+        // What a client does with a stream is a part of its name.
+        let has_stream = matches!(status, ClientStatus::Streams(_));
+        let name = match naming {
+            Naming::Plain => plain.to_owned(),
+            Naming::OnlyNode if !has_stream => format!("→ {node}"),
+            Naming::WithNode | Naming::OnlyNode => {
+                phrase!(texts::nodes::ClientAt, client = plain, node).text()
+            }
+        };
+        let heard = read
+            .as_ref()
+            .map_or_else(|| words::views::client_status(status), result);
+        let texts = [
+            ("name", Some(name)),
+            ("awaited", awaited.clone()),
+            ("detail", Some(heard)),
+        ];
+        let mut lines = Vec::new();
+        for (class, text) in texts {
+            // An ellipsis does not get a line of its own.
+            let joined = text.unwrap_or_default().replace(" …", "\u{a0}…");
+            let wrapped = wrap(&joined, width / font).into_iter();
+            lines.extend(wrapped.map(|part| (class, part.replace('\u{a0}', " "))));
+        }
+        let area = Area {
+            x: right - width,
+            y: 0.0,
+            width,
+            height: (lines.len() as f64 * LEADING + PADDING_EM) * font,
+        };
+        Some(Self {
+            client,
+            lines,
+            font,
+            area,
+        })
+    }
+
+    fn room(&self) -> f64 {
+        self.area.width - 4.0
+    }
+
+    /// Whether the name has a single line, and no text has to be condensed.
+    fn is_roomy(&self) -> bool {
+        let name_lines = self
+            .lines
+            .iter()
+            .filter(|(class, _)| *class == "name")
+            .count();
+        let fits = |(_, text): &(&str, String)| bold_em(text) * self.font <= self.room();
+        name_lines == 1 && self.lines.iter().all(fits)
+    }
+
+    fn draw(&self) -> Html {
+        let Self {
+            client, font, area, ..
+        } = *self;
+        let Some((status, read)) = &client.user else {
+            return Html::default();
+        };
+        let lines = self.lines.iter().enumerate().map(|(place, (class, text))| {
+            let y = area.y + (PADDING_EM / 2.0 + (place as f64 + 0.5) * LEADING) * font;
+            line(class, text, (area.middle().x, y), font, self.room())
+        });
+        let is_old = read.as_ref().is_some_and(|own| own.newer.is_some());
+        html! {
+            <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
+                data-node={(client.node + 1).to_string()} data-from={client.came_from.map(|from| (from + 1).to_string())}>
+                <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="7" />
+                <>{ for lines }</>
+            </g>
+        }
+    }
+}
+
+/// The wires from the boxes to their nodes. The wire to a node that a client has just left stays as a broken line.
+fn wires(
+    boxes: &[ClientBox<'_>],
+    layout: &Layout,
+    routes: &Routes,
+    row: usize,
+    crowned: &[bool],
+) -> Option<Html> {
+    let top = boxes.first()?.area;
+    let port = |node: usize| {
+        let column = layout.columns.get(node).filter(|own| own.row == row)?;
+        let rise = if crowned.get(node) == Some(&true) {
+            layout.measures.crown_top()
+        } else {
+            0.0
+        };
+        Some(Point::new(column.middle(), layout.rows[row].card - rise))
+    };
+    let present = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.node)));
+    let former = Vec::from_iter(boxes.iter().filter_map(|own| port(own.client.came_from?)));
+    let farthest = present
+        .iter()
+        .chain(&former)
+        .map(|end| end.x)
+        .fold(0.0, f64::max);
+    let y = routes.client_lane(layout, row, farthest);
+    let wire = |end: &Point| {
+        let mut points = if top.y > y {
+            vec![
+                Point::new(top.middle().x, top.y),
+                Point::new(top.middle().x, y),
+            ]
+        } else {
+            vec![Point::new(top.right(), y)]
+        };
+        points.extend([Point::new(end.x, y), *end]);
+        path(&points)
+    };
+    Some(html! {
+        <g>
+            { for former.iter().map(|end| html! { <path class="client-line former" data-testid="client-trail" d={wire(end)} /> }) }
+            { for present.iter().map(|end| html! { <path class="client-line" d={wire(end)} /> }) }
+        </g>
+    })
+}
+
+/// The mark of the clients at a node that have no box.
+fn mark(client: &AtNode, layout: &Layout) -> Option<Html> {
+    let of_user = client.user.as_ref().map(|(status, _)| status);
+    let status = of_user.or(client.workload.as_ref())?;
+    let radius = layout.measures.radius;
+    let scale = (radius / 36.0).max(layout.measures.least / 10.9);
+    // The mark of a small node stands further out, so that it leaves the name free.
+    let at = corner(
+        layout.center(client.node)?,
+        radius.max(0.5 * radius + 15.0 * scale),
+    );
+    Some(html! { <g key={client.node}>{ bubble(client.node, status, at, scale) }</g> })
+}

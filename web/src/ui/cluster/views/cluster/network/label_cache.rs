@@ -1,0 +1,55 @@
+//! Keeps the label of each message while it moves, because wording one costs more than a frame should.
+
+use std::cell::RefCell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+use glassraft_run::News;
+use glassraft_world::{EventId, MessageKind, Packet, SystemKind};
+use yew::prelude::*;
+
+use crate::session::{Store, use_store, use_view};
+use crate::ui::cluster::views::messages_in_flight::MovingMessage;
+
+use super::message_label::Label;
+
+/// The labels of the messages, in their order. Each is worked out once, and again if the message's news changes.
+#[hook]
+pub(super) fn use_labels(messages: Vec<MovingMessage>, hides_logs: bool) -> Vec<Rc<Label>> {
+    type Known = BTreeMap<EventId, (Packet, Option<News>, Rc<Label>)>;
+    let store = use_store();
+    let history = use_view(|view| (view.runs, view.throttled.branch, view.throttled.actions));
+    let cache = use_memo((history, hides_logs), |_| RefCell::new(Known::new()));
+    let mut known = cache.take();
+    let labels = messages.iter().map(|message| {
+        let label = match known.remove(&message.sent) {
+            Some((packet, news, label)) if (packet, news) == (message.packet, message.news) => {
+                label
+            }
+            _ if hides_logs => Rc::new(label(&store, message).without_index()),
+            _ => Rc::new(label(&store, message)),
+        };
+        cache.borrow_mut().insert(
+            message.sent,
+            (message.packet, message.news, Rc::clone(&label)),
+        );
+        label
+    });
+    labels.collect()
+}
+
+fn label(store: &Store, message: &MovingMessage) -> Label {
+    let view = store.view();
+    let system = view.setup.system_kind();
+    if system == SystemKind::Maelstrom
+        && let Some(own_type) = store.query(|session| session.message_type(message.sent))
+    {
+        return Label::of_program(&own_type);
+    }
+    if message.packet.kind == MessageKind::Proposal
+        && let Some((key, asked)) = store.query(|session| session.forwarded_request(message.sent))
+    {
+        return Label::of_forwarded(&key, &asked);
+    }
+    Label::of(&view.frame, system, &message.packet, message.news)
+}

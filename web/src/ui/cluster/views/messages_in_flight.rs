@@ -1,0 +1,235 @@
+//! Which messages are drawn, and how far each has come.
+//!
+//! A leader says most things several times, so a message is drawn only if it has news. Heartbeats are drawn while no other
+//! message is under way.
+
+use std::collections::BTreeSet;
+
+use glassraft_base::Role;
+use glassraft_run::{Frame, InFlightMessage, LostMessage, News};
+use glassraft_world::{EventId, LossReason, MessageKind, Packet, SystemKind};
+
+use crate::model::MessageFlag;
+use crate::session::View;
+
+use super::undelivered::{current_losses, waits};
+
+/// The maximum number of drawn messages.
+const MAX_DRAWN: usize = 150;
+
+/// The number of steps of a message if the user prefers less motion.
+const FEW_STEPS: f64 = 4.0;
+
+/// A message that is lost at its receiver disappears at this part of its way.
+const LOST_AT: f64 = 0.93;
+
+/// A message with its position: the part of its way in 1/4096.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct MovingMessage {
+    pub(super) sent: EventId,
+    pub(super) packet: Packet,
+    part: u16,
+    pub(super) news: Option<News>,
+    pub(super) flag: Option<MessageFlag>,
+    pub(super) lost: Option<LossReason>,
+    /// Whether the message has reached a paused node, and waits for it to resume.
+    pub(super) is_waiting: bool,
+}
+
+impl MovingMessage {
+    /// A message that has just reached its receiver.
+    pub(super) fn arrived(sent: EventId, packet: Packet) -> Self {
+        Self {
+            sent,
+            packet,
+            part: steps(1.0),
+            news: Some(News::Other),
+            flag: None,
+            lost: None,
+            is_waiting: false,
+        }
+    }
+
+    /// Whether the message is drawn even if not all are.
+    pub(super) fn is_notable(&self) -> bool {
+        let is_tampered_with = self.flag.is_some_and(|flag| flag != MessageFlag::Doomed);
+        self.news.is_some() || is_tampered_with
+    }
+
+    /// How far the message has come, from 0 to 1.
+    pub(super) fn fraction(&self) -> f64 {
+        f64::from(self.part) / 4_096.0
+    }
+}
+
+/// Whether a message is one of the hundreds that TCP keeps back at a cut link, and delivers once that has healed. Only those with
+/// new entries are worth drawing.
+fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
+    let (frame, packet) = (&view.frame, &flight.packet);
+    view.setup.system_kind().is_alternative()
+        && (flight.arrives_at.is_none() || flight.is_delayed)
+        && frame
+            .news(packet)
+            .is_none_or(|news| news != News::Entries && frame.links.get(packet.from, packet.to).cut)
+}
+
+/// Whether no message with news is under way.
+pub(super) fn is_quiet(view: &View) -> bool {
+    let mut flights = view.frame.in_flight.iter();
+    flights.all(|flight| is_backlog(view, flight) || view.frame.news(&flight.packet).is_none())
+}
+
+/// The messages to draw. `is_obvious` tells the losses that need no mark.
+pub(super) fn moving(
+    view: &View,
+    shows_all: bool,
+    is_obvious: impl Fn(&LostMessage) -> bool,
+) -> Vec<MovingMessage> {
+    let heartbeats = shows_all || is_quiet(view);
+    let flights = view
+        .frame
+        .in_flight
+        .by_age()
+        .into_iter()
+        .filter(|flight| shows_all || !is_backlog(view, flight))
+        .map(|flight| MovingMessage {
+            sent: flight.sent,
+            packet: flight.packet,
+            part: steps(part(flight, view)),
+            news: news(view, flight),
+            flag: MessageFlag::of(&view.frame, flight),
+            lost: None,
+            is_waiting: waits(view, flight),
+        })
+        .filter(|message| {
+            if message.is_waiting {
+                return message.news.is_some();
+            }
+            let is_heartbeat = view.setup.system_kind().is_heartbeat(&message.packet);
+            shows_all || message.is_notable() || heartbeats && is_heartbeat
+        });
+    let shown = current_losses(view).filter(|loss| {
+        let is_routine = loss.reason == LossReason::ReceiverDown && !loss.packet.kind.is_vote()
+            || view.setup.system_kind().is_heartbeat(&loss.packet)
+            || loss.packet.kind == MessageKind::Append && loss.packet.entries == 0;
+        (shows_all || !is_routine) && !is_obvious(loss)
+    });
+    // One loss in each direction of a link says all there is to say.
+    let mut ways = BTreeSet::new();
+    let newest = shown
+        .rev()
+        .filter(|loss| ways.insert((loss.packet.from, loss.packet.to)));
+    let lost = newest.map(|loss| MovingMessage {
+        sent: loss.sent,
+        packet: loss.packet,
+        part: steps(match loss.reason {
+            // A cut loses a message as soon as it is sent, but the class expects it at the cut.
+            LossReason::Cut => 1.0,
+            _ => loss.progress.min(LOST_AT),
+        }),
+        news: None,
+        flag: None,
+        lost: Some(loss.reason),
+        is_waiting: false,
+    });
+    flights.chain(lost).take(MAX_DRAWN).collect()
+}
+
+/// What a message tells its receiver that is worth seeing.
+fn news(view: &View, flight: &InFlightMessage) -> Option<News> {
+    let frame = &view.frame;
+    let packet = &flight.packet;
+    let system = view.setup.system_kind();
+    // A member that has restarted reads for itself, which is no news to a class.
+    let is_read = matches!(
+        packet.kind,
+        MessageKind::ReadIndex | MessageKind::ReadIndexResponse
+    );
+    if is_read && system == SystemKind::Etcd && frame.requests.is_empty() {
+        return None;
+    }
+    // An acknowledgement fills a box of the meter even after the commit.
+    if is_acknowledgement(view, packet) {
+        let known = view.acknowledged(packet.to, packet.index.into());
+        let is_first = !known.contains(&packet.from) && !is_repeated(view, flight);
+        return (is_first || flight.is_copy).then_some(News::Other);
+    }
+    match frame.news(packet) {
+        // A follower that rejects an AppendEntries does not take the commit index from it.
+        Some(News::Commit) | None if will_be_rejected(frame, flight) => Some(News::Other),
+        Some(News::Commit) if is_repeated(view, flight) => None,
+        None if is_in_vain(view, packet) => Some(News::Other),
+        news => news,
+    }
+}
+
+/// Whether a message changes nothing only because it comes too late: it belongs to an election that is over, or its receiver has
+/// crashed. It travels on, because a class would otherwise think that it had been taken back.
+fn is_in_vain(view: &View, packet: &Packet) -> bool {
+    let is_of_election = packet.kind.is_vote() || packet.kind == MessageKind::VoteRequest;
+    let receiver = view.frame.node(packet.to);
+    let is_down = receiver.is_none_or(|node| node.role().is_none());
+    is_of_election || is_down && !view.setup.system_kind().is_heartbeat(packet)
+}
+
+/// Whether an AppendEntries follows an entry that its receiver lacks, and that no message will bring before it arrives.
+fn will_be_rejected(frame: &Frame, flight: &InFlightMessage) -> bool {
+    let packet = &flight.packet;
+    let brings_it = |other: &InFlightMessage| {
+        let is_earlier = other.arrives_at.is_some() && other.arrives_at <= flight.arrives_at;
+        is_earlier
+            && other.packet.to == packet.to
+            && frame.carries(&other.packet, packet.index.into())
+    };
+    lacks_previous_entry(frame, packet) && !frame.in_flight.iter().any(brings_it)
+}
+
+/// Whether the receiver of an AppendEntries lacks the entry before the new ones, or has another one at its index.
+pub(super) fn lacks_previous_entry(frame: &Frame, packet: &Packet) -> bool {
+    let index = u64::from(packet.index);
+    let is_append = packet.kind == MessageKind::Append && packet.label == 0;
+    is_append
+        && frame.node(packet.to).is_some_and(|receiver| {
+            index >= receiver.first_index && receiver.term_at(index) != Some(packet.log_term.into())
+        })
+}
+
+/// Whether a message acknowledges entries to a leader that counts such replies.
+pub(super) fn is_acknowledgement(view: &View, packet: &Packet) -> bool {
+    let is_counted = view.frame.node(packet.to).is_some_and(|receiver| {
+        receiver.role() == Some(Role::Leader) && receiver.term <= packet.term.into()
+    });
+    let is_success = packet.kind == MessageKind::AppendResponse && !packet.reject;
+    view.setup.system_kind().has_raft_log() && is_counted && is_success && packet.index > 0
+}
+
+/// Whether another message on the same link says the same, and arrives earlier.
+fn is_repeated(view: &View, flight: &InFlightMessage) -> bool {
+    let arrival = |of: &InFlightMessage| (of.arrives_at.unwrap_or(u64::MAX), of.sent);
+    let says = |of: &Packet| match of.kind {
+        MessageKind::AppendResponse => (of.from, of.to, Some(of.reject), of.index),
+        _ => (of.from, of.to, None, of.commit),
+    };
+    let mut others = view.frame.in_flight.iter();
+    others.any(|other| {
+        says(&other.packet) == says(&flight.packet) && arrival(other) < arrival(flight)
+    })
+}
+
+fn part(flight: &InFlightMessage, view: &View) -> f64 {
+    let part = flight.progress(view.now);
+    if view.reduced_motion {
+        (part * FEW_STEPS).floor() / FEW_STEPS
+    } else {
+        part
+    }
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "a part of 1 becomes at most 4096"
+)]
+fn steps(part: f64) -> u16 {
+    (part.clamp(0.0, 1.0) * 4_096.0) as u16
+}

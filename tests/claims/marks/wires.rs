@@ -221,10 +221,12 @@ fn check_arrow(
         arrow.parent().and_then(ElementRef::wrap).unwrap(),
         "transform",
     ));
-    let (x, y) = (place[0], place[1]);
-    // The outline begins at the tip, and goes on to the lower shoulder.
+    let x = place[0];
+    let y = place[1];
+    // The path's first point is the arrow's tip, and its second lies on the bottom edge.
     let outline = numbers(attribute(inside(arrow, ".arrow-body")[0], "d"));
-    let (tip, half_height) = (outline[0], outline[3]);
+    let tip = outline[0];
+    let half_height = outline[3];
     let heading = heads_right((x, y), &route(from, to, rendered)?).ok_or("it is off its wire")?;
     ensure(heading == (tip > 0.0), || {
         "it points the wrong way".to_owned()

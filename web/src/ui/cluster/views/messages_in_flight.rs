@@ -65,7 +65,8 @@ impl MovingMessage {
 /// Whether a message is one of the hundreds that TCP keeps back at a cut link, and delivers once that has healed. Only those with
 /// new entries are worth drawing.
 fn is_backlog(view: &View, flight: &InFlightMessage) -> bool {
-    let (frame, packet) = (&view.frame, &flight.packet);
+    let frame = &view.frame;
+    let packet = &flight.packet;
     view.setup.system_kind().is_alternative()
         && (flight.arrives_at.is_none() || flight.is_delayed)
         && frame

@@ -31,7 +31,11 @@ pub(super) fn ElectionTimer(props: &ElectionTimerProps) -> Html {
         return html! { <g /> };
     };
     let (radius, thickness) = ring(layout, id);
-    let passed = of_timeout.filter(|_| layout.measures.radius >= SMALLEST_PX);
+    let passed = if layout.measures.radius >= SMALLEST_PX {
+        of_timeout
+    } else {
+        None
+    };
     let arc = passed.map(|part| arc(radius, part));
     html! {
         <g class={classes!("at-node", "ring", is_first.then_some("first"))} stroke-width={px(thickness)}

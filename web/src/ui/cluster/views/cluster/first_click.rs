@@ -78,8 +78,11 @@ pub(super) fn FirstClick(props: &FirstClickProps) -> Html {
             texts::systems::it_crashes(),
         ];
         let width_em = bold_em(lines[0]).max(bold_em(lines[1])) + 0.6;
-        let (area, tip) = below(&props.layout, leader, width_em)
-            .or_else(|| above(&props.layout, leader, width_em).filter(|_| has_free_band))?;
+        let mut place = below(&props.layout, leader, width_em);
+        if place.is_none() && has_free_band {
+            place = above(&props.layout, leader, width_em);
+        }
+        let (area, tip) = place?;
         Some(draw(lines, area, tip))
     });
     html! { <g>{ label }</g> }

@@ -30,7 +30,8 @@ pub(super) fn MemberHealth(props: &MemberHealthProps) -> Html {
     let states: Vec<_> = use_view(|view| view.frame.nodes.iter().map(|node| node.state).collect());
     let column = |(node, member): (NodeId, &MemberReport)| {
         let (index, place) = (node.index(), layout.columns.get(node.index())?);
-        let (top, end) = (layout.rows[place.row].card, layout.rows[place.row].end);
+        let top = layout.rows[place.row].card;
+        let end = layout.rows[place.row].end;
         let facts = [
             (real_cluster::entries_behind(), behind(report, member)),
             (real_cluster::of_quota(), fill(member)),

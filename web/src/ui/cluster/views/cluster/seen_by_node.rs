@@ -182,7 +182,8 @@ fn own_node(
         .map(|candidate| Status::of_vote(id, candidate));
     let room = layout.meter_area(id.index())?;
     let (ring_radius, thickness) = ring(layout, id);
-    let timer = timer.filter(|_| known.own.role() == Some(Role::Follower));
+    let is_follower = known.own.role() == Some(Role::Follower);
+    let timer = if is_follower { timer } else { None };
     let NodeControls {
         onclick,
         onkeydown,

@@ -131,7 +131,7 @@ fn groups(travellers: &[Traveller], detail: Detail) -> Vec<Vec<&Traveller>> {
     let merges = detail >= Detail::Merged;
     let mut groups: Vec<Vec<&Traveller>> = Vec::new();
     for traveller in ahead_first {
-        // A message that is gone is not worth the label of one that is under way.
+        // When room is short, leave out delivered and lost messages, so that those in flight keep their labels.
         let is_gone = traveller.has_arrived || traveller.message.lost.is_some();
         if is_gone && (detail >= Detail::Count || merges && travellers.len() > 1) {
             continue;

@@ -3,9 +3,10 @@
 use std::rc::Rc;
 
 use bytes::Bytes;
-use glassraft_base::etcd_api::{Error, Request};
+use glassraft_base::etcd_api::Request;
 use glassraft_base::{Configuration, HaltReason, NodeId, RequestId, Role, TimerKind};
 use glassraft_raft::{Order, command_in, redirection_in};
+pub(crate) use glassraft_reasons::is_timeout;
 use glassraft_run::{Asked, Frame, NodeFrame, asked_by_command};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
@@ -283,18 +284,6 @@ fn read_key(request: &Request) -> Option<Bytes> {
     };
     (range.range_end.is_empty() && range.revision == 0 && !range.keys_only && !range.count_only)
         .then(|| range.key.clone())
-}
-
-/// Whether an error of etcd means that the client or its node has given up waiting.
-pub(crate) fn is_timeout(error: &Error) -> bool {
-    matches!(
-        error,
-        Error::Timeout
-            | Error::TimeoutDueToLeaderFail
-            | Error::TimeoutDueToConnectionLost
-            | Error::DeadlineExceeded
-            | Error::NotProposed
-    )
 }
 
 /// Whether an entry changes the members, in etcd or the paper's Raft.

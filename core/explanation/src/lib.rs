@@ -1,7 +1,6 @@
 //! What explains the steps of a run.
 //!
 //! - `fact` classifies each event once, and the others select from that;
-//! - [`quorum`] says which nodes can work together, and `redis` says so for servers and sentinels;
 //! - [`narration`] chooses the events that are worth a sentence;
 //! - [`sequence`] folds a trace into the lanes, arrows and notes of a sequence diagram;
 //! - [`stop`] decides where the app's steps stop, and what each stop is about;
@@ -10,16 +9,19 @@
 //! - [`roles`] gives the reason for each change of role;
 //! - [`knowledge`] is what a single node knows;
 //! - [`survival`] finds the step from which an entry can no longer be lost.
+//!
+//! They tell what has happened. Why something has not happened, they take from `glassraft_reasons`.
 
 mod by_system_id;
 mod fact;
 pub mod knowledge;
 pub mod narration;
 pub mod outcome;
-pub mod quorum;
-mod redis;
 pub mod roles;
 pub mod sequence;
 pub mod stop;
 pub mod story;
 pub mod survival;
+
+pub use glassraft_reasons::quorum;
+use glassraft_reasons::redis;

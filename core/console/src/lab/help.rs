@@ -301,7 +301,13 @@ topics! {
     Log: "looking", "log", ["log NODE [COUNT]"], "print the last entries of a node's log", "", ["log n2", "log leader 5"], ["leader"];
     Messages: "looking", "messages", ["messages [COUNT]"], "print the messages in flight", "", ["messages", "messages 5"], [];
     Trace: "looking", "trace", ["trace [COUNT]"], "print the most recent events", "", ["trace", "trace 50"], [];
-    Why: "looking", "why", ["why EVENT"], "print the chain of causes behind an event", "", ["why 12"], [];
+    Why: "looking", "why",
+        ["why leader", "why vote NODE", "why entry INDEX [on NODE]", "why request [NUMBER]", "why value KEY on NODE", "why EVENT"],
+        "explain the present state, or print the chain of causes behind an event",
+        "The answer comes first, and then a line for each node concerned, with the repair that would help.\n\
+         Without a node, an entry is that of the most up-to-date log. Without a number, a request is the\n\
+         latest. `trace' shows the numbers of requests and events.",
+        ["why leader", "why vote n2", "why entry 1", "why 12"], ["leader", "vote", "entry", "request", "value", "on"];
 
     Sleep: "shell", "sleep", ["sleep SECONDS"], "wait in simulated time", "Durations are written as for GNU sleep, such as 0.5, 3 or 2m.", [], [];
     Timeout: "shell", "timeout", ["timeout SECONDS COMMAND"], "run a command with a time limit (exit status 124)",

@@ -338,10 +338,7 @@ pub(crate) fn trace(run: &Run, args: &mut Arguments<'_>) -> LabResult {
 }
 
 /// `why EVENT`: the event, its cause, the cause of that, and so on.
-pub(crate) fn why(run: &Run, args: &mut Arguments<'_>) -> LabResult {
-    let expected = "an event number (`trace' shows the most recent events)";
-    let id = EventId(args.number(expected)?);
-    args.end()?;
+pub(super) fn causes(run: &Run, id: EventId) -> LabResult {
     let trace = run.trace();
     if id.0 >= trace.len() {
         let last = trace.len().saturating_sub(1);

@@ -21,6 +21,7 @@ pub mod presets;
 mod processes;
 mod time;
 pub(crate) mod wait;
+mod why;
 
 pub use condition::NOT_CERTAIN;
 pub(crate) use help::{CommandName, RUN_ANOTHER};
@@ -228,7 +229,7 @@ fn parse(run: &Run, observer: &RunObserver, name: &str, words: &[String]) -> Opt
         CommandName::Log => inspect::log(args),
         CommandName::Messages => inspect::messages(args),
         CommandName::Trace => inspect::trace(run, args),
-        CommandName::Why => inspect::why(run, args),
+        CommandName::Why => why::why(run, args),
         CommandName::Help => help(run, args),
         CommandName::Clear => args.end().map(|()| LabCommand::Clear),
         // The shell runs these commands itself.

@@ -4,7 +4,7 @@ use glassraft_base::{Micros, NodeId, Role};
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{MessageKind, Packet};
 
-use super::{Refusal, Sentence, Tally};
+use super::{Sentence, Tally};
 use crate::fact::Fact;
 
 /// Whether a node runs etcd. The servers of other systems report what they hold.
@@ -99,24 +99,4 @@ pub(super) fn narrate_vote_arrival(
             .then(|| Tally::of(&configuration.voters, has_voted)),
         under_way: after.votes(packet.to).under_way.len(),
     })
-}
-
-/// Why a node will refuse its vote to the candidate that sends this request. `None` if it may vote for it.
-pub(crate) fn refusal(voter: &NodeFrame, request: &Packet) -> Option<Refusal> {
-    if voter.term == u64::from(request.term) {
-        if let Some(other) = voter.vote.filter(|other| *other != request.from) {
-            return Some(Refusal::Voted(other));
-        }
-        if let Some(leader) = voter.leader.filter(|_| !voter.has_paper_raft()) {
-            return Some(Refusal::Follows(leader));
-        }
-    }
-    let last = voter.last_index();
-    let own = voter.term_at(last)?;
-    let candidate = u64::from(request.log_term);
-    if own > candidate {
-        return Some(Refusal::LaterTerm { own, candidate });
-    }
-    let more = last.saturating_sub(request.index.into());
-    (own == candidate && more > 0).then_some(Refusal::MoreEntries(more))
 }

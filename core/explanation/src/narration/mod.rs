@@ -13,14 +13,12 @@ mod keys;
 mod narrator;
 mod sentence;
 mod situation;
-mod tally;
 
 pub use describe::{describe, describe_message_step};
-pub(crate) use elections::refusal;
 pub(crate) use entries::last_written;
+pub use glassraft_reasons::{Refusal, Tally};
 pub use glassraft_world::raft_log::Subject;
 pub use keys::{recent_keys, writes_need_keys, writes_number};
 pub use narrator::Narrator;
-pub use sentence::{ReadValue, Refusal, Sentence};
+pub use sentence::{ReadValue, Sentence};
 pub use situation::{Situation, has_terms};
-pub use tally::Tally;

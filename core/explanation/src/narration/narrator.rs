@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::{MAX_PROGRAM_NODES, Micros, NodeId};
+use glassraft_reasons::refusal;
 use glassraft_redis::RedisContents;
 use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::{
@@ -14,7 +15,7 @@ use super::background::is_background;
 use super::changed_rules::without_reasons;
 use super::describe::describe;
 use super::elections::{
-    is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, refusal, reports_candidacy,
+    is_etcd, narrate_role, narrate_vote, narrate_vote_arrival, reports_candidacy,
 };
 use super::entries::{last_written, lost_entries, narrate_append, narrate_sync};
 use super::{Refusal, Sentence, Subject};

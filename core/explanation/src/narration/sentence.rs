@@ -11,26 +11,13 @@ use glassraft_world::{
     Action, EventKind, LossReason, MessageKind, Packet, ProgramEvent, Staleness, SystemKind,
 };
 
-use super::{Situation, Subject, Tally};
+use super::{Refusal, Situation, Subject, Tally};
 
 /// What a client has read of a key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReadValue {
     /// The value; `None` if there is no such key.
     pub value: Option<Bytes>,
-}
-
-/// Why a node refuses its vote.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refusal {
-    /// The voter has voted for this node in the same term.
-    Voted(NodeId),
-    /// The voter knows the leader of the term.
-    Follows(NodeId),
-    /// The voter's log ends in a later term than that of the candidate.
-    LaterTerm { own: u64, candidate: u64 },
-    /// Both logs end in the same term, and the voter's has this many more entries.
-    MoreEntries(u64),
 }
 
 /// A sentence about an event.

@@ -5,11 +5,12 @@ use std::rc::Rc;
 use bytes::Bytes;
 
 use glassraft_base::kubernetes::{self, Head};
-use glassraft_base::{Configuration, NodeId, Role};
+use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::SystemKind;
 
 use super::{Tally, recent_keys};
+use crate::quorum::{is_up, shortfall};
 
 /// What is most worth knowing about the cluster at a moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -139,24 +140,18 @@ fn running(frame: &Frame) -> impl Iterator<Item = &Rc<NodeFrame>> {
     frame.nodes.iter().filter(|node| node.role().is_some())
 }
 
-/// The running voters, if they are no majority in the configuration of a node. During joint consensus, both
-/// configurations need one.
+/// The running voters, if they are no majority in the configuration of a node.
 fn missing_majority(frame: &Frame, node: &NodeFrame) -> Option<Tally> {
-    let is_up = |id: NodeId| {
-        let voter = frame.node(id);
-        voter.is_some_and(|voter| matches!(voter.state, NodeState::Up(_)))
-    };
-    let Configuration {
-        voters, outgoing, ..
-    } = &*node.configuration;
-    let lacks_majority = |group: &Vec<NodeId>| {
-        let up = Tally::of(group, is_up);
-        up.of > 0 && up.count < up.majority()
-    };
-    let mut all = voters.clone();
-    all.extend(outgoing.iter().filter(|voter| !voters.contains(voter)));
-    let is_stuck = [voters, outgoing].into_iter().any(lacks_majority);
-    is_stuck.then(|| Tally::of(&all, is_up))
+    let configuration = &node.configuration;
+    shortfall(configuration, |voter| is_up(frame, voter))?;
+    let mut all = configuration.voters.clone();
+    all.extend(
+        configuration
+            .outgoing
+            .iter()
+            .filter(|it| !configuration.voters.contains(it)),
+    );
+    Some(Tally::of(&all, |voter| is_up(frame, voter)))
 }
 
 /// Whether two values look different. Of an object of Kubernetes, only one fact is shown.

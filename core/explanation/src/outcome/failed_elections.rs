@@ -3,13 +3,13 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
-use glassraft_raft::has_majority;
+use glassraft_reasons::is_outdated;
 use glassraft_run::Frame;
 
 use super::finding::Cause;
 use super::rest::has_rivals_apart;
 use crate::fact::Fact;
-use crate::quorum::{has_quorum, reaches, working_leader};
+use crate::quorum::{reaches, working_leader};
 use crate::stop::split_vote;
 
 /// What has gone wrong in the elections since the user's last action.
@@ -27,7 +27,7 @@ impl FailedElections {
     pub(super) fn observe(&mut self, node: NodeId, fact: &Fact<'_>, frame: &Frame) {
         match *fact {
             Fact::TimedOut => self.early_timeouts += u64::from(is_early(node, frame)),
-            Fact::Stood { .. } if has_quorum(frame, node) && is_outdated(node, frame) => {
+            Fact::Stood { .. } if is_outdated(frame, &frame.nodes[node.index()]) => {
                 self.outdated_candidates.insert(node);
             }
             Fact::Voted { term, .. } | Fact::VotedForItself { term }
@@ -70,15 +70,4 @@ fn is_early(node: NodeId, frame: &Frame) -> bool {
                 && (packet.from == node || packet.to == node)
         });
     awaits_votes || working_leader(frame).is_some_and(|leader| reaches(frame, leader.node, node))
-}
-
-fn is_outdated(candidate: NodeId, frame: &Frame) -> bool {
-    let end_of_log = |node: NodeId| {
-        frame
-            .node(node)
-            .map(|own| (own.term_at(own.last_index()), own.last_index()))
-    };
-    !has_majority(&frame.nodes[candidate.index()].configuration, |voter| {
-        reaches(frame, candidate, voter) && end_of_log(voter) <= end_of_log(candidate)
-    })
 }

@@ -5,8 +5,7 @@ use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
 
 use super::finding::Finding;
-use crate::narration::Tally;
-use crate::quorum::{has_quorum, is_up, reaches, with_quorum, working_leader};
+use crate::quorum::{NoQuorum, has_quorum, is_up, no_quorum, reaches, with_quorum, working_leader};
 use crate::redis;
 
 /// Whether only heartbeats and hopeless elections are left.
@@ -141,27 +140,10 @@ pub(super) fn has_rivals_apart(frame: &Frame) -> bool {
 
 /// Why no leader can work, however long the cluster runs.
 pub(super) fn obstacle(frame: &Frame) -> Option<Finding> {
-    if !with_quorum(frame).is_empty() {
-        return None;
-    }
-    let newest = frame
-        .nodes
-        .iter()
-        .max_by_key(|own| (is_up(frame, own.node), own.applied, own.last_index()))?;
-    // The servers of Consul that still run may all have been removed without knowing it.
-    let newest = if newest.has_consul() {
-        frame.nodes.iter().max_by_key(|own| own.end_of_log())?
-    } else {
-        newest
-    };
-    let groups = [&newest.configuration.voters, &newest.configuration.outgoing];
-    let mut running = groups
-        .into_iter()
-        .map(|voters| Tally::of(voters, |voter| is_up(frame, voter)));
-    let too_few = running.find(|up| up.of > 0 && up.count < up.majority());
-    too_few
-        .map(Finding::TooFew)
-        .or(is_cut(frame).then_some(Finding::Divided))
+    Some(match no_quorum(frame)? {
+        NoQuorum::TooFew(running) => Finding::TooFew(running),
+        NoQuorum::Divided => Finding::Divided,
+    })
 }
 
 pub(super) fn is_cut(frame: &Frame) -> bool {

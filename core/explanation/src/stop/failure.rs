@@ -10,7 +10,7 @@ use super::reads::ReadStep;
 use super::refused_write::RefusedWrite;
 use crate::fact::{is_timeout, rules_out};
 use crate::narration::{Sentence, Subject, Tally};
-use crate::quorum::reaches;
+use crate::quorum::{has_quorum, is_up, minority_around, reaches};
 
 impl Change<'_> {
     /// A highlight, together with what the client cannot know about the failure of its request.
@@ -42,15 +42,19 @@ impl Change<'_> {
 
     /// The voters that the node reaches, if neither it nor any of them reaches a majority.
     fn minority(&self) -> Option<Tally> {
-        let (node, configuration) = (self.is.node, &self.is.configuration);
-        let reached = |from| Tally::of(&configuration.voters, |to| reaches(self.after, from, to));
-        let mut side = configuration
-            .voters
+        let frame = self.after;
+        let node = self.is.node;
+        let configuration = &self.is.configuration;
+        let voters = frame
+            .nodes
             .iter()
-            .filter(|voter| reaches(self.after, node, **voter));
-        let is_stuck = side.all(|voter| reached(*voter).count < reached(*voter).majority());
+            .filter(|own| configuration.is_voter(own.node));
+        let mut side = voters.filter(|own| reaches(frame, node, own.node));
         let is_plain = configuration.outgoing.is_empty() && configuration.is_voter(node);
-        (is_stuck && is_plain && reaches(self.after, node, node)).then(|| reached(node))
+        if !is_plain || !is_up(frame, node) || side.any(|own| has_quorum(frame, own.node)) {
+            return None;
+        }
+        minority_around(frame, self.is)
     }
 
     /// The write of the request that ends in an event, if it was appended and can never be committed.

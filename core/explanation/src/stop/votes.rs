@@ -13,7 +13,7 @@ use super::highlight::Highlight;
 use super::instant::produced;
 use crate::fact::Fact;
 use crate::narration::{Sentence, Tally};
-use crate::quorum::{has_quorum, reaches};
+use crate::quorum::{has_quorum, minority_around, reaches};
 
 impl Change<'_> {
     /// What has become of the node's role, its term and its vote.
@@ -155,13 +155,11 @@ impl Change<'_> {
         self.reports().find(|(_, report)| {
             matches!(report, Fact::Voted { .. } | Fact::VotedForItself { .. })
         })?;
-        let (is, configuration) = (self.is, &self.is.configuration);
-        let reached = Tally::of(&configuration.voters, |voter| {
-            reaches(self.after, is.node, voter)
-        });
+        let is = self.is;
+        let configuration = &is.configuration;
         if is.role() == Some(Role::Candidate)
             && configuration.outgoing.is_empty()
-            && reached.count < reached.majority()
+            && let Some(reached) = minority_around(self.after, is)
         {
             return Some(Highlight::CannotWin(reached));
         }

@@ -151,6 +151,23 @@ impl Trace {
             })
     }
 
+    /// The events from `start` up to the one before `end` with their ids, without dropped ones.
+    #[doc(hidden)]
+    pub fn between(
+        &self,
+        start: EventId,
+        end: EventId,
+    ) -> impl DoubleEndedIterator<Item = (EventId, &Event)> {
+        let pages = self.page_index(start.min(end))..=self.page_index(end);
+        self.pages.range(pages).flat_map(move |page| {
+            let events = page.since(start.0);
+            let first = page.end() - events.len() as u64;
+            let wanted = events.len().saturating_sub(page.since(end.0).len());
+            let with_id = move |(offset, event)| (EventId(first + offset as u64), event);
+            events[..wanted].iter().enumerate().map(with_id)
+        })
+    }
+
     /// The events from `id` on, page by page and without ids. This is faster than [`Self::since`] for the live run, which folds every
     /// event.
     pub(super) fn slices_since(&self, id: EventId) -> impl Iterator<Item = &[Event]> {

@@ -9,7 +9,9 @@ use glassraft_world::SystemKind;
 /// A request of the user, and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Exchange {
-    pub(super) client: RequestId,
+    /// The request, or the client program that has sent it.
+    #[doc(hidden)]
+    pub client: RequestId,
     pub node: NodeId,
     pub key: Bytes,
     pub asked: Asked,

@@ -3,9 +3,11 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_raft::Order;
 use glassraft_world::raft_log::LogEntry;
+use glassraft_world::{Action, DiskChange, founded_cluster};
 
-use super::{Frame, NodeFrame};
+use super::{Frame, NodeFrame, NodeState};
 
 /// The maximum number of [`NodeFrame::newest_entries()`].
 const MAX_NEWEST_ENTRIES: usize = 256;
@@ -41,6 +43,43 @@ impl Frame {
                 Rc::make_mut(&mut self.committed).insert(entry.term(), entry.index());
             }
         }
+    }
+
+    /// The term of the entry that is committed at an index, even if no log has it any more.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn committed_term(&self, index: u64) -> Option<u64> {
+        let mut terms = self.committed.iter();
+        let found = terms.find(|(_, last)| index > 0 && **last >= index);
+        found.map(|(term, _)| *term)
+    }
+
+    /// The term and the index of the last entry that any node has committed.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn last_committed(&self) -> Option<(u64, u64)> {
+        let last = self.committed.last_key_value();
+        last.map(|(term, index)| (*term, *index))
+    }
+
+    /// Whether a disk has lost or changed what it had synced, or a message was made up. Raft's guarantees do not hold after that.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn has_broken_assumptions(&self) -> bool {
+        self.has_broken_assumptions
+    }
+
+    pub(super) fn note_assumptions(&mut self, action: &Action) {
+        self.has_broken_assumptions |= match action {
+            Action::Wipe { node } => self
+                .node(*node)
+                .is_some_and(|own| own.state != NodeState::Removed),
+            Action::Disk { change, .. } => *change == DiskChange::Lies(true),
+            _ => {
+                founded_cluster(action).is_some()
+                    || matches!(Order::of(action), Some(Order::Hand { .. }))
+            }
+        };
     }
 
     pub(super) fn note_commit_at_crash(&mut self, node: NodeId) {

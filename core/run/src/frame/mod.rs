@@ -160,6 +160,7 @@ pub struct Frame {
     origins: Rc<[revisions::Origins; MAX_NODES as usize]>,
     /// The commit index that each node had in its memory when it last crashed.
     commit_at_crash: Rc<BTreeMap<NodeId, u64>>,
+    has_broken_assumptions: bool,
     exchanges: Rc<exchange::Exchanges>,
     noted: notes::Noted,
 }
@@ -200,6 +201,7 @@ impl Frame {
             given_timeouts: Rc::default(),
             origins: Rc::default(),
             commit_at_crash: Rc::default(),
+            has_broken_assumptions: false,
             noted: notes::Noted::default(),
             exchanges: Rc::default(),
         }
@@ -437,6 +439,7 @@ impl Frame {
     /// Applies the effects of an action that no other event reports.
     fn apply_action(&mut self, id: EventId, action: &Action) {
         self.apply_timeouts(action);
+        self.note_assumptions(action);
         if matches!(action, Action::Wipe { .. } | Action::Join { .. })
             || founded_cluster(action).is_some()
         {

@@ -1,11 +1,12 @@
 //! A round of messages, in which one node asks all the others. Their answers share a phase.
 
 use glassraft_base::{Micros, NodeId, Role};
+use glassraft_reasons::refusal;
 use glassraft_run::{Frame, InFlightMessage, Trace};
 use glassraft_world::{Event, EventId, MessageKind, Packet};
 
 use super::phase::{Ballots, Content, Phase, arriving};
-use crate::narration::{Refusal, Subject, Tally, refusal};
+use crate::narration::{Refusal, Subject, Tally};
 use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
 use crate::story::story_event::StoryEvent;

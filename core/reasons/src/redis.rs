@@ -6,11 +6,15 @@ use glassraft_run::{Frame, NodeFrame, NodeState};
 
 use crate::quorum::{is_up, reaches};
 
-pub(crate) fn contents(node: &NodeFrame) -> Option<&RedisContents> {
+/// What a node of Redis holds.
+#[must_use]
+pub fn contents(node: &NodeFrame) -> Option<&RedisContents> {
     node.contents.as_ref()?.get()
 }
 
-pub(crate) fn server(node: &NodeFrame) -> Option<&ServerContents> {
+/// What the server on a node holds, unless a client has shut it down.
+#[must_use]
+pub fn server(node: &NodeFrame) -> Option<&ServerContents> {
     contents(node)?.server.as_ref()
 }
 
@@ -28,7 +32,8 @@ fn sentinels_around(
 }
 
 /// Whether any sentinel reaches a majority, without which there is no failover.
-pub(crate) fn can_fail_over(frame: &Frame) -> bool {
+#[must_use]
+pub fn can_fail_over(frame: &Frame) -> bool {
     frame.nodes.iter().any(|own| {
         let around = || sentinels_around(frame, own.node);
         around().any(|(node, _)| node == own.node) && 2 * around().count() > frame.nodes.len()
@@ -36,7 +41,8 @@ pub(crate) fn can_fail_over(frame: &Frame) -> bool {
 }
 
 /// The running primary that the sentinels are not about to replace: either half of them reach it and name it, or they cannot act.
-pub(crate) fn working_primary(frame: &Frame) -> Option<&NodeFrame> {
+#[must_use]
+pub fn working_primary(frame: &Frame) -> Option<&NodeFrame> {
     let is_backed = |node: NodeId| {
         2 * sentinels_around(frame, node)
             .filter(|(_, own)| own.primary == node)
@@ -54,7 +60,8 @@ pub(crate) fn working_primary(frame: &Frame) -> Option<&NodeFrame> {
 }
 
 /// Whether a node is a connected replica with all of a primary's writes.
-pub(crate) fn is_level(primary: &NodeFrame, node: &NodeFrame) -> bool {
+#[must_use]
+pub fn is_level(primary: &NodeFrame, node: &NodeFrame) -> bool {
     let history = |of| server(of).map(|own| own.history);
     node.leader == Some(primary.node)
         && history(node) == history(primary)
@@ -62,7 +69,8 @@ pub(crate) fn is_level(primary: &NodeFrame, node: &NodeFrame) -> bool {
 }
 
 /// Whether the sentinels and servers that a primary reaches have nothing left to do.
-pub(crate) fn has_settled(frame: &Frame, primary: &NodeFrame) -> bool {
+#[must_use]
+pub fn has_settled(frame: &Frame, primary: &NodeFrame) -> bool {
     let Some(named) = contents(primary).map(|own| own.sentinel.primary) else {
         return false;
     };

@@ -1,0 +1,314 @@
+//! The state of an election: which votes a candidate has, and which it can still get.
+
+use glassraft_base::{Micros, NodeId, Role};
+use glassraft_raft::has_majority;
+use glassraft_run::NodeFrame;
+use glassraft_world::{MessageKind, Packet, SystemKind};
+
+use super::Analysis;
+use crate::answer::{Mark, NodeReason, Outlook, Part, Status};
+use crate::electability::accepts;
+use crate::obstacle::{Faults, Obstacle, absence, held_between};
+use crate::question::Moment;
+use crate::quorum::{has_quorum, shortfall};
+use crate::reason::{Reason, Unknown};
+
+/// Why the nodes around `electable`, which could win an election, have no leader yet.
+pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
+    let faults = Faults::of(moment);
+    let side = || {
+        moment.running().filter(|own| {
+            faults.can_reply(electable.node, own.node) || has_quorum(moment.frame, own.node)
+        })
+    };
+    let term = side().map(|own| own.term).max().unwrap_or(0);
+    let ballots = side()
+        .filter(|own| term_sought(own).is_some_and(|sought| sought >= term))
+        .map(|own| Ballot::of(moment, own));
+    let best = ballots.max_by_key(|ballot| (ballot.can_win(), ballot.candidate.votes.len()));
+    let next = next_timeout(moment, side());
+    let (reason, nodes, outlook) = match best {
+        Some(ballot) if ballot.can_win() => {
+            let found = Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
+            return if found.nodes.iter().any(is_held) {
+                found.with_optional_repairs(moment, Outlook::RepairOrWait)
+            } else {
+                found
+            };
+        }
+        Some(ballot) => {
+            let is_poll = ballot.candidate.role() == Some(Role::PreCandidate);
+            let outlook = if is_poll {
+                next
+            } else {
+                Some(Outlook::NextTerm(term + 1))
+            };
+            (ballot.defeat(moment), ballot.voters, outlook)
+        }
+        None => (
+            no_candidate(moment, side(), term),
+            waiting(moment, electable),
+            next,
+        ),
+    };
+    let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
+    let found = Analysis::new(Status::UnderWay, reason).with_nodes(nodes);
+    if moment.frame.raft_settings().timers() {
+        found.then(outlook)
+    } else {
+        Analysis {
+            status: Status::Hindered,
+            ..found.then(Outlook::Manual)
+        }
+    }
+}
+
+fn is_held(node: &NodeReason) -> bool {
+    matches!(node.part, Part::Obstructed(Obstacle::Held { .. }))
+}
+
+/// The term for which a node asks for votes or pre-votes.
+fn term_sought(node: &NodeFrame) -> Option<u64> {
+    match node.role()? {
+        Role::Candidate => Some(node.term),
+        Role::PreCandidate => Some(node.term + 1),
+        Role::Follower | Role::Leader => None,
+    }
+}
+
+/// Why no election is under way among these nodes, whose latest term is `term`.
+fn no_candidate<'a>(
+    moment: Moment<'a>,
+    side: impl Iterator<Item = &'a NodeFrame>,
+    term: u64,
+) -> Reason {
+    let undecided = side.filter(|own| own.term == term && own.leader.is_none());
+    let has_winner = moment
+        .frame
+        .last_committed()
+        .is_some_and(|(last, _)| last >= term)
+        || moment
+            .nodes()
+            .any(|own| own.term == term && own.leader.is_some());
+    match spent_on_absentee(moment, undecided, term) {
+        Some(spent)
+            if !has_winner
+                && matches!(
+                    spent,
+                    Reason::SpentVotes {
+                        absence: Obstacle::Down(_),
+                        ..
+                    }
+                ) =>
+        {
+            spent
+        }
+        _ => Reason::NoTimeoutYet,
+    }
+}
+
+/// Finds that some of these voters have given their votes in a term to a candidate that is down or paused.
+fn spent_on_absentee<'a>(
+    moment: Moment<'a>,
+    voters: impl Iterator<Item = &'a NodeFrame>,
+    term: u64,
+) -> Option<Reason> {
+    let votes = voters.filter(|own| own.term == term);
+    let spent = Vec::from_iter(votes.filter_map(|own| {
+        let candidate = moment.node(own.vote?)?;
+        Some((own.node, absence(candidate)?))
+    }));
+    let (_, first) = *spent.first()?;
+    let alike = spent.iter().filter(|(_, absent)| *absent == first);
+    Some(Reason::SpentVotes {
+        term,
+        voters: alike.map(|(voter, _)| *voter).collect(),
+        absence: first,
+    })
+}
+
+/// The voters around a node while none of them is a candidate.
+fn waiting(moment: Moment<'_>, hub: &NodeFrame) -> Vec<NodeReason> {
+    let voters = moment
+        .nodes()
+        .filter(|own| hub.configuration.is_voter(own.node));
+    Vec::from_iter(voters.map(|own| {
+        let mut obstacles = Faults::of(moment).round_trip(hub.node, own.node);
+        obstacles.retain(|obstacle| obstacle.is_lasting());
+        let part = match (own.leader, own.vote) {
+            (Some(leader), _) if leader != own.node => Part::TrustsLeader(leader),
+            (None, Some(vote)) if vote != own.node && own.term == hub.term => {
+                Part::VotedForRival(vote)
+            }
+            _ => Part::Running,
+        };
+        NodeReason::unless(obstacles, own.node, part)
+    }))
+}
+
+fn time_left(moment: Moment<'_>, node: &NodeFrame) -> Option<Micros> {
+    if absence(node).is_some() {
+        return None;
+    }
+    let timer = moment.frame.timer(node)?;
+    Some(timer.expires_at.saturating_sub(moment.now))
+}
+
+fn with_timer(moment: Moment<'_>, mut node: NodeReason) -> NodeReason {
+    node.timeout_in_us = moment
+        .node(node.node)
+        .and_then(|own| time_left(moment, own));
+    node
+}
+
+fn next_timeout<'a>(
+    moment: Moment<'a>,
+    nodes: impl Iterator<Item = &'a NodeFrame>,
+) -> Option<Outlook> {
+    let timers = nodes.filter_map(|own| Some((time_left(moment, own)?, own.node)));
+    let (in_us, node) = timers.min()?;
+    Some(Outlook::NextTimeout { node, in_us })
+}
+
+/// A candidate, and what each of its voters has done or will do.
+pub(super) struct Ballot<'a> {
+    candidate: &'a NodeFrame,
+    pub(super) voters: Vec<NodeReason>,
+}
+
+impl<'a> Ballot<'a> {
+    pub(super) fn of(moment: Moment<'a>, candidate: &'a NodeFrame) -> Self {
+        let voters = moment.nodes().filter_map(|own| {
+            if candidate.configuration.learners.contains(&own.node) {
+                return Some(NodeReason::new(own.node, Part::Learner));
+            }
+            let is_voter = candidate.configuration.is_voter(own.node);
+            is_voter.then(|| vote_of(moment, candidate, own))
+        });
+        Self {
+            candidate,
+            voters: voters.collect(),
+        }
+    }
+
+    fn can_win(&self) -> bool {
+        has_majority(&self.candidate.configuration, |voter| {
+            let mut voters = self.voters.iter();
+            voters.any(|own| own.node == voter && matches!(own.mark(), Mark::For | Mark::Pending))
+        })
+    }
+
+    /// How many votes the candidate has so far.
+    fn progress(&self) -> Reason {
+        let candidate = self.candidate;
+        let has_voted = |voter| candidate.votes.contains(&voter);
+        match shortfall(&candidate.configuration, has_voted) {
+            Some(votes) if candidate.role() == Some(Role::PreCandidate) => {
+                Reason::TooFewPreVotes(candidate.node, votes)
+            }
+            Some(votes) => Reason::TooFewVotes(candidate.node, votes),
+            None => Reason::Unknown(Unknown::NotRecorded),
+        }
+    }
+
+    /// Why the candidate cannot win, given that no other can either.
+    fn defeat(&self, moment: Moment<'_>) -> Reason {
+        let candidate = self.candidate;
+        let having = |wanted: fn(Part) -> bool| {
+            let voters = self.voters.iter().filter(|own| wanted(own.part));
+            Vec::from_iter(voters.map(|own| own.node))
+        };
+        let is_poll = candidate.role() == Some(Role::PreCandidate);
+        let rivals = moment.running().filter(|own| {
+            own.term == candidate.term
+                && own.vote == Some(own.node)
+                && Faults::of(moment).can_reply(candidate.node, own.node)
+        });
+        let rivals = Vec::from_iter(rivals.map(|own| own.node));
+        let ahead = having(|part| part == Part::LogAhead);
+        let trusting = having(|part| matches!(part, Part::TrustsLeader(_)));
+        if !is_poll && let Some(spent) = spent_on_absentee(moment, moment.running(), candidate.term)
+        {
+            spent
+        } else if !is_poll && rivals.len() > 1 {
+            Reason::SplitVote(candidate.term, rivals)
+        } else if !ahead.is_empty() {
+            Reason::OutdatedCandidate(candidate.node, ahead)
+        } else if !trusting.is_empty() {
+            Reason::LeaderStillTrusted(candidate.node, trusting)
+        } else if is_poll {
+            self.progress()
+        } else {
+            Reason::Unwinnable(candidate.term)
+        }
+    }
+}
+
+/// What a voter has done about a candidate's request, or what it will do.
+fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> NodeReason {
+    let node = voter.node;
+    let is_poll = candidate.role() == Some(Role::PreCandidate);
+    if candidate.votes.contains(&node) {
+        let part = match (is_poll, node == candidate.node) {
+            (true, _) => Part::GrantedPreVote,
+            (false, true) => Part::VotedForItself,
+            (false, false) => Part::VotedFor(candidate.node),
+        };
+        return NodeReason::new(node, part);
+    }
+    let faults = Faults::of(moment);
+    let held = held_between(moment, candidate.node, node, |packet| {
+        is_about_votes(packet) && !packet.reject && u64::from(packet.term) >= candidate.term
+    });
+    if !held.is_empty() {
+        return NodeReason::unless(held, node, Part::VoteUnderWay);
+    }
+    if moment.frame.votes(candidate.node).under_way.contains(&node) {
+        return NodeReason::new(node, Part::VoteUnderWay);
+    }
+    let mut obstacles = faults.round_trip(candidate.node, node);
+    obstacles.retain(|obstacle| obstacle.is_lasting());
+    let term = candidate.term + u64::from(is_poll);
+    let part = match voter.vote {
+        _ if voter.term > term => Part::LaterTerm(voter.term),
+        Some(vote) if voter.term == term && vote == candidate.node => Part::VoteUnderWay,
+        Some(vote) if voter.term == term && vote == node => Part::StandsItself,
+        Some(vote) if voter.term == term => Part::VotedForRival(vote),
+        _ if !accepts(moment.frame, node, candidate) => Part::LogAhead,
+        _ if let Some(leader) = trusted_leader(moment, voter) => Part::TrustsLeader(leader),
+        _ => Part::NotAskedYet,
+    };
+    NodeReason::unless(obstacles, node, part)
+}
+
+fn is_about_votes(packet: &Packet) -> bool {
+    packet.kind.is_vote()
+        || matches!(
+            packet.kind,
+            MessageKind::VoteRequest | MessageKind::PreVoteRequest
+        )
+}
+
+/// The leader for whose sake a member of etcd has ignored a candidate with CheckQuorum, because it had recently heard from it.
+fn trusted_leader(moment: Moment<'_>, voter: &NodeFrame) -> Option<NodeId> {
+    let is_awaited = moment
+        .frame
+        .in_flight
+        .iter()
+        .any(|flight| flight.packet.to == voter.node && is_about_votes(&flight.packet));
+    if moment.system() != SystemKind::Etcd || !moment.setup.options.check_quorum || is_awaited {
+        return None;
+    }
+    let mut arrivals = moment
+        .recent()
+        .rev()
+        .filter_map(|(id, event)| match event.kind {
+            glassraft_world::EventKind::Delivered { packet, .. } if packet.to == voter.node => {
+                Some((id, packet))
+            }
+            _ => None,
+        });
+    let (arrival, request) = arrivals.next()?;
+    let was_ignored = is_about_votes(&request) && moment.replies_to(arrival).next().is_none();
+    voter.leader.filter(|_| was_ignored)
+}

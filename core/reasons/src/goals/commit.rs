@@ -1,0 +1,334 @@
+//! Why an entry that a log has is not committed yet.
+
+use glassraft_base::NodeId;
+use glassraft_raft::has_majority;
+use glassraft_run::NodeFrame;
+use glassraft_world::{MessageKind, Packet, ProgressState, SystemKind};
+
+use super::entry::EntryId;
+use super::{Analysis, leader};
+use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::obstacle::{Faults, Obstacle, held_between};
+use crate::question::Moment;
+use crate::quorum::shortfall;
+use crate::reason::{Reason, Unknown};
+use crate::tally::Tally;
+
+pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
+    let stranded = || leader::stranded(moment).filter(|own| entry.is_in(own));
+    let Some(leader) = leader::working(moment).or_else(stranded) else {
+        return without_leader(moment);
+    };
+    if !entry.is_in(leader) {
+        return not_in_leaders_log(moment, leader, entry);
+    }
+    // ZooKeeper commits the whole history of a new leader.
+    if entry.term == leader.term || moment.system() == SystemKind::ZooKeeper {
+        return Acknowledgements::new(moment, leader, entry).analyse();
+    }
+    let reason = |own: Option<EntryId>| Reason::EarlierTerm(leader.node, own.map(|it| it.index));
+    match first_own_entry(leader) {
+        Some(own) => {
+            let found = Acknowledgements::new(moment, leader, own).analyse();
+            Analysis {
+                reason: reason(Some(own)),
+                ..found
+            }
+        }
+        None => awaits_own_entry(moment, leader, reason(None), Outlook::NextEntryCommits)
+            .with_others(holders(moment, entry)),
+    }
+}
+
+/// Something that needs a leader, while none works.
+pub(super) fn without_leader(moment: Moment<'_>) -> Analysis {
+    let found = leader::missing(moment);
+    let reason = match found.status {
+        Status::Unknown => return found,
+        Status::UnderWay => Reason::NoLeader(None),
+        _ => Reason::NoLeader(Some(Box::new(found.reason))),
+    };
+    Analysis { reason, ..found }
+}
+
+/// The first entry that a leader has appended in its term, if its log still has one.
+pub(super) fn first_own_entry(leader: &NodeFrame) -> Option<EntryId> {
+    let is_own = |index: u64| leader.term_at(index) == Some(leader.term);
+    let mut low = leader.first_index;
+    let mut high = leader.last_index();
+    if !is_own(high) {
+        return None;
+    }
+    while low < high {
+        let middle = low.midpoint(high);
+        if is_own(middle) {
+            high = middle;
+        } else {
+            low = middle + 1;
+        }
+    }
+    Some(EntryId {
+        index: high,
+        term: leader.term,
+    })
+}
+
+/// A goal that waits for a leader's first entry of its own term, which only the paper's Raft does not append at once.
+pub(super) fn awaits_own_entry(
+    moment: Moment<'_>,
+    leader: &NodeFrame,
+    reason: Reason,
+    outlook: Outlook,
+) -> Analysis {
+    if moment.system() != SystemKind::Raft {
+        return Analysis::under_way(moment, reason);
+    }
+    let obstacles = vec![Obstacle::NoOwnEntry(leader.node)];
+    Analysis::new(Status::Hindered, reason)
+        .with_nodes([NodeReason::unless(obstacles, leader.node, Part::Leads)])
+        .with_optional_repairs(moment, outlook)
+}
+
+fn not_in_leaders_log(moment: Moment<'_>, leader: &NodeFrame, entry: EntryId) -> Analysis {
+    let reason = Reason::LeaderLacksEntry(leader.node);
+    let found = match first_own_entry(leader) {
+        Some(own) if moment.system() != SystemKind::ZooKeeper => {
+            let rival = Acknowledgements::new(moment, leader, own).analyse();
+            // The repairs for the leader's own entry would not save this one.
+            let status = rival.status.clamp(Status::Hindered, Status::UnderWay);
+            Analysis::new(status, reason)
+        }
+        _ => Analysis::new(Status::Hindered, reason),
+    };
+    found
+        .then(Outlook::NextCommitOverrules)
+        .with_nodes(holders(moment, entry))
+}
+
+/// Whether each node has an entry, another one in its place, or none.
+pub(super) fn holders(moment: Moment<'_>, entry: EntryId) -> Vec<NodeReason> {
+    let nodes = moment.nodes().filter(|own| !own.has_empty_disk());
+    Vec::from_iter(nodes.map(|own| {
+        let part = match own.entry(entry.index) {
+            Some(_) if entry.is_in(own) => Part::HasEntry,
+            Some(_) => Part::OtherEntry,
+            None => Part::LacksEntry,
+        };
+        NodeReason::new(own.node, part)
+    }))
+}
+
+/// The acknowledgements that a leader has for an entry of its term, and those that it can still get.
+pub(super) struct Acknowledgements<'a> {
+    moment: Moment<'a>,
+    leader: &'a NodeFrame,
+    entry: EntryId,
+}
+
+impl<'a> Acknowledgements<'a> {
+    pub(super) fn new(moment: Moment<'a>, leader: &'a NodeFrame, entry: EntryId) -> Self {
+        Self {
+            moment,
+            leader,
+            entry,
+        }
+    }
+
+    pub(super) fn analyse(&self) -> Analysis {
+        let moment = self.moment;
+        let faults = Faults::of(moment);
+        let Some(reason) = self.reason() else {
+            return Analysis::unknown(Unknown::NotRecorded);
+        };
+        let members = moment.nodes().filter_map(|own| self.part_of(own));
+        let nodes = Vec::from_iter(members);
+        if !self.are_enough(faults) {
+            let status = if self.may_still_arrive() {
+                Status::Hindered
+            } else {
+                leader::status_without_leader(moment)
+            };
+            let found = Analysis::new(status, reason)
+                .with_nodes(nodes)
+                .with_repairs(moment, |left| self.are_enough(left));
+            return if leader::will_be_replaced(moment, self.leader) && !found.repairs.is_empty() {
+                found.then(Outlook::RepairOrSuccessor)
+            } else {
+                found
+            };
+        }
+        let is_unhindered = has_majority(&self.leader.configuration, |voter| {
+            nodes.iter().any(|own| {
+                own.node == voter
+                    && own.obstacles.is_empty()
+                    && !matches!(own.part, Part::LaterTerm(_))
+            })
+        });
+        let found = Analysis::under_way(moment, reason).with_nodes(nodes);
+        if is_unhindered {
+            found
+        } else {
+            found.with_optional_repairs(moment, Outlook::RepairOrWait)
+        }
+    }
+
+    /// What the leader lacks; `None` if it has the acknowledgements of a quorum, and just has not committed yet.
+    fn reason(&self) -> Option<Reason> {
+        let leader = self.leader.node;
+        if let Some(paused) = crate::obstacle::absence(self.leader) {
+            return Some(Reason::Obstacle(paused));
+        }
+        if self.moment.system() == SystemKind::ZooKeeper {
+            return Some(Reason::AwaitsQuorum(leader));
+        }
+        let configuration = &self.leader.configuration;
+        let has_acknowledged = |voter| self.has_acknowledged(voter);
+        let acknowledged = shortfall(configuration, has_acknowledged)?;
+        if configuration.outgoing.is_empty() {
+            return Some(Reason::TooFewAcknowledgements(leader, acknowledged));
+        }
+        let new_voters = Tally::of(&configuration.voters, has_acknowledged);
+        Some(Reason::JointMajority {
+            leader,
+            acknowledged,
+            of_old_voters: new_voters.count >= new_voters.majority(),
+        })
+    }
+
+    /// Whether the leader knows that a voter has the entry on its disk. No frame shows that of ZooKeeper, so there the disk has to do.
+    fn has_acknowledged(&self, voter: NodeId) -> bool {
+        let EntryId { index, term } = self.entry;
+        if self.moment.system() == SystemKind::ZooKeeper {
+            return self
+                .moment
+                .node(voter)
+                .is_some_and(|own| own.has_on_disk(index, term));
+        }
+        let progress = self.moment.frame.progress(self.leader.node, voter);
+        progress.is_some_and(|known| known.match_index() >= index)
+    }
+
+    /// Whether a message acknowledges the entry to the leader.
+    fn acknowledges(&self, packet: &Packet) -> bool {
+        packet.kind == MessageKind::AppendResponse
+            && !packet.reject
+            && packet.to == self.leader.node
+            && u64::from(packet.term) == self.leader.term
+            && u64::from(packet.index) >= self.entry.index
+    }
+
+    /// Whether a voter's acknowledgement is in flight, on a link that lets it arrive.
+    fn is_under_way(&self, faults: Faults<'_>, voter: NodeId) -> bool {
+        faults.is_open(voter, self.leader.node)
+            && self.moment.frame.in_flight.iter().any(|flight| {
+                flight.packet.from == voter
+                    && flight.arrives_at.is_some()
+                    && self.acknowledges(&flight.packet)
+            })
+    }
+
+    /// Whether the leader will get the acknowledgements of a quorum in spite of these faults.
+    fn are_enough(&self, faults: Faults<'_>) -> bool {
+        let leader = self.leader;
+        faults.can_store(leader.node, leader.node)
+            && has_majority(&leader.configuration, |voter| {
+                self.has_acknowledged(voter)
+                    || self.is_under_way(faults, voter)
+                    || faults.can_store(leader.node, voter)
+                        && leader::may_follow(self.moment, voter, leader)
+            })
+    }
+
+    /// Whether a quorum might acknowledge the entry after all, because a voter has it already and only needs to say so.
+    fn may_still_arrive(&self) -> bool {
+        let faults = Faults::of(self.moment);
+        let leader = self.leader;
+        has_majority(&leader.configuration, |voter| {
+            let may_say_so = self.moment.node(voter).is_some_and(|own| {
+                let is_sent = self.moment.frame.in_flight.iter().any(|flight| {
+                    flight.packet.to == voter && faults.is_open(flight.packet.from, voter)
+                });
+                crate::obstacle::absence(own).is_none()
+                    && faults.is_open(voter, leader.node)
+                    && (self.entry.is_in(own) || is_sent)
+            });
+            may_say_so
+                || self.has_acknowledged(voter)
+                || self.is_under_way(faults, voter)
+                || faults.can_store(leader.node, voter)
+        }) && crate::obstacle::absence(leader).is_none()
+    }
+
+    /// What a member contributes; `None` for a node that is none.
+    fn part_of(&self, own: &NodeFrame) -> Option<NodeReason> {
+        let node = own.node;
+        let leader = self.leader;
+        let faults = Faults::of(self.moment);
+        if leader.configuration.learners.contains(&node) && node != leader.node {
+            return Some(NodeReason::new(node, Part::Learner));
+        }
+        if !leader.configuration.is_voter(node) && node != leader.node {
+            return None;
+        }
+        let mut obstacles = faults.round_trip(leader.node, node);
+        if self.has_acknowledged(node) {
+            let is_by_disk = node == leader.node || self.moment.system() == SystemKind::ZooKeeper;
+            // The leader has to run in order to count the others.
+            obstacles.retain(|obstacle| node == leader.node && obstacle.is_lasting());
+            let part = if is_by_disk {
+                Part::OnItsDisk
+            } else {
+                Part::Acknowledged
+            };
+            return Some(NodeReason::unless(obstacles, node, part));
+        }
+        if self.is_under_way(faults, node) {
+            obstacles.retain(|it| matches!(it, Obstacle::SlowLink { from, .. } if *from == node));
+            return Some(NodeReason::unless(
+                obstacles,
+                node,
+                Part::AcknowledgementUnderWay,
+            ));
+        }
+        obstacles.extend(held_between(self.moment, leader.node, node, |packet| {
+            self.acknowledges(packet) || self.moment.frame.carries(packet, self.entry.index)
+        }));
+        let part = if own.term > leader.term {
+            Part::LaterTerm(own.term)
+        } else {
+            copy_at(self.moment, leader, own, self.entry)
+        };
+        Some(NodeReason::unless(obstacles, node, part))
+    }
+}
+
+/// How far a leader has come with copying an entry to a node, which has not acknowledged it.
+pub(super) fn copy_at(
+    moment: Moment<'_>,
+    leader: &NodeFrame,
+    node: &NodeFrame,
+    entry: EntryId,
+) -> Part {
+    if entry.is_in(node) {
+        return if node.synced < entry.index {
+            Part::Writing
+        } else {
+            Part::HasEntry
+        };
+    }
+    let progress = moment.frame.progress(leader.node, node.node);
+    let last = node.last_index().min(leader.last_index());
+    if progress.is_some_and(|known| known.state() == ProgressState::Snapshot)
+        || node.last_index() + 1 < leader.first_index
+    {
+        Part::AwaitsSnapshot
+    } else if node
+        .term_at(last)
+        .zip(leader.term_at(last))
+        .is_some_and(|(a, b)| a != b)
+    {
+        Part::LogDiffers
+    } else {
+        Part::AwaitsEntry
+    }
+}

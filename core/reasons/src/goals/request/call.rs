@@ -1,0 +1,310 @@
+//! A client's request, as the recent events show it.
+
+use bytes::Bytes;
+use glassraft_base::etcd_api::{Error, Request, Response};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_raft::{command_in, is_local_read};
+use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
+use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::{
+    ClientMove, Dial, Event, EventId, EventKind, Outcome, ProgramEvent, SystemKind,
+};
+
+use crate::goals::entry::EntryId;
+use crate::history::appended;
+use crate::question::Moment;
+
+/// A request to etcd, or the latest command of a client program.
+pub(crate) struct Call {
+    pub(super) id: RequestId,
+    start: EventId,
+    /// The node that has the request, or beside which the program runs.
+    pub(super) node: NodeId,
+    pub(super) kind: Kind,
+    /// Whether a client of etcd knows further endpoints, to which it may move.
+    pub(super) can_move: bool,
+    pub(super) end: Option<End>,
+}
+
+/// How a request is served.
+#[derive(Clone, Debug, PartialEq)]
+pub(super) enum Kind {
+    /// The request becomes an entry with this subject.
+    Logged(Subject),
+    /// A leader has to confirm that it still leads.
+    ConfirmedRead,
+    /// The node answers by itself.
+    Local,
+    /// The request takes a course that is not explained.
+    Other,
+}
+
+/// How a request has ended.
+pub(super) struct End {
+    pub(super) event: EventId,
+    pub(super) reply: Reply,
+}
+
+pub(super) enum Reply {
+    Ok,
+    /// The value of a key, or `None` if there is no such key.
+    Value(Option<Bytes>),
+    ComparisonFailed,
+    /// Any other successful response.
+    Response,
+    Error(String),
+    Missing,
+}
+
+impl Call {
+    /// The request with a number, unless it began too long ago.
+    pub(crate) fn find(moment: Moment<'_>, id: RequestId) -> Option<Self> {
+        let mut recent = moment.recent().rev();
+        let (start, event) = recent.find(|(_, event)| Self::begun_by(event) == Some(id))?;
+        let mut call = Self {
+            id,
+            start,
+            node: event.node(),
+            kind: kind_of(moment, event),
+            can_move: has_dialled(moment, start),
+            end: None,
+        };
+        for (each, later) in moment.since(start).skip(1) {
+            if let EventKind::Program {
+                id: own,
+                node,
+                event: step,
+            } = &later.kind
+                && *own == id
+                && ClientMove::of(step).is_some()
+            {
+                call.node = *node;
+            } else if let Some(reply) = reply_in(moment.system(), id, event, later) {
+                call.end = Some(End { event: each, reply });
+                break;
+            }
+        }
+        Some(call)
+    }
+
+    /// The client whose request begins with an event.
+    pub(crate) fn begun_by(event: &Event) -> Option<RequestId> {
+        match event.kind {
+            EventKind::Requested { id, .. }
+            | EventKind::Program {
+                id,
+                event: ProgramEvent::Typed(_),
+                ..
+            } => Some(id),
+            _ => None,
+        }
+    }
+
+    pub(crate) fn is_waiting(&self) -> bool {
+        self.end.is_none()
+    }
+
+    pub(super) fn start(&self) -> EventId {
+        self.start
+    }
+
+    pub(super) fn is_write(&self) -> bool {
+        matches!(&self.kind, Kind::Logged(subject) if subject.written_key().is_some())
+    }
+
+    pub(crate) fn node(&self) -> NodeId {
+        self.node
+    }
+
+    /// The events since the request began.
+    pub(super) fn events<'a>(
+        &self,
+        moment: Moment<'a>,
+    ) -> impl DoubleEndedIterator<Item = (EventId, &'a Event)> + use<'a> {
+        moment.since(self.start)
+    }
+
+    /// The entry of the request. If the client has tried several times, this is the one that is committed, or else the latest.
+    pub(super) fn entry(&self, moment: Moment<'_>) -> Option<EntryId> {
+        let Kind::Logged(subject) = &self.kind else {
+            return None;
+        };
+        let earlier_end = self.end_of_earlier_entries(moment);
+        let mut seen = Vec::new();
+        let mut own = Vec::new();
+        for (id, event) in self.events(moment) {
+            for entry in appended(event) {
+                let place = EntryId::of(entry);
+                let is_new = !seen.contains(&place) && !earlier_end(place);
+                if is_new && Subject::of_entry(entry).has_same_effect(subject) {
+                    seen.push(place);
+                    if !self.is_of_another(moment, id) {
+                        own.push(place);
+                    }
+                }
+            }
+        }
+        let committed = own.iter().find(|entry| entry.is_committed(moment));
+        committed.or(own.last()).copied()
+    }
+
+    /// Tells whether an entry had been appended somewhere before the request began, so that a later append only copies it.
+    fn end_of_earlier_entries<'a>(&self, moment: Moment<'a>) -> impl Fn(EntryId) -> bool + use<'a> {
+        let start = self.start;
+        let before = moment.recent().take_while(move |(id, _)| *id < start);
+        let ends = before.filter_map(|(_, event)| appended(event).last().map(EntryId::of));
+        let mut last_of_term = std::collections::BTreeMap::new();
+        for end in ends {
+            let last = last_of_term.entry(end.term).or_insert(0);
+            *last = end.index.max(*last);
+        }
+        move |entry| {
+            last_of_term
+                .get(&entry.term)
+                .is_some_and(|last| entry.index <= *last)
+        }
+    }
+
+    /// Whether an append was set off by the request of another client.
+    fn is_of_another(&self, moment: Moment<'_>, append: EventId) -> bool {
+        let origin = moment.causes(append).find_map(Self::begun_by);
+        origin.is_some_and(|client| client != self.id)
+    }
+}
+
+/// Whether the user has given a client of etcd its endpoints just before its request.
+fn has_dialled(moment: Moment<'_>, request: EventId) -> bool {
+    let previous = moment.trace.get(EventId(request.0.saturating_sub(1)));
+    previous.is_some_and(|event| {
+        matches!(&event.kind, EventKind::Acted { action, .. } if Dial::of(action).is_some())
+    })
+}
+
+fn kind_of(moment: Moment<'_>, start: &Event) -> Kind {
+    match &start.kind {
+        EventKind::Requested { request, .. } => kind_in_etcd(request),
+        EventKind::Program {
+            event: ProgramEvent::Typed(words),
+            ..
+        } if moment.system() == SystemKind::Raft => match command_in(words) {
+            None => Kind::Other,
+            Some(_) if is_local_read(words) => Kind::Local,
+            Some((_, Some(_))) if moment.frame.raft_settings().read_index() => Kind::ConfirmedRead,
+            Some((command, _)) => Kind::Logged(Subject::Command(command)),
+        },
+        EventKind::Program {
+            event: ProgramEvent::Typed(words),
+            ..
+        } => kind_in_other_system(moment.system(), words),
+        _ => Kind::Other,
+    }
+}
+
+fn kind_in_etcd(request: &Request) -> Kind {
+    let read = |is_serializable| {
+        if is_serializable {
+            Kind::Local
+        } else {
+            Kind::ConfirmedRead
+        }
+    };
+    match request {
+        Request::Range(range) => read(range.serializable),
+        Request::Txn(txn) if txn.is_read_only() => read(txn.is_serializable()),
+        Request::MemberList(list) => read(!list.linearizable),
+        Request::Put(_)
+        | Request::DeleteRange(_)
+        | Request::Txn(_)
+        | Request::Compaction(_)
+        | Request::LeaseGrant(_)
+        | Request::LeaseRevoke(_) => Kind::Logged(Subject::of_request(request)),
+        _ if request.is_about_members() => Kind::Logged(Subject::Members),
+        _ => Kind::Other,
+    }
+}
+
+fn kind_in_other_system(system: SystemKind, words: &[String]) -> Kind {
+    let Some((key, asked)) = asked_by_command(system, words) else {
+        return Kind::Other;
+    };
+    let name = String::from_utf8_lossy(&key);
+    let command = match asked {
+        Asked::Read if system != SystemKind::Consul || words.iter().any(|it| it == "-stale") => {
+            return Kind::Local;
+        }
+        Asked::Read => return Kind::Other,
+        Asked::Write(value) => format!("set {name} {}", String::from_utf8_lossy(&value)),
+        Asked::Delete => format!("delete {name}"),
+    };
+    Kind::Logged(Subject::of_entry(
+        &LogEntry::command(0, 0, command).with_key(&name),
+    ))
+}
+
+/// What the client with this number is told in an event about the request that began with `start`.
+fn reply_in(system: SystemKind, client: RequestId, start: &Event, event: &Event) -> Option<Reply> {
+    match (&event.kind, &start.kind) {
+        (
+            EventKind::Responded {
+                id,
+                result,
+                unknown,
+                ..
+            },
+            _,
+        ) if *id == client => Some(match &**result {
+            Ok(Response::Range(range)) if range.kvs.len() <= 1 => {
+                Reply::Value(range.kvs.first().map(|pair| pair.value.clone()))
+            }
+            Ok(Response::Put(_)) => Reply::Ok,
+            Ok(Response::Txn(txn)) if !txn.succeeded => Reply::ComparisonFailed,
+            Ok(_) => Reply::Response,
+            Err(error) if *unknown || is_timeout(error) => Reply::Missing,
+            Err(error) => Reply::Error(error.to_string()),
+        }),
+        (
+            EventKind::Program {
+                id, event: step, ..
+            },
+            EventKind::Program {
+                event: ProgramEvent::Typed(words),
+                ..
+            },
+        ) if *id == client => {
+            let output = match step {
+                ProgramEvent::Ended(_) => return Some(Reply::Missing),
+                ProgramEvent::Printed(output) => output,
+                _ => return None,
+            };
+            let Some((_, asked)) = asked_by_command(system, words) else {
+                return Some(match output.outcome? {
+                    Outcome::Done => Reply::Response,
+                    Outcome::Refused => Reply::Error(output.text.clone()),
+                    Outcome::Unknown => Reply::Missing,
+                });
+            };
+            Some(match told_by_program(system, &asked, output) {
+                Told::Waiting => return None,
+                Told::Ok if asked == Asked::Delete => Reply::Response,
+                Told::Ok => Reply::Ok,
+                Told::Value { value, .. } => Reply::Value(value),
+                Told::Refused(error) => Reply::Error(error),
+                Told::NoAnswer => Reply::Missing,
+            })
+        }
+        _ => None,
+    }
+}
+
+/// Whether an error of etcd means that the client or its node has given up waiting.
+#[must_use]
+pub fn is_timeout(error: &Error) -> bool {
+    matches!(
+        error,
+        Error::Timeout
+            | Error::TimeoutDueToLeaderFail
+            | Error::TimeoutDueToConnectionLost
+            | Error::DeadlineExceeded
+            | Error::NotProposed
+    )
+}

@@ -1,0 +1,190 @@
+//! The reason in an answer: what follows the word "because".
+
+use glassraft_base::NodeId;
+
+use crate::obstacle::Obstacle;
+use crate::quorum::NoQuorum;
+use crate::refusal::Refusal;
+use crate::tally::Tally;
+
+/// Why the claim of an answer holds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Reason {
+    Unknown(Unknown),
+    Obstacle(Obstacle),
+
+    // Why a node leads.
+    /// The leader stood for this reason, and these other nodes gave it the votes that it needed.
+    Elected {
+        candidacy: Candidacy,
+        voters: Vec<NodeId>,
+    },
+    /// The servers of ZooKeeper choose the one with the newest history.
+    NewestHistory,
+    /// The server of Redis has been the primary from the start.
+    FirstPrimary,
+    Promoted,
+
+    // Why none does.
+    NoQuorum(NoQuorum),
+    /// Only these nodes reach a quorum, and their logs are too far behind to win its votes.
+    OutdatedLogs(Vec<NodeId>),
+    /// This leader reaches only so many of its voters.
+    LeaderWithoutQuorum(NodeId, Tally),
+    NoTimeoutYet,
+    /// The candidate has so many of the votes of its voters.
+    TooFewVotes(NodeId, Tally),
+    TooFewPreVotes(NodeId, Tally),
+    SplitVote(u64, Vec<NodeId>),
+    /// Nobody can win a term, because these voters have given their votes to a candidate that is absent.
+    SpentVotes {
+        term: u64,
+        voters: Vec<NodeId>,
+        absence: Obstacle,
+    },
+    /// The candidate cannot win, because the logs of these voters are more up-to-date.
+    OutdatedCandidate(NodeId, Vec<NodeId>),
+    /// The candidate cannot win yet, because these voters have recently heard from a leader.
+    LeaderStillTrusted(NodeId, Vec<NodeId>),
+    /// No candidate of this term can get the votes that it needs.
+    Unwinnable(u64),
+    /// This node cannot win, and keeps starting elections.
+    Disruptor(NodeId),
+    SameTimeouts,
+    /// The servers of ZooKeeper, or the sentinels of Redis, have yet to agree on a successor.
+    SuccessorPending,
+    TooFewSentinels,
+
+    // Why a node has voted, or has not.
+    NoElectionYet,
+    /// The voter is a candidate.
+    OwnCandidacy,
+    /// The candidate was the first in this term to ask with a log that is up-to-date.
+    AskedFirst(u64),
+    /// The voter has granted a pre-vote, which binds it to nothing.
+    OnlyPreVote(NodeId),
+    Refusal(Refusal),
+    /// The voter's log was more up-to-date when it was asked.
+    LogWasAhead,
+    /// The voter was already in this later term.
+    LaterTerm(u64),
+    /// The voter has ignored this candidate, because it had recently heard from a leader.
+    TrustedLeader(NodeId),
+    NotAVoter,
+    /// The RequestVote of this candidate has not arrived yet.
+    RequestUnderWay(NodeId),
+    RequestLost(NodeId),
+    /// The voter was down when the RequestVote of this candidate arrived.
+    WasDown(NodeId),
+
+    // Why an entry is committed.
+    /// This leader has learned that a quorum has stored the entry.
+    Acknowledged(NodeId),
+    /// This leader has committed an entry of a later term at this index, and with it all entries before.
+    CommittedWithLater(NodeId, u64),
+    /// A quorum has stored the entry or a later one, longer ago than is looked back.
+    AcknowledgedLongAgo,
+
+    // Why it is not.
+    /// No leader works, for this reason if an election is not simply under way.
+    NoLeader(Option<Box<Reason>>),
+    /// The leader has the acknowledgements of so many voters.
+    TooFewAcknowledgements(NodeId, Tally),
+    /// During joint consensus, the leader lacks a majority of the old voters or of the new ones.
+    JointMajority {
+        leader: NodeId,
+        acknowledged: Tally,
+        of_old_voters: bool,
+    },
+    /// The leader of ZooKeeper, whose count no frame shows, has not heard from a quorum.
+    AwaitsQuorum(NodeId),
+    /// The entry is from an earlier term. The leader's first own entry, if it has one, is at this index (Figure 8).
+    EarlierTerm(NodeId, Option<u64>),
+    LeaderLacksEntry(NodeId),
+    /// An entry of this term is committed in a log that lacks the entry.
+    Overruled(u64),
+    /// These nodes have replaced the entry with the log of a later leader.
+    Overwritten(Vec<NodeId>),
+    /// These nodes crashed before they had synced the entry.
+    NotSynced(Vec<NodeId>),
+
+    // Why a node has its value.
+    /// The entry at this index is the last committed write of the key.
+    LastWrite(u64),
+    /// The last write of the key, at this index, reached the leader after another.
+    ArrivedLast(u64),
+    DeletedBy(u64),
+    NeverWritten,
+    /// The entry at this index is not committed, for the inner reason.
+    Uncommitted(u64, Box<Reason>),
+    /// The node has not received the entry at this index yet.
+    EntryUnderWay(NodeId, u64),
+    /// The node has the entry at this index, but does not know that it is committed.
+    CommitUnknown(NodeId, u64),
+    NotApplied(NodeId, u64),
+    /// The node needs entries that this leader has replaced with a snapshot.
+    NeedsSnapshot(NodeId),
+    NoMember(NodeId),
+    /// Redis has no commit, and copies writes to the replicas afterwards.
+    Asynchronous,
+
+    // Why a client waits.
+    /// The node has not heard of the leader yet.
+    LeaderUnknown(NodeId),
+    /// The request is on its way to this leader.
+    Forwarding(NodeId),
+    /// The write was lost on its way to the leader.
+    ForwardLost,
+    /// The node does not serve clients yet.
+    Starting(NodeId),
+    /// This new leader has to commit an entry of its term before it answers reads.
+    AwaitsOwnCommit(NodeId),
+    /// This leader has to confirm with a quorum that it still leads, and reaches so many voters.
+    Unconfirmable(NodeId, Tally),
+    /// The node waits for this leader to confirm with a quorum that it still leads.
+    Confirming(NodeId),
+    ResponseUnderWay,
+
+    // Why it got its answer.
+    /// The request's entry at this index has been committed and applied.
+    EntryApplied(u64),
+    /// The comparison of a transaction failed when its entry was applied.
+    ComparisonFailed(u64),
+    /// A leader has confirmed with a quorum that it leads, and the node has applied all that was committed by then.
+    ConfirmedRead,
+    /// The node has answered from its own catalog.
+    LocalRead(NodeId),
+    /// The node has answered with this error.
+    Error(NodeId, String),
+    /// The client gave up or was ended before a response came.
+    GaveUp,
+}
+
+/// Why no reason is given.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unknown {
+    ChangedRules,
+    /// The nodes run a student's program.
+    Program,
+    /// The system has no such concept, or does not show it.
+    NoConcept,
+    /// Data has been wiped, restored or made up, so Raft's guarantees do not hold.
+    BrokenAssumptions,
+    /// The nodes disagree about the members, or too many have been removed.
+    Membership,
+    /// The state and the recent events do not tell.
+    NotRecorded,
+}
+
+/// Why a leader stood for election.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Candidacy {
+    /// No other node stood before it in its term.
+    TimedOutFirst,
+    /// The leader was the first in its term, and its clock runs fast.
+    FastClock,
+    /// This former leader told it to.
+    HandedOver(NodeId),
+    /// The leader had an earlier rival, the user made it stand, or the cause is not known.
+    Other,
+}

@@ -1,0 +1,114 @@
+//! The words of each claim, as a question and as the beginning of its answer.
+
+use glassraft_base::{Wording, wording};
+
+use super::shown;
+use crate::answer::Claim;
+
+pub(super) fn question(claim: &Claim) -> Wording {
+    match claim {
+        Claim::Leads(node) => wording!("Why does {node} lead?", node = *node),
+        Claim::NoLeader => wording!("Why is there no leader?"),
+        Claim::NoWorkingLeader => wording!("Why is there no working leader?"),
+        Claim::IsPrimary(node) => wording!("Why is {node} the primary?", node = *node),
+        Claim::NoPrimary => wording!("Why is there no working primary?"),
+        Claim::Voted { voter, candidate } if voter == candidate => {
+            wording!("Why did {voter} vote for itself?", voter = *voter)
+        }
+        Claim::Voted { voter, candidate } => {
+            wording!(
+                "Why did {voter} vote for {candidate}?",
+                voter = *voter,
+                candidate = *candidate
+            )
+        }
+        Claim::Refused { voter, candidate } => {
+            wording!(
+                "Why did {voter} refuse {candidate}?",
+                voter = *voter,
+                candidate = *candidate
+            )
+        }
+        Claim::NotVoted(voter) => wording!("Why has {voter} not voted?", voter = *voter),
+        Claim::Committed(index) => wording!("Why is entry {index} committed?", index = *index),
+        Claim::NotCommitted(index) => {
+            wording!("Why is entry {index} not committed?", index = *index)
+        }
+        Claim::Lost(index) => wording!(
+            "Why is the old entry {index} not committed?",
+            index = *index
+        ),
+        Claim::Deleted(index) => wording!("Why was the old entry {index} deleted?", index = *index),
+        Claim::HasValue {
+            key,
+            value: Some(value),
+        } => wording!(
+            "Why is {key} {value}?",
+            key = shown(key),
+            value = shown(value)
+        ),
+        Claim::HasValue { key, value: None } => {
+            wording!("Why has {key} no value?", key = shown(key))
+        }
+        Claim::Unchanged(key) => wording!("Why has {key} not changed?", key = shown(key)),
+        Claim::Behind(node) => wording!("Why is {node} behind?", node = *node),
+        Claim::Waits => wording!("Why is the client waiting?"),
+        Claim::GotOk => wording!("Why did the client get OK?"),
+        Claim::GotValue(Some(value)) => {
+            wording!("Why did the client read {value}?", value = shown(value))
+        }
+        Claim::GotValue(None) => wording!("Why did the client find no value?"),
+        Claim::GotResponse => wording!("Why did the client get this response?"),
+        Claim::GotError => wording!("Why did the client get an error?"),
+        Claim::GotNoAnswer => wording!("Why did the client get no answer?"),
+    }
+}
+
+pub(super) fn claim(claim: &Claim) -> Wording {
+    match claim {
+        Claim::Leads(node) => wording!("{node} leads", node = *node),
+        Claim::NoLeader => wording!("There is no leader"),
+        Claim::NoWorkingLeader => wording!("There is no working leader"),
+        Claim::IsPrimary(node) => wording!("{node} is the primary", node = *node),
+        Claim::NoPrimary => wording!("There is no working primary"),
+        Claim::Voted { voter, candidate } if voter == candidate => {
+            wording!("{voter} voted for itself", voter = *voter)
+        }
+        Claim::Voted { voter, candidate } => {
+            wording!(
+                "{voter} voted for {candidate}",
+                voter = *voter,
+                candidate = *candidate
+            )
+        }
+        Claim::Refused { voter, candidate } => {
+            wording!(
+                "{voter} refused {candidate}",
+                voter = *voter,
+                candidate = *candidate
+            )
+        }
+        Claim::NotVoted(voter) => wording!("{voter} has not voted", voter = *voter),
+        Claim::Committed(index) => wording!("Entry {index} is committed", index = *index),
+        Claim::NotCommitted(index) => wording!("Entry {index} is not committed", index = *index),
+        Claim::Lost(index) => wording!(
+            "The old entry {index} can never be committed",
+            index = *index
+        ),
+        Claim::Deleted(index) => wording!("The old entry {index} is gone", index = *index),
+        Claim::HasValue {
+            key,
+            value: Some(value),
+        } => wording!("{key} is {value}", key = shown(key), value = shown(value)),
+        Claim::HasValue { key, value: None } => wording!("{key} has no value", key = shown(key)),
+        Claim::Unchanged(key) => wording!("{key} has not changed", key = shown(key)),
+        Claim::Behind(node) => wording!("{node} is behind", node = *node),
+        Claim::Waits => wording!("The client is waiting"),
+        Claim::GotOk => wording!("The client got OK"),
+        Claim::GotValue(Some(value)) => wording!("The client read {value}", value = shown(value)),
+        Claim::GotValue(None) => wording!("The client found no value"),
+        Claim::GotResponse => wording!("The client got its response"),
+        Claim::GotError => wording!("The client got an error"),
+        Claim::GotNoAnswer => wording!("The client got no answer"),
+    }
+}

@@ -72,6 +72,8 @@ pub enum Claim {
         candidate: NodeId,
     },
     NotVoted(NodeId),
+    /// The node is a candidate, or asks for pre-votes.
+    NotElected(NodeId),
 
     Committed(u64),
     NotCommitted(u64),
@@ -107,7 +109,7 @@ pub enum Outlook {
     AnyTwoRepairs,
     /// The repairs are enough together.
     AllRepairs,
-    /// The repairs would help, but so might a new leader.
+    /// One repair is enough, and without it another node will be elected.
     RepairOrSuccessor,
     /// The repairs would help, but so might waiting.
     RepairOrWait,
@@ -127,6 +129,12 @@ pub enum Outlook {
     Heartbeats,
     /// This former leader has not heard of the later term.
     OldLeader(NodeId),
+    /// This node has also stood, with a log that was less up-to-date than the leader's.
+    OutdatedRival(NodeId),
+    /// This node has stood in the same term.
+    OutvotedRival(NodeId),
+    /// A candidate without a quorum starts one election after another.
+    KeepsStanding,
     /// The voter has also refused this candidate of the same term.
     AlsoRefused(NodeId),
 
@@ -175,9 +183,14 @@ impl NodeReason {
         }
     }
 
-    /// A node that is held up by the first of these obstacles, or that does its part if there is none.
+    /// A node that is held up by these obstacles, or that does its part if there is none.
     pub(crate) fn unless(obstacles: Vec<Obstacle>, node: NodeId, part: Part) -> Self {
-        let part = obstacles.first().copied().map_or(part, Part::Obstructed);
+        // A node halts when its disk is full, so that explains more than that it is down.
+        let full_disk = obstacles
+            .iter()
+            .find(|it| matches!(it, Obstacle::FullDisk(_)));
+        let shown = full_disk.or(obstacles.first());
+        let part = shown.copied().map_or(part, Part::Obstructed);
         Self {
             obstacles,
             ..Self::new(node, part)
@@ -214,6 +227,7 @@ impl NodeReason {
             | P::VotedForRival(_)
             | P::StandsItself
             | P::Refused
+            | P::MessageLost
             | P::LogAhead
             | P::LogBehind
             | P::TrustsLeader(_)
@@ -254,6 +268,8 @@ pub enum Part {
     GrantedPreVote,
     VoteUnderWay,
     NotAskedYet,
+    /// The candidate's request to the node, or the node's vote, has been lost.
+    MessageLost,
     VotedForRival(NodeId),
     /// The node is a rival of the candidate, and has voted for itself.
     StandsItself,

@@ -1,5 +1,7 @@
 //! Which nodes could win an election, now or after some repairs.
 
+use std::cmp::Reverse;
+
 use glassraft_base::{NodeId, Role};
 use glassraft_raft::{configuration_of, has_majority};
 use glassraft_run::{Frame, NodeFrame};
@@ -68,7 +70,8 @@ pub(crate) fn best_candidate(moment: Moment<'_>) -> Option<&NodeFrame> {
             ready(&|voter| faults.can_store(own.node, voter)),
             !is_up(moment.frame, own.node),
             ready(&|voter| obstacles(voter).is_empty()),
-            std::cmp::Reverse(moment.end_of_log(own)),
+            own.role() != Some(Role::Candidate),
+            Reverse(moment.end_of_log(own)),
         );
         Some((cost, own))
     });
@@ -84,15 +87,10 @@ pub(crate) fn stays_leaderless(moment: Moment<'_>) -> bool {
             faults.can_reply(own.node, voter)
         })
     };
-    let may_have_won = |own: &NodeFrame| {
-        own.role() == Some(Role::Candidate)
-            && has_majority(&own.configuration, |voter| {
-                let has_voted = |it: &NodeFrame| it.term > own.term || it.vote == Some(own.node);
-                moment.node(voter).is_some_and(has_voted)
-            })
-    };
     let logs_may_change = moment.running().any(|own| {
-        own.role() == Some(Role::Leader) || may_have_won(own) || own.applied_index() < own.commit
+        own.role() == Some(Role::Leader)
+            || may_have_won(moment, own)
+            || own.applied_index() < own.commit
     }) || moment.frame.in_flight.iter().any(|flight| {
         let kind = flight.packet.kind;
         (kind.is_from_leader() || kind == MessageKind::VoteResponse)
@@ -101,18 +99,30 @@ pub(crate) fn stays_leaderless(moment: Moment<'_>) -> bool {
     !logs_may_change || has_settled_members(moment) && !moment.running().any(reaches_quorum)
 }
 
+/// Whether a quorum may have voted for a candidate, which does not know it yet.
+pub(crate) fn may_have_won(moment: Moment<'_>, node: &NodeFrame) -> bool {
+    let may_have_voted =
+        |voter: &NodeFrame| voter.term > node.term || voter.vote == Some(node.node);
+    node.role() == Some(Role::Candidate)
+        && has_majority(&node.configuration, |voter| {
+            moment.node(voter).is_some_and(may_have_voted)
+        })
+}
+
 /// Whether all nodes use the same configuration, and no log has another one that is yet to take effect.
 pub(crate) fn has_settled_members(moment: Moment<'_>) -> bool {
     let Some(first) = moment.running().next() else {
         return true;
     };
     moment.nodes().all(|own| {
-        let mut pending = own
-            .newest_entries()
-            .take_while(|entry| entry.index() > own.applied_index());
         let is_outsider = own.role().is_none() && !first.configuration.is_voter(own.node);
-        is_outsider
-            || own.configuration == first.configuration
-                && !pending.any(|it| it.is_conf_change() || configuration_of(it).is_some())
+        is_outsider || own.configuration == first.configuration && !is_reconfiguring(own)
     })
+}
+
+/// Whether a node's log has a configuration that it has not applied.
+pub(crate) fn is_reconfiguring(node: &NodeFrame) -> bool {
+    let entries = node.newest_entries();
+    let mut pending = entries.take_while(|entry| entry.index() > node.applied_index());
+    pending.any(|entry| entry.is_conf_change() || configuration_of(entry).is_some())
 }

@@ -2,7 +2,7 @@
 
 use glassraft_base::NodeId;
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, EventKind, NodeEvent, Packet};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, Packet};
 
 use crate::question::Moment;
 
@@ -70,4 +70,9 @@ pub(crate) fn appended(event: &Event) -> &[LogEntry] {
         } => entries,
         _ => &[],
     }
+}
+
+/// Whether an action may add or remove an obstacle, unlike those of clients.
+pub(crate) fn changes_faults(action: &Action) -> bool {
+    !action.is_by_client() && !matches!(action, Action::Workload { .. })
 }

@@ -24,6 +24,7 @@ mod answer;
 mod electability;
 mod goals;
 mod history;
+mod leadership;
 mod listing;
 mod obstacle;
 mod question;

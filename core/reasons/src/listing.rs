@@ -9,6 +9,7 @@ use glassraft_world::{EventKind, ProgramEvent};
 use crate::answer::{Answer, Claim, Status};
 use crate::goals::request::Call;
 use crate::goals::{recently_deleted, why};
+use crate::leadership::working;
 use crate::question::{Moment, Question};
 
 /// The maximum number of [`questions`].
@@ -70,11 +71,12 @@ pub fn latest_request(moment: Moment<'_>, node: Option<NodeId>) -> Option<Reques
             } => Some(*id),
             _ => None,
         });
-    let has_workload = frame.workload.clients > 0;
-    let ids = users
-        .filter(|_| has_workload)
-        .chain(others)
-        .take(MAX_REQUESTS);
+    let preferred = if frame.workload.clients > 0 {
+        MAX_REQUESTS
+    } else {
+        0
+    };
+    let ids = users.take(preferred).chain(others).take(MAX_REQUESTS);
     let calls = ids.filter_map(|id| Some((id, Call::find(moment, id)?)));
     let here = calls.filter(|(_, call)| node.is_none_or(|wanted| call.node() == wanted));
     here.min_by_key(|(_, call)| !call.is_waiting())
@@ -131,11 +133,16 @@ fn about_value(moment: Moment<'_>) -> Option<Question> {
     Some(Question::Value { key, node })
 }
 
-/// One running node that has refused its vote or ignored a candidate, in an election that is still open or has just been won.
+/// A candidate that cannot win although there is a leader, or else a node that has refused its vote in the latest election.
 fn about_votes(moment: Moment<'_>) -> Option<Answer> {
-    let unvoted = moment
+    let has_leader = working(moment).is_some();
+    let undecided = moment
         .running()
         .filter(|own| own.vote.is_none() || own.leader.is_none());
-    let mut answers = unvoted.filter_map(|own| why(moment, &Question::Vote(own.node)).ok());
-    answers.find(|answer| matches!(answer.claim, Claim::Refused { .. }))
+    let mut answers = undecided.filter_map(|own| why(moment, &Question::Vote(own.node)).ok());
+    answers.find(|answer| match answer.claim {
+        Claim::NotElected(_) => has_leader && answer.status == Status::Hindered,
+        Claim::Refused { .. } => true,
+        _ => false,
+    })
 }

@@ -29,12 +29,14 @@ pub enum Reason {
     NoQuorum(NoQuorum),
     /// Only these nodes reach a quorum, and their logs are too far behind to win its votes.
     OutdatedLogs(Vec<NodeId>),
-    /// This leader reaches only so many of its voters.
-    LeaderWithoutQuorum(NodeId, Tally),
+    /// This leader or candidate reaches only so many of its voters.
+    WithoutQuorum(NodeId, Tally),
     NoTimeoutYet,
     /// The candidate has so many of the votes of its voters.
     TooFewVotes(NodeId, Tally),
     TooFewPreVotes(NodeId, Tally),
+    /// During joint consensus, the candidate lacks the votes of a majority of the old voters or of the new ones.
+    JointVotes(NodeId),
     SplitVote(u64, Vec<NodeId>),
     /// Nobody can win a term, because these voters have given their votes to a candidate that is absent.
     SpentVotes {
@@ -46,8 +48,12 @@ pub enum Reason {
     OutdatedCandidate(NodeId, Vec<NodeId>),
     /// The candidate cannot win yet, because these voters have recently heard from a leader.
     LeaderStillTrusted(NodeId, Vec<NodeId>),
-    /// No candidate of this term can get the votes that it needs.
-    Unwinnable(u64),
+    /// The candidate's messages to these voters, or their votes, have been lost.
+    VotesLost(NodeId, Vec<NodeId>),
+    /// The candidate can no longer get the votes that it needs in this term.
+    Unwinnable(NodeId, u64),
+    /// The candidates time out again before their votes arrive.
+    VotesTooLate,
     /// This node cannot win, and keeps starting elections.
     Disruptor(NodeId),
     SameTimeouts,
@@ -57,7 +63,7 @@ pub enum Reason {
 
     // Why a node has voted, or has not.
     NoElectionYet,
-    /// The voter is a candidate.
+    /// The voter has been a candidate in this term.
     OwnCandidacy,
     /// The candidate was the first in this term to ask with a log that is up-to-date.
     AskedFirst(u64),
@@ -68,8 +74,8 @@ pub enum Reason {
     LogWasAhead,
     /// The voter was already in this later term.
     LaterTerm(u64),
-    /// The voter has ignored this candidate, because it had recently heard from a leader.
-    TrustedLeader(NodeId),
+    /// A voter of the paper's Raft has disregarded this candidate, because it had recently heard from a leader (§6).
+    Disregarded(NodeId),
     NotAVoter,
     /// The RequestVote of this candidate has not arrived yet.
     RequestUnderWay(NodeId),
@@ -135,6 +141,12 @@ pub enum Reason {
     Forwarding(NodeId),
     /// The write was lost on its way to the leader.
     ForwardLost,
+    /// This leader has not appended the write, although nothing is known to be in its way.
+    NotAppended(NodeId),
+    /// The client has asked a learner, and will try again.
+    LearnerRefuses(NodeId),
+    /// The node was down, and the client has not tried again yet.
+    Reconnecting(NodeId),
     /// The node does not serve clients yet.
     Starting(NodeId),
     /// This new leader has to commit an entry of its term before it answers reads.
@@ -156,6 +168,8 @@ pub enum Reason {
     LocalRead(NodeId),
     /// The node has answered with this error.
     Error(NodeId, String),
+    /// The request's entry at this index was committed only after the client had given up.
+    CommittedTooLate(u64),
     /// The client gave up or was ended before a response came.
     GaveUp,
 }

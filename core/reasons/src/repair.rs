@@ -43,9 +43,10 @@ fn repair(moment: Moment<'_>, own: &NodeReason) -> Repair {
         actions.push(Action::Heal);
         removes.extend(all_cuts(moment.frame));
     }
-    // A node restarts last, so that it finds its disk and its links in order.
-    let others = own.obstacles.iter().rev().filter(|it| !is_partition(it));
+    let others = own.obstacles.iter().filter(|it| !is_partition(it));
     actions.extend(others.flat_map(|obstacle| obstacle.remedy(moment)));
+    // A node restarts last, so that it finds its disk and its links in order.
+    actions.sort_by_key(|action| matches!(action, Action::Restart { .. } | Action::Resume { .. }));
     Repair {
         node: own.node,
         actions,

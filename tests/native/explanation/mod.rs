@@ -5,3 +5,4 @@ mod narration;
 mod story;
 mod visible_data;
 mod what_happens;
+mod why;

@@ -3,7 +3,7 @@
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
-use glassraft_world::{MessageKind, Packet, SystemKind};
+use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use super::Analysis;
 use crate::answer::{Mark, NodeReason, Outlook, Part, Status};
@@ -61,6 +61,31 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
             ..found.then(Outlook::Manual)
         }
     }
+}
+
+/// Why one candidate has not won, whether or not there is a leader.
+pub(super) fn of_candidate(moment: Moment<'_>, candidate: &NodeFrame) -> Analysis {
+    let node = candidate.node;
+    let ballot = Ballot::of(moment, candidate);
+    if let Some(paused) = absence(candidate) {
+        return Analysis::new(Status::Hindered, Reason::Obstacle(paused))
+            .with_nodes([NodeReason::unless(vec![paused], node, Part::Running)])
+            .with_repairs(moment, |_| true);
+    }
+    if ballot.can_win() {
+        return Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
+    }
+    let faults = Faults::of(moment);
+    let has_timers = moment.frame.raft_settings().timers();
+    let stands_again = has_timers && candidate.role() == Some(Role::Candidate);
+    if let Some(reached) = shortfall(&candidate.configuration, |voter| {
+        faults.can_reply(node, voter)
+    }) {
+        return Analysis::new(Status::Hindered, Reason::WithoutQuorum(node, reached))
+            .then(stands_again.then_some(Outlook::KeepsStanding))
+            .with_nodes(ballot.voters);
+    }
+    Analysis::new(Status::Hindered, ballot.defeat(moment)).with_nodes(ballot.voters)
 }
 
 fn is_held(node: &NodeReason) -> bool {
@@ -203,6 +228,9 @@ impl<'a> Ballot<'a> {
         let candidate = self.candidate;
         let has_voted = |voter| candidate.votes.contains(&voter);
         match shortfall(&candidate.configuration, has_voted) {
+            Some(_) if !candidate.configuration.outgoing.is_empty() => {
+                Reason::JointVotes(candidate.node)
+            }
             Some(votes) if candidate.role() == Some(Role::PreCandidate) => {
                 Reason::TooFewPreVotes(candidate.node, votes)
             }
@@ -227,19 +255,31 @@ impl<'a> Ballot<'a> {
         let rivals = Vec::from_iter(rivals.map(|own| own.node));
         let ahead = having(|part| part == Part::LogAhead);
         let trusting = having(|part| matches!(part, Part::TrustsLeader(_)));
-        if !is_poll && let Some(spent) = spent_on_absentee(moment, moment.running(), candidate.term)
-        {
-            spent
-        } else if !is_poll && rivals.len() > 1 {
-            Reason::SplitVote(candidate.term, rivals)
-        } else if !ahead.is_empty() {
-            Reason::OutdatedCandidate(candidate.node, ahead)
-        } else if !trusting.is_empty() {
-            Reason::LeaderStillTrusted(candidate.node, trusting)
-        } else if is_poll {
-            self.progress()
-        } else {
-            Reason::Unwinnable(candidate.term)
+        let taken = having(|part| matches!(part, Part::VotedForRival(_) | Part::StandsItself));
+        let spent = spent_on_absentee(moment, moment.running(), candidate.term);
+        let split = (rivals.len() > 1).then_some(Reason::SplitVote(candidate.term, rivals));
+        let by_rivals = if is_poll { None } else { spent.or(split) };
+        // The reason is whatever costs the candidate the most votes.
+        let lost = having(|part| part == Part::MessageLost);
+        let causes = [
+            (lost.len(), Some(Reason::VotesLost(candidate.node, lost))),
+            (taken.len(), by_rivals),
+            (
+                trusting.len(),
+                Some(Reason::LeaderStillTrusted(candidate.node, trusting)),
+            ),
+            (
+                ahead.len(),
+                Some(Reason::OutdatedCandidate(candidate.node, ahead)),
+            ),
+        ];
+        let found = causes
+            .into_iter()
+            .filter(|(votes, reason)| *votes > 0 && reason.is_some());
+        match found.max_by_key(|(votes, _)| *votes) {
+            Some((_, Some(reason))) => reason,
+            _ if is_poll => self.progress(),
+            _ => Reason::Unwinnable(candidate.node, candidate.term),
         }
     }
 }
@@ -269,16 +309,44 @@ fn vote_of(moment: Moment<'_>, candidate: &NodeFrame, voter: &NodeFrame) -> Node
     let mut obstacles = faults.round_trip(candidate.node, node);
     obstacles.retain(|obstacle| obstacle.is_lasting());
     let term = candidate.term + u64::from(is_poll);
+    let is_lost = || has_lost_message(moment, candidate, node);
     let part = match voter.vote {
         _ if voter.term > term => Part::LaterTerm(voter.term),
+        Some(vote) if voter.term == term && vote == candidate.node && is_lost() => {
+            Part::MessageLost
+        }
         Some(vote) if voter.term == term && vote == candidate.node => Part::VoteUnderWay,
         Some(vote) if voter.term == term && vote == node => Part::StandsItself,
         Some(vote) if voter.term == term => Part::VotedForRival(vote),
         _ if !accepts(moment.frame, node, candidate) => Part::LogAhead,
         _ if let Some(leader) = trusted_leader(moment, voter) => Part::TrustsLeader(leader),
+        _ if is_lost() => Part::MessageLost,
         _ => Part::NotAskedYet,
     };
     NodeReason::unless(obstacles, node, part)
+}
+
+/// Whether a candidate's latest request to a voter, or the reply, has been lost.
+fn has_lost_message(moment: Moment<'_>, candidate: &NodeFrame, voter: NodeId) -> bool {
+    let is_between = |packet: &Packet| {
+        let ends = (packet.from, packet.to);
+        let expected = if packet.kind.is_vote() {
+            (voter, candidate.node)
+        } else {
+            (candidate.node, voter)
+        };
+        is_about_votes(packet) && ends == expected
+    };
+    let latest = moment.recent().rev().find(|(_, event)| match &event.kind {
+        EventKind::Node {
+            node,
+            event: NodeEvent::Became { .. },
+        } => *node == candidate.node,
+        _ => event
+            .message()
+            .is_some_and(|message| is_between(&message.packet)),
+    });
+    latest.is_some_and(|(_, event)| matches!(event.kind, EventKind::Lost { .. }))
 }
 
 fn is_about_votes(packet: &Packet) -> bool {
@@ -303,12 +371,10 @@ fn trusted_leader(moment: Moment<'_>, voter: &NodeFrame) -> Option<NodeId> {
         .recent()
         .rev()
         .filter_map(|(id, event)| match event.kind {
-            glassraft_world::EventKind::Delivered { packet, .. } if packet.to == voter.node => {
-                Some((id, packet))
-            }
+            EventKind::Delivered { packet, .. } if packet.to == voter.node => Some((id, packet)),
             _ => None,
         });
     let (arrival, request) = arrivals.next()?;
     let was_ignored = is_about_votes(&request) && moment.replies_to(arrival).next().is_none();
-    voter.leader.filter(|_| was_ignored)
+    if was_ignored { voter.leader } else { None }
 }

@@ -6,17 +6,18 @@ use glassraft_run::NodeFrame;
 use glassraft_world::{MessageKind, Packet, ProgressState, SystemKind};
 
 use super::entry::EntryId;
-use super::{Analysis, leader};
+use super::{Analysis, vacancy};
 use crate::answer::{NodeReason, Outlook, Part, Status};
-use crate::obstacle::{Faults, Obstacle, held_between};
+use crate::leadership;
+use crate::obstacle::{Faults, Obstacle, absence, held_between};
 use crate::question::Moment;
 use crate::quorum::shortfall;
 use crate::reason::{Reason, Unknown};
 use crate::tally::Tally;
 
 pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
-    let stranded = || leader::stranded(moment).filter(|own| entry.is_in(own));
-    let Some(leader) = leader::working(moment).or_else(stranded) else {
+    let stranded = || leadership::stranded(moment).filter(|own| entry.is_in(own));
+    let Some(leader) = leadership::working(moment).or_else(stranded) else {
         return without_leader(moment);
     };
     if !entry.is_in(leader) {
@@ -32,6 +33,7 @@ pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
             let found = Acknowledgements::new(moment, leader, own).analyse();
             Analysis {
                 reason: reason(Some(own)),
+                entries: vec![(leader.node, own.index)],
                 ..found
             }
         }
@@ -40,9 +42,17 @@ pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
     }
 }
 
+/// How far a leader is from committing its whole log.
+pub(super) fn of_last_entry(moment: Moment<'_>, leader: &NodeFrame) -> Analysis {
+    match leader.entry(leader.last_index()) {
+        Some(last) if last.index() > leader.commit => undecided(moment, EntryId::of(last)),
+        _ => Analysis::under_way(moment, Reason::NotApplied(leader.node, leader.commit)),
+    }
+}
+
 /// Something that needs a leader, while none works.
 pub(super) fn without_leader(moment: Moment<'_>) -> Analysis {
-    let found = leader::missing(moment);
+    let found = vacancy::missing(moment);
     let reason = match found.status {
         Status::Unknown => return found,
         Status::UnderWay => Reason::NoLeader(None),
@@ -146,12 +156,13 @@ impl<'a> Acknowledgements<'a> {
             let status = if self.may_still_arrive() {
                 Status::Hindered
             } else {
-                leader::status_without_leader(moment)
+                vacancy::status_without_leader(moment)
             };
             let found = Analysis::new(status, reason)
                 .with_nodes(nodes)
                 .with_repairs(moment, |left| self.are_enough(left));
-            return if leader::will_be_replaced(moment, self.leader) && !found.repairs.is_empty() {
+            let takes_one = matches!(found.outlook, Some(Outlook::OneRepair | Outlook::AnyRepair));
+            return if takes_one && leadership::will_be_replaced(moment, self.leader) {
                 found.then(Outlook::RepairOrSuccessor)
             } else {
                 found
@@ -175,7 +186,7 @@ impl<'a> Acknowledgements<'a> {
     /// What the leader lacks; `None` if it has the acknowledgements of a quorum, and just has not committed yet.
     fn reason(&self) -> Option<Reason> {
         let leader = self.leader.node;
-        if let Some(paused) = crate::obstacle::absence(self.leader) {
+        if let Some(paused) = absence(self.leader) {
             return Some(Reason::Obstacle(paused));
         }
         if self.moment.system() == SystemKind::ZooKeeper {
@@ -235,7 +246,7 @@ impl<'a> Acknowledgements<'a> {
                 self.has_acknowledged(voter)
                     || self.is_under_way(faults, voter)
                     || faults.can_store(leader.node, voter)
-                        && leader::may_follow(self.moment, voter, leader)
+                        && leadership::may_follow(self.moment, voter, leader)
             })
     }
 
@@ -248,7 +259,7 @@ impl<'a> Acknowledgements<'a> {
                 let is_sent = self.moment.frame.in_flight.iter().any(|flight| {
                     flight.packet.to == voter && faults.is_open(flight.packet.from, voter)
                 });
-                crate::obstacle::absence(own).is_none()
+                absence(own).is_none()
                     && faults.is_open(voter, leader.node)
                     && (self.entry.is_in(own) || is_sent)
             });
@@ -256,7 +267,7 @@ impl<'a> Acknowledgements<'a> {
                 || self.has_acknowledged(voter)
                 || self.is_under_way(faults, voter)
                 || faults.can_store(leader.node, voter)
-        }) && crate::obstacle::absence(leader).is_none()
+        }) && absence(leader).is_none()
     }
 
     /// What a member contributes; `None` for a node that is none.

@@ -2,13 +2,14 @@
 
 use glassraft_base::{NodeId, Role};
 use glassraft_run::NodeFrame;
-use glassraft_world::SystemKind;
+use glassraft_world::{MessageKind, SystemKind};
 
+use super::Analysis;
 use super::commit::{self, Acknowledgements};
 use super::entry::EntryId;
-use super::{Analysis, leader};
 use crate::answer::{NodeReason, Outlook, Part, Status};
-use crate::electability::{best_candidate, has_settled_members};
+use crate::electability::{best_candidate, has_settled_members, is_reconfiguring, may_have_won};
+use crate::leadership;
 use crate::obstacle::{Faults, Obstacle, absence, held_between};
 use crate::question::Moment;
 use crate::quorum::has_quorum;
@@ -26,21 +27,17 @@ pub(super) fn leader_of<'a>(
             Reason::Obstacle(removed),
         )));
     }
-    let working = leader::working(moment);
+    let working = leadership::working(moment);
     let hub = working
-        .or_else(|| leader::stranded(moment).filter(|own| !leader::will_be_replaced(moment, own)))
+        .or_else(|| {
+            leadership::stranded(moment).filter(|own| !leadership::will_be_replaced(moment, own))
+        })
         .or_else(|| best_candidate(moment))
         .unwrap_or(node);
-    let is_member = |of: &NodeFrame| {
-        of.configuration.is_voter(node.node) || of.configuration.learners.contains(&node.node)
-    };
-    if working.is_some_and(|own| own.node != node.node && !is_member(own))
-        && moment.system().has_raft_log()
-    {
-        let found = Analysis::new(Status::Hindered, Reason::NoMember(node.node));
-        return Err(Box::new(
-            found.with_nodes([NodeReason::new(node.node, Part::NoMember)]),
-        ));
+    let is_member =
+        hub.configuration.is_voter(node.node) || hub.configuration.learners.contains(&node.node);
+    if !is_member && hub.node != node.node && moment.system().has_raft_log() {
+        return Err(Box::new(outside(moment, node, hub)));
     }
     let obstacles = faults.round_trip(hub.node, node.node);
     let lasting = obstacles.first().copied().filter(|it| it.is_lasting());
@@ -78,12 +75,39 @@ pub(super) fn leader_of<'a>(
     Err(Box::new(found))
 }
 
+/// A node that is not in the configuration of `hub`, which is the leader or the best candidate.
+fn outside(moment: Moment<'_>, node: &NodeFrame, hub: &NodeFrame) -> Analysis {
+    let own = [NodeReason::new(node.node, Part::NoMember)];
+    let reason = Reason::NoMember(node.node);
+    let found = match leadership::working(moment) {
+        None => commit::without_leader(moment),
+        Some(_) if is_reconfiguring(hub) || may_be_asked(moment) => {
+            commit::of_last_entry(moment, hub)
+        }
+        Some(_) => Analysis::new(Status::Impossible, reason.clone()),
+    };
+    // A repair of the others would not help this node by itself.
+    Analysis {
+        status: found.status.max(Status::Hindered),
+        reason,
+        outlook: None,
+        ..found
+    }
+    .with_others(own)
+}
+
+/// Whether a request is on its way to the leader, which might be to add a member.
+fn may_be_asked(moment: Moment<'_>) -> bool {
+    let mut flights = moment.frame.in_flight.iter();
+    !moment.frame.requests.is_empty() || flights.any(|it| it.packet.kind == MessageKind::Proposal)
+}
+
 /// Whether it is certain that no leader, present or future, gets a message through to a node.
 fn is_isolated(moment: Moment<'_>, node: &NodeFrame) -> bool {
     let faults = Faults::of(moment);
     let may_lead = |own: &NodeFrame| {
         own.role() == Some(Role::Leader)
-            || own.role() == Some(Role::Candidate) && has_votes(moment, own)
+            || may_have_won(moment, own)
             || has_quorum(moment.frame, own.node)
     };
     let is_awaited = moment.frame.in_flight.iter().any(|flight| {
@@ -100,14 +124,6 @@ fn is_isolated(moment: Moment<'_>, node: &NodeFrame) -> bool {
         && node.applied_index() >= node.commit
         && !is_awaited
         && !senders.any(may_lead)
-}
-
-/// Whether a quorum may have voted for a candidate.
-fn has_votes(moment: Moment<'_>, candidate: &NodeFrame) -> bool {
-    glassraft_raft::has_majority(&candidate.configuration, |voter| {
-        let own = moment.node(voter);
-        own.is_some_and(|it| it.term > candidate.term || it.vote == Some(candidate.node))
-    })
 }
 
 /// Why a node has not applied a committed entry yet.

@@ -1,5 +1,6 @@
 //! What has become of an entry: why it is committed, or why it never will be. `commit.rs` explains one that is still undecided.
 
+use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
@@ -9,7 +10,7 @@ use glassraft_world::{EventId, NodeEvent, SystemKind};
 
 use super::{Analysis, commit};
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
-use crate::history::appended;
+use crate::history::{MAX_LOOK_BACK, appended};
 use crate::obstacle::absence;
 use crate::question::{Moment, UnknownSubject};
 use crate::reason::{Reason, Unknown};
@@ -78,7 +79,7 @@ pub(super) fn answer(
 /// The entry that a question means, if it exists or has recently existed.
 fn identify(moment: Moment<'_>, index: u64, term: Option<u64>) -> Option<EntryId> {
     let mut nodes = Vec::from_iter(moment.nodes());
-    nodes.sort_by_key(|own| std::cmp::Reverse(moment.end_of_log(own)));
+    nodes.sort_by_key(|own| Reverse(moment.end_of_log(own)));
     let in_logs = nodes.iter().filter_map(|own| own.entry(index));
     let in_history = moment.recent().rev().flat_map(|(_, event)| appended(event));
     let mut terms = moment
@@ -98,7 +99,7 @@ fn identify(moment: Moment<'_>, index: u64, term: Option<u64>) -> Option<EntryId
 /// How far an entry is from being committed.
 pub(super) fn analyse(moment: Moment<'_>, entry: EntryId) -> Analysis {
     let entries = entry.copies(moment);
-    let found = if moment.system() == SystemKind::Redis {
+    let mut found = if moment.system() == SystemKind::Redis {
         Analysis::unknown(Unknown::NoConcept)
     } else if entry.is_committed(moment) {
         committed(moment, entry)
@@ -115,7 +116,8 @@ pub(super) fn analyse(moment: Moment<'_>, entry: EntryId) -> Analysis {
             None => commit::undecided(moment, entry),
         }
     };
-    Analysis { entries, ..found }
+    found.entries.extend(entries);
+    found
 }
 
 fn committed(moment: Moment<'_>, entry: EntryId) -> Analysis {
@@ -149,7 +151,7 @@ fn committed(moment: Moment<'_>, entry: EntryId) -> Analysis {
 }
 
 /// The event in which an entry was first committed, the node that did so, and its new commit index.
-fn first_commit(moment: Moment<'_>, entry: EntryId) -> Option<(EventId, NodeId, u64)> {
+pub(super) fn first_commit(moment: Moment<'_>, entry: EntryId) -> Option<(EventId, NodeId, u64)> {
     let mut commits = moment
         .reports()
         .filter_map(|(id, node, report)| match *report {
@@ -169,8 +171,7 @@ fn first_commit(moment: Moment<'_>, entry: EntryId) -> Option<(EventId, NodeId, 
     });
     let is_loaded = moment.trace.get(id)?.cause() == moment.frame.loaded_at();
     let led = !is_told && !is_loaded;
-    (led && (is_first || moment.frame.events <= crate::history::MAX_LOOK_BACK))
-        .then_some((id, node, index))
+    (led && (is_first || moment.frame.events <= MAX_LOOK_BACK)).then_some((id, node, index))
 }
 
 /// An entry that no log has any more.

@@ -4,9 +4,11 @@ mod ballot;
 mod commit;
 mod contact;
 mod entry;
-mod leader;
+mod failed_elections;
 pub(crate) mod request;
+mod vacancy;
 mod value;
+mod victory;
 mod vote;
 
 pub(crate) use entry::recently_deleted;
@@ -14,7 +16,8 @@ pub(crate) use entry::recently_deleted;
 use glassraft_base::NodeId;
 use glassraft_world::{EventId, SystemKind};
 
-use crate::answer::{Answer, NodeReason, Outlook, Status};
+use crate::answer::{Answer, Claim, NodeReason, Outlook, Status};
+use crate::leadership;
 use crate::obstacle::Faults;
 use crate::question::{Moment, Question, UnknownSubject};
 use crate::reason::{Reason, Unknown};
@@ -27,7 +30,7 @@ use crate::repair::{self, Repair};
 pub fn why(moment: Moment<'_>, question: &Question) -> Result<Answer, UnknownSubject> {
     let node = |id: NodeId| moment.node(id).ok_or(UnknownSubject::Node(id));
     let (claim, found) = match question {
-        Question::Leader => leader::answer(moment),
+        Question::Leader => of_leadership(moment),
         Question::Vote(voter) => vote::answer(moment, node(*voter)?),
         Question::Entry { index, term } => entry::answer(moment, *index, *term)?,
         Question::Request(id) => request::answer(moment, *id)?,
@@ -46,6 +49,23 @@ pub fn why(moment: Moment<'_>, question: &Question) -> Result<Answer, UnknownSub
         entries: found.entries,
         cause: found.cause,
     })
+}
+
+/// Why a node leads, or why none does.
+fn of_leadership(moment: Moment<'_>) -> (Claim, Analysis) {
+    let is_redis = moment.system() == SystemKind::Redis;
+    match leadership::working(moment) {
+        Some(primary) if is_redis => (
+            Claim::IsPrimary(primary.node),
+            victory::of_primary(moment, primary),
+        ),
+        Some(leader) => (Claim::Leads(leader.node), victory::elected(moment, leader)),
+        None if is_redis => (Claim::NoPrimary, vacancy::missing(moment)),
+        None if moment.leaders().next().is_some() => {
+            (Claim::NoWorkingLeader, vacancy::missing(moment))
+        }
+        None => (Claim::NoLeader, vacancy::missing(moment)),
+    }
 }
 
 /// Why the usual reasons do not hold at all.

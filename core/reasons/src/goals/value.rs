@@ -2,8 +2,8 @@
 
 use bytes::Bytes;
 use glassraft_run::NodeFrame;
-use glassraft_world::SystemKind;
 use glassraft_world::raft_log::{LogEntry, Subject};
+use glassraft_world::{NodeEvent, SystemKind};
 
 use super::entry::{self, EntryId};
 use super::{Analysis, contact};
@@ -82,10 +82,10 @@ fn current(moment: Moment<'_>, key: &[u8], node: &NodeFrame, origin: Option<u64>
             Analysis::unknown(Unknown::NotRecorded)
         };
     };
-    let earlier = node
+    let mut earlier = node
         .newest_entries()
         .skip_while(|entry| entry.index() >= index);
-    let previous = earlier.into_iter().find(|entry| writes(entry, key));
+    let previous = earlier.find(|entry| writes(entry, key));
     let is_plain = |entry: &LogEntry| Subject::of_entry(entry).value().is_some();
     let has_same_leader = previous
         .zip(node.entry(index))
@@ -115,7 +115,7 @@ fn current(moment: Moment<'_>, key: &[u8], node: &NodeFrame, origin: Option<u64>
     let indexes = replaced.into_iter().chain([index]);
     let applied = moment.reports().rev().find(|(_, reporter, report)| {
         *reporter == node.node
-            && matches!(report, glassraft_world::NodeEvent::Applied { index: own, .. } if *own == index)
+            && matches!(report, NodeEvent::Applied { index: own, .. } if *own == index)
     });
     Analysis {
         entries: indexes.map(|each| (node.node, each)).collect(),

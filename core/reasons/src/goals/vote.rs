@@ -5,7 +5,7 @@ use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, LossReason, MessageKind, NodeEvent, Packet, SystemKind};
 
 use super::Analysis;
-use super::ballot::Ballot;
+use super::ballot::{self, Ballot};
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
 use crate::obstacle::{Faults, Obstacle, held_between};
 use crate::question::Moment;
@@ -33,6 +33,12 @@ pub(super) fn answer(moment: Moment<'_>, voter: &NodeFrame) -> (Claim, Analysis)
     let silent = Claim::NotVoted(voter.node);
     if matches!(moment.system(), SystemKind::Redis | SystemKind::ZooKeeper) {
         return (silent, Analysis::unknown(Unknown::NoConcept));
+    }
+    if matches!(voter.role(), Some(Role::Candidate | Role::PreCandidate)) {
+        return (
+            Claim::NotElected(voter.node),
+            ballot::of_candidate(moment, voter),
+        );
     }
     let Some(candidate) = latest_candidate(moment, voter) else {
         return (
@@ -174,7 +180,10 @@ fn asked(moment: Moment<'_>, voter: &NodeFrame, request: Request) -> (Claim, Ana
             }
         }
         Fate::Ignored if voter.term > term => Reason::LaterTerm(voter.term),
-        Fate::Ignored if moment.system() != SystemKind::Consul => Reason::TrustedLeader(candidate),
+        Fate::Ignored if moment.system() == SystemKind::Etcd => {
+            Reason::LeaderStillTrusted(candidate, vec![voter.node])
+        }
+        Fate::Ignored if moment.system() == SystemKind::Raft => Reason::Disregarded(candidate),
         Fate::Lost(LossReason::ReceiverDown) => Reason::WasDown(candidate),
         Fate::Lost(_) => Reason::RequestLost(candidate),
         // The voter has crashed before its vote was on the disk, or has moved on to a later term.
@@ -234,9 +243,6 @@ fn refusal_of(moment: Moment<'_>, voter: &NodeFrame, request: Request) -> Reason
 fn not_asked(moment: Moment<'_>, voter: &NodeFrame, candidate: &NodeFrame) -> Analysis {
     if !candidate.configuration.is_voter(voter.node) {
         return Analysis::new(Status::Impossible, Reason::NotAVoter);
-    }
-    if candidate.node == voter.node {
-        return Analysis::new(Status::UnderWay, Reason::OnlyPreVote(voter.node));
     }
     let is_request = |packet: &Packet| {
         matches!(

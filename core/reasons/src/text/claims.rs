@@ -30,6 +30,7 @@ pub(super) fn question(claim: &Claim) -> Wording {
             )
         }
         Claim::NotVoted(voter) => wording!("Why has {voter} not voted?", voter = *voter),
+        Claim::NotElected(node) => wording!("Why has {node} not won?", node = *node),
         Claim::Committed(index) => wording!("Why is entry {index} committed?", index = *index),
         Claim::NotCommitted(index) => {
             wording!("Why is entry {index} not committed?", index = *index)
@@ -89,6 +90,7 @@ pub(super) fn claim(claim: &Claim) -> Wording {
             )
         }
         Claim::NotVoted(voter) => wording!("{voter} has not voted", voter = *voter),
+        Claim::NotElected(node) => wording!("{node} has not won", node = *node),
         Claim::Committed(index) => wording!("Entry {index} is committed", index = *index),
         Claim::NotCommitted(index) => wording!("Entry {index} is not committed", index = *index),
         Claim::Lost(index) => wording!(
@@ -102,7 +104,7 @@ pub(super) fn claim(claim: &Claim) -> Wording {
         } => wording!("{key} is {value}", key = shown(key), value = shown(value)),
         Claim::HasValue { key, value: None } => wording!("{key} has no value", key = shown(key)),
         Claim::Unchanged(key) => wording!("{key} has not changed", key = shown(key)),
-        Claim::Behind(node) => wording!("{node} is behind", node = *node),
+        Claim::Behind(node) => wording!("The catalog of {node} is behind", node = *node),
         Claim::Waits => wording!("The client is waiting"),
         Claim::GotOk => wording!("The client got OK"),
         Claim::GotValue(Some(value)) => wording!("The client read {value}", value = shown(value)),

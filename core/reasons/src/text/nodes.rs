@@ -25,6 +25,7 @@ impl NodeReason {
             Part::GrantedPreVote => wording!("gave a pre-vote"),
             Part::VoteUnderWay => wording!("vote on its way"),
             Part::NotAskedYet => wording!("has not voted yet"),
+            Part::MessageLost => wording!("message was lost"),
             Part::Refused => wording!("refused its vote"),
             Part::LogAhead => wording!("has a newer log"),
             Part::LogBehind => wording!("log is too old"),

@@ -12,14 +12,14 @@ pub(super) fn outlook(outlook: &Outlook) -> Wording {
         Outlook::AnyTwoRepairs => wording!("Any two of these repairs would do."),
         Outlook::AllRepairs => wording!("Together, these repairs would change that."),
         Outlook::RepairOrSuccessor => {
-            wording!("Without a repair, a new leader will decide its fate.")
+            wording!("One repair would do, or else a new leader will decide.")
         }
         Outlook::RepairOrWait => wording!("Waiting may be enough, but a repair would help."),
         Outlook::Time => wording!("It only takes time."),
         Outlook::Manual => wording!("In manual mode, the nodes wait for you."),
         Outlook::NextTimeout { node, in_us } => {
             wording!(
-                "{node} is the next to time out, in {time}.",
+                "The timer of {node} has the least time left: {time}.",
                 node = node,
                 time = time_left(in_us)
             )
@@ -33,6 +33,15 @@ pub(super) fn outlook(outlook: &Outlook) -> Wording {
             "{node} has not heard of the new term, so it still thinks it leads.",
             node = node
         ),
+        Outlook::OutdatedRival(node) => wording!(
+            "{node} also stood, but its log was less up-to-date.",
+            node = node
+        ),
+        Outlook::OutvotedRival(node) => wording!(
+            "{node} stood in the same term, but each node has only one vote.",
+            node = node
+        ),
+        Outlook::KeepsStanding => wording!("It will keep trying, each time in a higher term."),
         Outlook::AlsoRefused(node) => wording!(
             "It refused {node}, because a node has only one vote in each term.",
             node = node

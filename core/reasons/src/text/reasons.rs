@@ -1,5 +1,6 @@
 //! The clause that follows "because".
 
+use glassraft_base::text::shorten;
 use glassraft_base::{NodeId, Wording, wording};
 
 use super::obstacles;
@@ -59,7 +60,7 @@ impl Reason {
                     nodes = &nodes[..]
                 ),
             },
-            Self::LeaderWithoutQuorum(leader, reached) => wording!(
+            Self::WithoutQuorum(leader, reached) => wording!(
                 "{leader} reaches only {count} of the {needed} voters that it needs",
                 leader = *leader,
                 count = reached.count,
@@ -79,6 +80,10 @@ impl Reason {
                 node = *node,
                 count = votes.count,
                 needed = votes.majority()
+            ),
+            Self::JointVotes(node) => wording!(
+                "{node} needs a majority of both the old and the new voters",
+                node = *node
             ),
             Self::SplitVote(term, nodes) => wording!(
                 "{nodes} have split the votes of term {term}, so none of them can win it",
@@ -119,10 +124,19 @@ impl Reason {
                     node = *node
                 ),
             },
-            Self::Unwinnable(term) => wording!(
-                "no candidate of term {term} can still get a majority's votes",
+            Self::Unwinnable(node, term) => wording!(
+                "{node} can no longer get the votes of a majority in term {term}",
+                node = *node,
                 term = *term
             ),
+            Self::VotesLost(node, voters) => wording!(
+                "the messages that would have brought {node} the vote of {voters} were lost",
+                node = *node,
+                voters = &voters[..]
+            ),
+            Self::VotesTooLate => {
+                wording!("the candidates keep timing out before their votes arrive")
+            }
             Self::Disruptor(node) => wording!(
                 "{node} cannot win, but keeps starting elections",
                 node = *node
@@ -150,7 +164,7 @@ impl Reason {
             Self::LaterTerm(term) => {
                 wording!("it had already moved on to term {term}", term = *term)
             }
-            Self::TrustedLeader(node) => wording!(
+            Self::Disregarded(node) => wording!(
                 "it had recently heard from a leader, and so ignored {node}",
                 node = *node
             ),
@@ -221,7 +235,7 @@ impl Reason {
                 wording!("the leader {leader} does not have it", leader = *leader)
             }
             Self::Overruled(term) => wording!(
-                "the leader of term {term} has committed a log without it",
+                "a conflicting entry of term {term} is committed",
                 term = *term
             ),
             Self::Overwritten(nodes) => wording!(
@@ -282,6 +296,18 @@ impl Reason {
             Self::ForwardLost => wording!(
                 "its write was lost on the way to the leader, and etcd does not send a write again"
             ),
+            Self::NotAppended(leader) => wording!(
+                "the leader {leader} has not appended its request to the log",
+                leader = *leader
+            ),
+            Self::LearnerRefuses(node) => wording!(
+                "{node} is a learner, which does not serve such a request",
+                node = *node
+            ),
+            Self::Reconnecting(node) => wording!(
+                "{node} was down, and the client has not tried again yet",
+                node = *node
+            ),
             Self::Starting(node) => wording!(
                 "{node} has just started, and does not serve clients yet",
                 node = *node
@@ -318,9 +344,9 @@ impl Reason {
                 node = *node
             ),
             Self::Error(node, error) => wording!(
-                "{node} refused its request: {error}",
+                "its request failed at {node} with “{error}”",
                 node = *node,
-                error = glassraft_base::text::shorten(
+                error = shorten(
                     error
                         .lines()
                         .next()
@@ -328,6 +354,10 @@ impl Reason {
                         .trim_end_matches('.'),
                     MAX_ERROR_CHARS
                 )
+            ),
+            Self::CommittedTooLate(index) => wording!(
+                "it gave up before entry {index} was committed",
+                index = *index
             ),
             Self::GaveUp => wording!("it stopped waiting before a response arrived"),
         }

@@ -7,6 +7,7 @@ use super::call::{Call, End, Kind, Reply};
 use super::waiting;
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
 use crate::goals::{Analysis, entry};
+use crate::history::changes_faults;
 use crate::question::Moment;
 use crate::reason::{Reason, Unknown};
 
@@ -43,9 +44,16 @@ fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
                 Reply::ComparisonFailed => Reason::ComparisonFailed(own.index),
                 _ => Reason::EntryApplied(own.index),
             };
+            let found = entry::analyse(moment, own);
+            let outlook = if call.is_write() {
+                found.outlook.clone()
+            } else {
+                None
+            };
             Analysis {
                 reason,
-                ..entry::analyse(moment, own)
+                outlook,
+                ..found
             }
         }
         _ => Analysis::unknown(Unknown::NotRecorded),
@@ -67,13 +75,16 @@ fn newer_value(moment: Moment<'_>, call: &Call) -> Option<Outlook> {
 /// A request whose client has given up. What is in its way now was so then, too, unless the user has changed the faults since.
 fn unanswered(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
     let has_changed = moment.since(end.event).any(|(_, event)| {
-        matches!(&event.kind, EventKind::Acted { action, .. } if !action.is_by_client())
+        matches!(&event.kind, EventKind::Acted { action, .. } if changes_faults(action))
     });
     let present = waiting::analyse(moment, call);
     let found = if !has_changed && present.status <= Status::Impossible {
         present
     } else {
-        Analysis::new(Status::Impossible, Reason::GaveUp)
+        Analysis::new(
+            Status::Impossible,
+            late_commit(moment, call, end).unwrap_or(Reason::GaveUp),
+        )
     };
     let write = call.entry(moment).map(|own| entry::analyse(moment, own));
     let fate = match write.as_ref().map(|own| own.status) {
@@ -94,4 +105,11 @@ fn unanswered(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
         cause: Some(EventId(end.event.0.saturating_sub(1))),
         ..found
     }
+}
+
+/// Finds that the entry of a request was committed after its client had given up.
+fn late_commit(moment: Moment<'_>, call: &Call, end: &End) -> Option<Reason> {
+    let own = call.entry(moment).filter(|it| it.is_committed(moment))?;
+    let (commit, ..) = entry::first_commit(moment, own)?;
+    (commit > end.event).then_some(Reason::CommittedTooLate(own.index))
 }

@@ -1,5 +1,7 @@
 //! A client's request, as the recent events show it.
 
+use std::collections::BTreeMap;
+
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
@@ -7,7 +9,7 @@ use glassraft_raft::{command_in, is_local_read};
 use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    ClientMove, Dial, Event, EventId, EventKind, Outcome, ProgramEvent, SystemKind,
+    ClientMove, Dial, Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind,
 };
 
 use crate::goals::entry::EntryId;
@@ -148,12 +150,30 @@ impl Call {
         committed.or(own.last()).copied()
     }
 
+    /// The event in which the request was lost on its way from its node to the leader, if it was.
+    pub(super) fn lost_forward(&self, moment: Moment<'_>) -> Option<EventId> {
+        let forwards = self.events(moment).filter(|(id, event)| {
+            matches!(event.kind, EventKind::Sent { packet, .. }
+                if packet.kind == MessageKind::Proposal && packet.from == self.node)
+                && !self.is_of_another(moment, *id)
+        });
+        let loss_of = |forward: EventId| {
+            let mut later = moment.since(forward);
+            let loss = later.find(
+                |(_, event)| matches!(event.kind, EventKind::Lost { sent, .. } if sent == forward),
+            );
+            loss.map(|(id, _)| id)
+        };
+        let losses: Option<Vec<EventId>> = forwards.map(|(id, _)| loss_of(id)).collect();
+        losses?.first().copied()
+    }
+
     /// Tells whether an entry had been appended somewhere before the request began, so that a later append only copies it.
     fn end_of_earlier_entries<'a>(&self, moment: Moment<'a>) -> impl Fn(EntryId) -> bool + use<'a> {
         let start = self.start;
         let before = moment.recent().take_while(move |(id, _)| *id < start);
         let ends = before.filter_map(|(_, event)| appended(event).last().map(EntryId::of));
-        let mut last_of_term = std::collections::BTreeMap::new();
+        let mut last_of_term = BTreeMap::new();
         for end in ends {
             let last = last_of_term.entry(end.term).or_insert(0);
             *last = end.index.max(*last);
@@ -165,9 +185,9 @@ impl Call {
         }
     }
 
-    /// Whether an append was set off by the request of another client.
-    fn is_of_another(&self, moment: Moment<'_>, append: EventId) -> bool {
-        let origin = moment.causes(append).find_map(Self::begun_by);
+    /// Whether an event was set off by the request of another client.
+    fn is_of_another(&self, moment: Moment<'_>, event: EventId) -> bool {
+        let origin = moment.causes(event).find_map(Self::begun_by);
         origin.is_some_and(|client| client != self.id)
     }
 }

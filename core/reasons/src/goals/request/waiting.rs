@@ -3,12 +3,13 @@
 use glassraft_base::Role;
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
-use glassraft_world::{EventKind, MessageKind, Packet, SystemKind};
+use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
 use super::call::{Call, Kind};
 use crate::answer::{NodeReason, Outlook, Part, Status};
 use crate::goals::entry::{self, EntryId};
-use crate::goals::{Analysis, commit, contact, leader};
+use crate::goals::{Analysis, commit, contact};
+use crate::leadership;
 use crate::obstacle::{Faults, Obstacle, absence};
 use crate::question::Moment;
 use crate::quorum::shortfall;
@@ -53,6 +54,10 @@ fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
     if let Some(own) = call.entry(moment) {
         return with_entry(moment, node, own);
     }
+    if let Some(reason) = unheard(moment, call, node) {
+        let found = Analysis::new(Status::UnderWay, reason);
+        return found.with_nodes([NodeReason::new(node.node, Part::Running)]);
+    }
     let leader = match contact::leader_of(moment, node) {
         Ok(leader) => leader,
         Err(_) if call.kind == Kind::Other => return Analysis::unknown(Unknown::NotRecorded),
@@ -77,6 +82,21 @@ fn at_node(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Analysis {
         Kind::ConfirmedRead => confirmation(moment, node, leader),
         Kind::Local | Kind::Other => Analysis::unknown(Unknown::NotRecorded),
     }
+}
+
+/// Why a running member of etcd has not taken up a request, which its client will send again.
+fn unheard(moment: Moment<'_>, call: &Call, node: &NodeFrame) -> Option<Reason> {
+    if moment.system() != SystemKind::Etcd {
+        return None;
+    }
+    if node.configuration.learners.contains(&node.node) && call.kind != Kind::Local {
+        return Some(Reason::LearnerRefuses(node.node));
+    }
+    let has_restarted = call.events(moment).any(|(_, event)| {
+        matches!(event.kind, EventKind::Node { node: own, event: NodeEvent::Started { .. } } if own == node.node)
+    });
+    let needs_no_leader = matches!(call.kind, Kind::Local | Kind::Other);
+    (has_restarted && needs_no_leader).then_some(Reason::Reconnecting(node.node))
 }
 
 /// A request whose entry a leader has appended. `node` answers when it applies the entry.
@@ -104,9 +124,6 @@ fn with_entry(moment: Moment<'_>, node: &NodeFrame, own: EntryId) -> Analysis {
 /// A write at a member of etcd that reaches the leader, which has not appended it.
 fn forwarding(moment: Moment<'_>, call: &Call, node: &NodeFrame, leader: &NodeFrame) -> Analysis {
     let is_proposal = |packet: &Packet| packet.kind == MessageKind::Proposal;
-    let was_sent = call.events(moment).any(|(_, event)| {
-        matches!(&event.kind, EventKind::Sent { packet, .. } if is_proposal(packet) && packet.from == node.node)
-    });
     let mut flights = moment.frame.in_flight.iter();
     let flight = flights.find(|it| is_proposal(&it.packet) && it.sent >= call.start());
     match flight.and_then(|it| moment.node(it.packet.to)) {
@@ -118,20 +135,26 @@ fn forwarding(moment: Moment<'_>, call: &Call, node: &NodeFrame, leader: &NodeFr
             let reason = Reason::Forwarding(receiver.node);
             contact::slowed(moment, receiver.node, node, reason, Part::HasRequest)
         }
-        None if was_sent => {
-            let lost = call.events(moment).rev().find(|(_, event)| {
-                matches!(&event.kind, EventKind::Lost { packet, .. } if is_proposal(packet))
-            });
+        None if let Some(lost) = call.lost_forward(moment) => {
             Analysis::new(Status::Impossible, Reason::ForwardLost)
                 .then(Outlook::ClientGivesUp)
                 .with_nodes([NodeReason::new(node.node, Part::HasRequest)])
-                .caused_by(lost.map(|(id, _)| id))
+                .caused_by(Some(lost))
         }
         None if node.leader != Some(leader.node) => {
             let reason = Reason::LeaderUnknown(node.node);
             contact::slowed(moment, leader.node, node, reason, Part::NoLeader)
         }
-        None => Analysis::unknown(Unknown::NotRecorded),
+        // A node takes up new proposals only between two writes to its disk, and a leader drops some.
+        None => {
+            let reason = Reason::NotAppended(leader.node);
+            let found = contact::slowed(moment, leader.node, leader, reason, Part::Leads);
+            if found.repairs.is_empty() {
+                found.then(None)
+            } else {
+                found
+            }
+        }
     }
 }
 
@@ -163,13 +186,13 @@ fn confirmation(moment: Moment<'_>, node: &NodeFrame, leader: &NodeFrame) -> Ana
         NodeReason::unless(obstacles(own.node), own.node, part)
     }));
     let reached = shortfall(&leader.configuration, |voter| {
-        faults.can_reply(leader.node, voter) && leader::may_follow(moment, voter, leader)
+        faults.can_reply(leader.node, voter) && leadership::may_follow(moment, voter, leader)
     });
     if let Some(tally) = reached {
         // Replies that have arrived, or are on their way, may still be enough.
         return Analysis::new(Status::Hindered, Reason::Unconfirmable(leader.node, tally))
             .with_nodes(voters)
-            .with_repairs(moment, |left| leader::is_followed(left, leader));
+            .with_repairs(moment, |left| leadership::is_followed(left, leader));
     }
     if moment.frame.committed_term(leader.commit) != Some(leader.term) {
         let found = contact::awaits_own_commit(moment, leader);
@@ -203,13 +226,13 @@ fn in_paper_raft(moment: Moment<'_>, call: &Call, beside: &NodeFrame) -> Analysi
         .map(|it| (it, entry::analyse(moment, it)));
     let is_open =
         |found: &Analysis| found.status < Status::Reached && found.status != Status::Impossible;
-    let working = leader::working(moment);
+    let working = leadership::working(moment);
     if let Some(leader) = working.filter(|it| !cuts(it).is_empty()) {
         let mut found = stopped_by(moment, beside, cuts(leader));
         found.status = Status::Hindered;
         return found.with_others([NodeReason::new(leader.node, Part::Leads)]);
     }
-    match (own, working.or_else(|| leader::stranded(moment))) {
+    match (own, working.or_else(|| leadership::stranded(moment))) {
         (Some((logged, found)), _)
             if is_open(&found)
                 && !matches!(

@@ -2,6 +2,7 @@
 
 use glassraft_base::{NodeId, Role, TimerKind};
 use glassraft_raft::configuration_of;
+use glassraft_reasons::{Refusal, refusal};
 use glassraft_run::RaftTrigger;
 use glassraft_world::{MessageKind, Packet, RaftMessage, SystemKind};
 
@@ -47,34 +48,32 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     if pre {
         walk.departs(raft_rules::note_pre_vote());
     }
-    // A later term begins without a vote and without a leader.
-    let vote = walk.before.vote.filter(|_| term == current);
-    let leader = walk.before.leader.filter(|_| term == current);
-    match (vote, leader) {
-        _ if pre && term > current => {
-            let later = format!("term {term} > currentTerm {current}");
-            walk.pass(Rule::LaterPreVote, [later]);
-        }
-        (Some(vote), _) if vote == from => {
-            let same = format!("votedFor {vote} = candidateId {from}");
-            walk.pass(Rule::OneVote, [same]);
-        }
-        (Some(vote), _) => {
+    let reason = refusal(walk.before, packet);
+    let unspent = format!("votedFor {}", vote_of(None));
+    match reason {
+        Some(Refusal::Voted(vote)) => {
             let other = format!("votedFor {vote} ≠ candidateId {from}");
             walk.decide(Rule::OneVote, [other]);
             let own = vote == node;
             return Some(phrase!(raft_rules::RefusesVoted, refuses, own, vote, term));
         }
-        (None, _) => {
-            walk.pass(Rule::OneVote, [format!("votedFor {}", vote_of(None))]);
-            if let Some(leader) = leader.filter(|_| !walk.is_paper()) {
-                walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
-                walk.departs(raft_rules::note_known_leader());
-                return Some(phrase!(raft_rules::RefusesLed, refuses, leader, term));
-            }
+        Some(Refusal::Follows(leader)) => {
+            walk.pass(Rule::OneVote, [unspent]);
+            walk.decide(Rule::KnownLeader, [format!("leaderId {leader}")]);
+            walk.departs(raft_rules::note_known_leader());
+            return Some(phrase!(raft_rules::RefusesLed, refuses, leader, term));
         }
+        _ if pre && term > current => {
+            let later = format!("term {term} > currentTerm {current}");
+            walk.pass(Rule::LaterPreVote, [later]);
+        }
+        _ if term == current && walk.before.vote == Some(from) => {
+            let same = format!("votedFor {from} = candidateId {from}");
+            walk.pass(Rule::OneVote, [same]);
+        }
+        _ => walk.pass(Rule::OneVote, [unspent]),
     }
-    let refusal = compare_logs(walk, packet, refuses);
+    let is_log_known = compare_logs(walk, packet);
     if is_granted {
         return Some(phrase!(raft_rules::Grants, pre, node, from, term));
     }
@@ -82,30 +81,52 @@ pub(super) fn vote(walk: &mut Walk<'_>, packet: &Packet) -> Option<Phrase> {
     if term > current && walk.setup.system_kind() == SystemKind::Etcd {
         walk.departs(raft_rules::note_timer_reset());
     }
-    Some(refusal)
+    match reason {
+        Some(Refusal::LaterTerm { own, candidate }) => Some(phrase!(
+            raft_rules::RefusesLastTerm,
+            refuses,
+            from,
+            own,
+            term = candidate
+        )),
+        Some(Refusal::MoreEntries(more)) => {
+            let index = u64::from(packet.index);
+            let last_term = u64::from(packet.log_term);
+            Some(phrase!(
+                raft_rules::RefusesShorter,
+                refuses,
+                term = last_term,
+                own = index + more,
+                index
+            ))
+        }
+        _ if is_log_known => None,
+        _ => Some(phrase!(raft_rules::RefusesSnapshot, refuses, from)),
+    }
 }
 
-/// Returns the sentence for the case that the voter's log is more up to date.
-fn compare_logs(walk: &mut Walk<'_>, packet: &Packet, refuses: Phrase) -> Phrase {
-    let (from, last) = (packet.from, walk.before.last_index());
-    let (index, term) = (u64::from(packet.index), u64::from(packet.log_term));
+/// Lists the values by which a voter compares its log with the candidate's. Returns whether the voter's own are known.
+fn compare_logs(walk: &mut Walk<'_>, packet: &Packet) -> bool {
+    let last = walk.before.last_index();
+    let index = u64::from(packet.index);
+    let term = u64::from(packet.log_term);
     let Some(own) = walk.before.term_at(last).or((last == 0).then_some(0)) else {
-        // A frame does not have the term of the last compacted entry.
+        // A node's frame does not have the term of its last compacted entry.
         let known = [
             format!("lastLogTerm {term}"),
             format!("lastLogIndex {index}"),
         ];
         walk.decide(Rule::UpToDate, known);
-        return phrase!(raft_rules::RefusesSnapshot, refuses, from);
+        return false;
     };
     let terms = compare(("lastLogTerm", term), (&format!("log[{last}].term"), own));
-    if term != own {
+    if term == own {
+        let lengths = compare(("lastLogIndex", index), ("lastIndex", last));
+        walk.decide(Rule::UpToDate, [terms, lengths]);
+    } else {
         walk.decide(Rule::UpToDate, [terms]);
-        return phrase!(raft_rules::RefusesLastTerm, refuses, from, own, term);
     }
-    let lengths = compare(("lastLogIndex", index), ("lastIndex", last));
-    walk.decide(Rule::UpToDate, [terms, lengths]);
-    phrase!(raft_rules::RefusesShorter, refuses, term, own = last, index)
+    true
 }
 
 /// Explains a commit that a vote's message has caused. This happens only in runs that were recorded while votes carried a commit index.

@@ -1,0 +1,5 @@
+//! The answers to "why?".
+
+mod experiment;
+mod goals;
+mod transcripts;

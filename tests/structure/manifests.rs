@@ -11,6 +11,7 @@ const LAYERS: &[&[&str]] = &[
     &["world", "catalog", "logs", "diagnosis"],
     &["etcd", "redis", "zookeeper", "consul", "raft", "maelstrom"],
     &["explore", "run"],
+    &["reasons"],
     &["console", "share", "explanation", "experiments"],
     &["lessons", "futures"],
     &["practice"],

@@ -18,11 +18,12 @@ use glassraft_webdriver::Browser;
 use lexopt::{Arg, Parser, ValueExt as _};
 
 /// The parts, in their order.
-const PARTS: [&str; 15] = [
+const PARTS: [&str; 16] = [
     "world",
     "catalog",
     "memory",
     "tasks",
+    "why",
     "harm",
     "explore",
     "experiments",
@@ -58,6 +59,12 @@ const NATIVE: &[(&str, &str, &str, &str)] = &[
         TESTS,
         "tasks",
         "how often tasks are solved by accident, and the time to check 60 links",
+    ),
+    (
+        "why",
+        TESTS,
+        "why",
+        "the time to answer a question, with short and long logs",
     ),
     (
         "harm",

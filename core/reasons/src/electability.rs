@@ -31,7 +31,8 @@ pub fn is_outdated(frame: &Frame, candidate: &NodeFrame) -> bool {
 
 /// Whether a node starts elections. In the paper's Raft, a node that is being removed does so until its removal is committed.
 fn stands(node: &NodeFrame) -> bool {
-    node.configuration.is_voter(node.node) || node.has_paper_raft() && node.election_timer.is_some()
+    node.configuration.is_voter(node.node)
+        || node.has_paper_raft() && (node.election_timer.is_some() || is_reconfiguring(node))
 }
 
 /// Whether a node would win if it were the only candidate of a new term.

@@ -1,6 +1,6 @@
 //! What stops a round trip between two nodes, or slows it down.
 
-use glassraft_base::{Micros, NodeId, RequestId};
+use glassraft_base::{Micros, NodeId, NodeOptions, RequestId};
 use glassraft_raft::Order;
 use glassraft_run::{NodeFrame, NodeState};
 use glassraft_world::{
@@ -121,9 +121,13 @@ impl Obstacle {
                 change: ClockChange::Rate(0),
             },
             Self::ChangedTimeout(node) => {
+                // Other options would take a restart, so a node with those gets the usual timeouts explicitly.
+                let has_options = moment
+                    .node(node)
+                    .is_some_and(|own| own.next_options.is_some());
                 let usual = TimeoutRange {
                     node: Some(node),
-                    range: None,
+                    range: has_options.then(|| timeouts_of(&moment.setup.options)),
                 };
                 usual.action()
             }
@@ -259,8 +263,18 @@ pub(crate) fn of_timer(moment: Moment<'_>, node: &NodeFrame) -> Vec<Obstacle> {
         _ => Some(Obstacle::SlowClock(node.node)),
     };
     let given = moment.frame.given_timeouts(node.node);
-    let timeout = given.map(|_| Obstacle::ChangedTimeout(node.node));
+    let own = given.or(node.next_options.as_deref().map(timeouts_of));
+    let is_changed = own.is_some_and(|range| range != timeouts_of(&moment.setup.options));
+    let timeout = is_changed.then_some(Obstacle::ChangedTimeout(node.node));
     timeout.into_iter().chain(clock).collect()
+}
+
+fn timeouts_of(options: &NodeOptions) -> DurationRange {
+    let min_us = options.election_timeout_us();
+    DurationRange {
+        min_us,
+        max_us: 2 * min_us,
+    }
 }
 
 /// The messages between two nodes that the user holds, of those that are `wanted`.

@@ -1,8 +1,8 @@
 //! What keeps one node from working with the leader, and so from learning what is committed.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_run::NodeFrame;
-use glassraft_world::{MessageKind, SystemKind};
+use glassraft_run::{InFlightMessage, NodeFrame};
+use glassraft_world::{EventKind, MessageKind, SystemKind};
 
 use super::Analysis;
 use super::commit::{self, Acknowledgements};
@@ -96,10 +96,16 @@ fn outside(moment: Moment<'_>, node: &NodeFrame, hub: &NodeFrame) -> Analysis {
     .with_others(own)
 }
 
-/// Whether a request is on its way to the leader, which might be to add a member.
+/// Whether a change of the members may be on its way to the leader.
 fn may_be_asked(moment: Moment<'_>) -> bool {
-    let mut flights = moment.frame.in_flight.iter();
-    !moment.frame.requests.is_empty() || flights.any(|it| it.packet.kind == MessageKind::Proposal)
+    let frame = moment.frame;
+    let is_forwarded =
+        |it: &InFlightMessage| it.packet.kind == MessageKind::Proposal && it.arrives_at.is_some();
+    frame.in_flight.iter().any(is_forwarded)
+        || moment.recent().any(|(_, event)| {
+            matches!(&event.kind, EventKind::Requested { id, request, .. }
+                if frame.requests.contains_key(id) && request.is_about_members())
+        })
 }
 
 /// Whether it is certain that no leader, present or future, gets a message through to a node.

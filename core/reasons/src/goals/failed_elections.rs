@@ -35,7 +35,8 @@ pub(super) fn with_failures(
     for own in moment.nodes() {
         let mut obstacles = faults.round_trip(candidate.node, own.node);
         if persistent.is_some() {
-            obstacles.extend(of_timer(moment, own));
+            let lasting = obstacles.partition_point(|obstacle| obstacle.is_lasting());
+            obstacles.splice(lasting..lasting, of_timer(moment, own));
         } else {
             obstacles.retain(|obstacle| !obstacle.is_lasting());
         }

@@ -36,7 +36,8 @@ pub(super) fn answer(
     if frame.is_ahead(node, key) {
         return Ok((has_value, Analysis::unknown(Unknown::NotRecorded)));
     }
-    if newest.held(key).as_deref() != value.as_deref() {
+    let has_missed_write = origin(newest) > Some(node.applied_index());
+    if has_missed_write || newest.held(key).as_deref() != value.as_deref() {
         let index = origin(newest).unwrap_or(newest.applied_index());
         let is_explained = node.applied_index() < index || moment.system() == SystemKind::Redis;
         let mut found = if is_explained {
@@ -76,7 +77,8 @@ fn writes(entry: &LogEntry, key: &[u8]) -> bool {
 fn current(moment: Moment<'_>, key: &[u8], node: &NodeFrame, origin: Option<u64>) -> Analysis {
     let is_deleted = node.held(key).is_none();
     let Some(index) = origin else {
-        return if is_deleted && node.first_index == 1 && !has_write(node, key) {
+        let is_unwritten = |own: &NodeFrame| own.first_index == 1 && !has_write(own, key);
+        return if is_deleted && moment.nodes().all(is_unwritten) {
             Analysis::new(Status::Reached, Reason::NeverWritten)
         } else {
             Analysis::unknown(Unknown::NotRecorded)

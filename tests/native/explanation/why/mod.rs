@@ -1,5 +1,6 @@
 //! The answers to "why?".
 
 mod experiment;
+mod facts;
 mod goals;
 mod transcripts;

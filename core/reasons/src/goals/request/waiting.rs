@@ -28,7 +28,9 @@ pub(super) fn analyse(moment: Moment<'_>, call: &Call) -> Analysis {
     }
     let mut found = at_node(moment, call, node);
     // The clients of the other systems, too, may turn to another node.
-    if found.status == Status::Blocked && (call.can_move || moment.system().is_alternative()) {
+    let is_certain = found.status == Status::Blocked
+        || matches!(found.reason, Reason::Obstacle(Obstacle::Removed(_)));
+    if is_certain && (call.can_move || moment.system().is_alternative()) {
         found.status = Status::Hindered;
     }
     found

@@ -20,8 +20,10 @@
 //! Captions, steps and outcomes share the parts that they need: [`quorum`] says why a majority is missing, and [`refusal`] why a vote is
 //! refused.
 
+mod analysis;
 mod answer;
 mod electability;
+mod entry_id;
 mod goals;
 mod history;
 mod leadership;

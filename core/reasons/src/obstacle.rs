@@ -286,7 +286,14 @@ pub(crate) fn held_between(
 ) -> Vec<Obstacle> {
     let held = moment.frame.in_flight.iter().filter(|flight| {
         let ends = (flight.packet.from, flight.packet.to);
+        // A message that has been released to a paused node looks the same, but only waits for that node.
+        let is_paused = |node| {
+            moment
+                .node(node)
+                .is_some_and(|own| matches!(own.state, NodeState::Paused(_)))
+        };
         flight.arrives_at.is_none()
+            && !is_paused(flight.packet.to)
             && (ends == (one, other) || ends == (other, one))
             && wanted(&flight.packet)
     });

@@ -131,6 +131,8 @@ pub enum Reason {
     /// The node needs entries that this leader has replaced with a snapshot.
     NeedsSnapshot(NodeId),
     NoMember(NodeId),
+    /// The links between a node and this leader are cut.
+    CutOff(NodeId, NodeId),
     /// Redis has no commit, and copies writes to the replicas afterwards.
     Asynchronous,
 

@@ -1,139 +1,19 @@
-//! The state of an election: which votes a candidate has, and which it can still get.
+//! Which votes a candidate has, and which it can still get.
 
-use glassraft_base::{Micros, NodeId, Role};
+use glassraft_base::{NodeId, Role};
 use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::Analysis;
-use crate::answer::{Mark, NodeReason, Outlook, Part, Status};
+use crate::answer::{Mark, NodeReason, Part};
 use crate::electability::accepts;
-use crate::obstacle::{Faults, Obstacle, absence, held_between};
+use crate::obstacle::{Faults, absence, held_between};
 use crate::question::Moment;
-use crate::quorum::{has_quorum, shortfall};
+use crate::quorum::shortfall;
 use crate::reason::{Reason, Unknown};
 
-/// Why the nodes around `electable`, which could win an election, have no leader yet.
-pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
-    let faults = Faults::of(moment);
-    let side = || {
-        moment.running().filter(|own| {
-            faults.can_reply(electable.node, own.node) || has_quorum(moment.frame, own.node)
-        })
-    };
-    let term = side().map(|own| own.term).max().unwrap_or(0);
-    let ballots = side()
-        .filter(|own| term_sought(own).is_some_and(|sought| sought >= term))
-        .map(|own| Ballot::of(moment, own));
-    let best = ballots.max_by_key(|ballot| (ballot.can_win(), ballot.candidate.votes.len()));
-    let next = next_timeout(moment, side());
-    let (reason, nodes, outlook) = match best {
-        Some(ballot) if ballot.can_win() => {
-            let found = Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
-            return if found.nodes.iter().any(is_held) {
-                found.with_optional_repairs(moment, Outlook::RepairOrWait)
-            } else {
-                found
-            };
-        }
-        Some(ballot) => {
-            let is_poll = ballot.candidate.role() == Some(Role::PreCandidate);
-            let outlook = if is_poll {
-                next
-            } else {
-                Some(Outlook::NextTerm(term + 1))
-            };
-            (ballot.defeat(moment), ballot.voters, outlook)
-        }
-        None => (
-            no_candidate(moment, side(), term),
-            waiting(moment, electable),
-            next,
-        ),
-    };
-    let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
-    let found = Analysis::new(Status::UnderWay, reason).with_nodes(nodes);
-    if moment.frame.raft_settings().timers() {
-        found.then(outlook)
-    } else {
-        Analysis {
-            status: Status::Hindered,
-            ..found.then(Outlook::Manual)
-        }
-    }
-}
-
-/// Why one candidate has not won, whether or not there is a leader.
-pub(super) fn of_candidate(moment: Moment<'_>, candidate: &NodeFrame) -> Analysis {
-    let node = candidate.node;
-    let ballot = Ballot::of(moment, candidate);
-    if let Some(paused) = absence(candidate) {
-        return Analysis::new(Status::Hindered, Reason::Obstacle(paused))
-            .with_nodes([NodeReason::unless(vec![paused], node, Part::Running)])
-            .with_repairs(moment, |_| true);
-    }
-    if ballot.can_win() {
-        return Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
-    }
-    let faults = Faults::of(moment);
-    let has_timers = moment.frame.raft_settings().timers();
-    let stands_again = has_timers && candidate.role() == Some(Role::Candidate);
-    if let Some(reached) = shortfall(&candidate.configuration, |voter| {
-        faults.can_reply(node, voter)
-    }) {
-        return Analysis::new(Status::Hindered, Reason::WithoutQuorum(node, reached))
-            .then(stands_again.then_some(Outlook::KeepsStanding))
-            .with_nodes(ballot.voters);
-    }
-    Analysis::new(Status::Hindered, ballot.defeat(moment)).with_nodes(ballot.voters)
-}
-
-fn is_held(node: &NodeReason) -> bool {
-    matches!(node.part, Part::Obstructed(Obstacle::Held { .. }))
-}
-
-/// The term for which a node asks for votes or pre-votes.
-fn term_sought(node: &NodeFrame) -> Option<u64> {
-    match node.role()? {
-        Role::Candidate => Some(node.term),
-        Role::PreCandidate => Some(node.term + 1),
-        Role::Follower | Role::Leader => None,
-    }
-}
-
-/// Why no election is under way among these nodes, whose latest term is `term`.
-fn no_candidate<'a>(
-    moment: Moment<'a>,
-    side: impl Iterator<Item = &'a NodeFrame>,
-    term: u64,
-) -> Reason {
-    let undecided = side.filter(|own| own.term == term && own.leader.is_none());
-    let has_winner = moment
-        .frame
-        .last_committed()
-        .is_some_and(|(last, _)| last >= term)
-        || moment
-            .nodes()
-            .any(|own| own.term == term && own.leader.is_some());
-    match spent_on_absentee(moment, undecided, term) {
-        Some(spent)
-            if !has_winner
-                && matches!(
-                    spent,
-                    Reason::SpentVotes {
-                        absence: Obstacle::Down(_),
-                        ..
-                    }
-                ) =>
-        {
-            spent
-        }
-        _ => Reason::NoTimeoutYet,
-    }
-}
-
 /// Finds that some of these voters have given their votes in a term to a candidate that is down or paused.
-fn spent_on_absentee<'a>(
+pub(super) fn spent_on_absentee<'a>(
     moment: Moment<'a>,
     voters: impl Iterator<Item = &'a NodeFrame>,
     term: u64,
@@ -152,52 +32,9 @@ fn spent_on_absentee<'a>(
     })
 }
 
-/// The voters around a node while none of them is a candidate.
-fn waiting(moment: Moment<'_>, hub: &NodeFrame) -> Vec<NodeReason> {
-    let voters = moment
-        .nodes()
-        .filter(|own| hub.configuration.is_voter(own.node));
-    Vec::from_iter(voters.map(|own| {
-        let mut obstacles = Faults::of(moment).round_trip(hub.node, own.node);
-        obstacles.retain(|obstacle| obstacle.is_lasting());
-        let part = match (own.leader, own.vote) {
-            (Some(leader), _) if leader != own.node => Part::TrustsLeader(leader),
-            (None, Some(vote)) if vote != own.node && own.term == hub.term => {
-                Part::VotedForRival(vote)
-            }
-            _ => Part::Running,
-        };
-        NodeReason::unless(obstacles, own.node, part)
-    }))
-}
-
-fn time_left(moment: Moment<'_>, node: &NodeFrame) -> Option<Micros> {
-    if absence(node).is_some() {
-        return None;
-    }
-    let timer = moment.frame.timer(node)?;
-    Some(timer.expires_at.saturating_sub(moment.now))
-}
-
-fn with_timer(moment: Moment<'_>, mut node: NodeReason) -> NodeReason {
-    node.timeout_in_us = moment
-        .node(node.node)
-        .and_then(|own| time_left(moment, own));
-    node
-}
-
-fn next_timeout<'a>(
-    moment: Moment<'a>,
-    nodes: impl Iterator<Item = &'a NodeFrame>,
-) -> Option<Outlook> {
-    let timers = nodes.filter_map(|own| Some((time_left(moment, own)?, own.node)));
-    let (in_us, node) = timers.min()?;
-    Some(Outlook::NextTimeout { node, in_us })
-}
-
 /// A candidate, and what each of its voters has done or will do.
 pub(super) struct Ballot<'a> {
-    candidate: &'a NodeFrame,
+    pub(super) candidate: &'a NodeFrame,
     pub(super) voters: Vec<NodeReason>,
 }
 
@@ -216,7 +53,7 @@ impl<'a> Ballot<'a> {
         }
     }
 
-    fn can_win(&self) -> bool {
+    pub(super) fn can_win(&self) -> bool {
         has_majority(&self.candidate.configuration, |voter| {
             let mut voters = self.voters.iter();
             voters.any(|own| own.node == voter && matches!(own.mark(), Mark::For | Mark::Pending))
@@ -224,7 +61,7 @@ impl<'a> Ballot<'a> {
     }
 
     /// How many votes the candidate has so far.
-    fn progress(&self) -> Reason {
+    pub(super) fn progress(&self) -> Reason {
         let candidate = self.candidate;
         let has_voted = |voter| candidate.votes.contains(&voter);
         match shortfall(&candidate.configuration, has_voted) {
@@ -240,7 +77,7 @@ impl<'a> Ballot<'a> {
     }
 
     /// Why the candidate cannot win, given that no other can either.
-    fn defeat(&self, moment: Moment<'_>) -> Reason {
+    pub(super) fn defeat(&self, moment: Moment<'_>) -> Reason {
         let candidate = self.candidate;
         let having = |wanted: fn(Part) -> bool| {
             let voters = self.voters.iter().filter(|own| wanted(own.part));

@@ -4,15 +4,16 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{InFlightMessage, NodeFrame};
 use glassraft_world::{EventKind, MessageKind, SystemKind};
 
-use super::Analysis;
-use super::commit::{self, Acknowledgements};
-use super::entry::EntryId;
+use super::acknowledgements::{Acknowledgements, copy_at};
+use super::commit;
+use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Outlook, Part, Status};
 use crate::electability::{best_candidate, has_settled_members, is_reconfiguring, may_have_won};
+use crate::entry_id::EntryId;
 use crate::leadership;
 use crate::obstacle::{Faults, Obstacle, absence, held_between};
 use crate::question::Moment;
-use crate::quorum::has_quorum;
+use crate::quorum::{has_quorum, is_up};
 use crate::reason::Reason;
 
 /// The working leader, if a node can exchange messages with it, or else why it cannot.
@@ -49,14 +50,14 @@ pub(super) fn leader_of<'a>(
     };
     let found = match (working, lasting) {
         (Some(leader), None) => return Ok(leader),
-        (Some(leader), Some(obstacle)) => Analysis::new(status, Reason::Obstacle(obstacle))
+        (Some(leader), Some(obstacle)) => Analysis::new(status, apart(node, leader, obstacle))
             .with_nodes([own])
             .with_others([NodeReason::new(leader.node, Part::Leads)])
             .with_repairs(moment, |_| true),
         (None, None) => commit::without_leader(moment),
         (None, Some(obstacle)) => {
             let others = commit::without_leader(moment);
-            let is_own = absence(node).is_some() || others.status == Status::UnderWay;
+            let is_own = absence(node).is_some() || others.status >= Status::UnderWay;
             let reason = if is_own {
                 Reason::Obstacle(obstacle)
             } else {
@@ -75,6 +76,16 @@ pub(super) fn leader_of<'a>(
     Err(Box::new(found))
 }
 
+/// The reason for an obstacle between a node and the working leader.
+pub(super) fn apart(node: &NodeFrame, leader: &NodeFrame, obstacle: Obstacle) -> Reason {
+    match obstacle {
+        Obstacle::Cut {
+            both_ways: true, ..
+        } => Reason::CutOff(node.node, leader.node),
+        _ => Reason::Obstacle(obstacle),
+    }
+}
+
 /// A node that is not in the configuration of `hub`, which is the leader or the best candidate.
 fn outside(moment: Moment<'_>, node: &NodeFrame, hub: &NodeFrame) -> Analysis {
     let own = [NodeReason::new(node.node, Part::NoMember)];
@@ -86,7 +97,6 @@ fn outside(moment: Moment<'_>, node: &NodeFrame, hub: &NodeFrame) -> Analysis {
         }
         Some(_) => Analysis::new(Status::Impossible, reason.clone()),
     };
-    // A repair of the others would not help this node by itself.
     Analysis {
         status: found.status.max(Status::Hindered),
         reason,
@@ -99,8 +109,11 @@ fn outside(moment: Moment<'_>, node: &NodeFrame, hub: &NodeFrame) -> Analysis {
 /// Whether a change of the members may be on its way to the leader.
 fn may_be_asked(moment: Moment<'_>) -> bool {
     let frame = moment.frame;
-    let is_forwarded =
-        |it: &InFlightMessage| it.packet.kind == MessageKind::Proposal && it.arrives_at.is_some();
+    let is_forwarded = |it: &InFlightMessage| {
+        it.packet.kind == MessageKind::Proposal
+            && it.arrives_at.is_some()
+            && is_up(frame, it.packet.to)
+    };
     frame.in_flight.iter().any(is_forwarded)
         || moment.recent().any(|(_, event)| {
             matches!(&event.kind, EventKind::Requested { id, request, .. }
@@ -156,7 +169,7 @@ pub(super) fn unapplied(moment: Moment<'_>, node: &NodeFrame, index: u64) -> Ana
         return awaits_own_commit(moment, leader);
     }
     let term = moment.frame.committed_term(index).unwrap_or(0);
-    let (reason, part) = match commit::copy_at(moment, leader, node, EntryId { index, term }) {
+    let (reason, part) = match copy_at(moment, leader, node, EntryId { index, term }) {
         Part::HasEntry | Part::Writing => (
             Reason::CommitUnknown(node.node, index),
             Part::AwaitsCommitIndex,

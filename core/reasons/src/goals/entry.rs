@@ -4,12 +4,13 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use glassraft_base::NodeId;
-use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{EventId, NodeEvent, SystemKind};
 
-use super::{Analysis, commit};
+use super::commit;
+use crate::analysis::Analysis;
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
+use crate::entry_id::EntryId;
 use crate::history::{MAX_LOOK_BACK, appended};
 use crate::obstacle::absence;
 use crate::question::{Moment, UnknownSubject};
@@ -17,48 +18,6 @@ use crate::reason::{Reason, Unknown};
 
 /// How many of the latest appends are searched for an entry that has since been deleted.
 const MAX_APPENDS: usize = 64;
-
-/// The index and the term that identify an entry.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct EntryId {
-    pub(crate) index: u64,
-    pub(crate) term: u64,
-}
-
-impl EntryId {
-    pub(super) fn of(entry: &LogEntry) -> Self {
-        Self {
-            index: entry.index(),
-            term: entry.term(),
-        }
-    }
-
-    /// Whether a node has the entry in its log.
-    pub(super) fn is_in(self, node: &NodeFrame) -> bool {
-        node.entry(self.index).map(LogEntry::term) == Some(self.term)
-    }
-
-    pub(super) fn is_committed(self, moment: Moment<'_>) -> bool {
-        let mut nodes = moment.nodes();
-        nodes.any(|own| own.commit >= self.index && self.is_in(own))
-            || !moment.frame.has_broken_assumptions()
-                && moment.frame.committed_term(self.index) == Some(self.term)
-    }
-
-    /// The term of a committed entry that rules this one out: either it has the same index, or it is of a later term and so all
-    /// entries of this one's term that are ever committed come before it.
-    fn overruled_by(self, moment: Moment<'_>) -> Option<u64> {
-        let (last_term, _) = moment.frame.last_committed()?;
-        let rival = moment.frame.committed_term(self.index);
-        rival.or((last_term > self.term).then_some(last_term))
-    }
-
-    /// The nodes that have the entry, each with its index.
-    pub(super) fn copies(self, moment: Moment<'_>) -> Vec<(NodeId, u64)> {
-        let holders = moment.nodes().filter(|own| self.is_in(own));
-        holders.map(|own| (own.node, self.index)).collect()
-    }
-}
 
 pub(super) fn answer(
     moment: Moment<'_>,

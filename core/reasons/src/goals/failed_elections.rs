@@ -5,7 +5,7 @@ use glassraft_raft::has_majority;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventKind, NodeEvent};
 
-use super::Analysis;
+use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Outlook, Part, Status};
 use crate::electability::{accepts, is_electable};
 use crate::history::changes_faults;

@@ -4,8 +4,9 @@ use glassraft_base::Role;
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 
+use super::election;
 use super::failed_elections::with_failures;
-use super::{Analysis, ballot};
+use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Part, Status};
 use crate::electability::{
     accepts, best_candidate, has_electable_node, is_electable, is_outdated, stays_leaderless,
@@ -37,7 +38,7 @@ pub(super) fn missing(moment: Moment<'_>) -> Analysis {
         let nodes = around(moment, candidate);
         return Analysis::under_way(moment, Reason::SuccessorPending).with_nodes(nodes);
     }
-    with_failures(moment, candidate, ballot::ongoing(moment, candidate))
+    with_failures(moment, candidate, election::ongoing(moment, candidate))
 }
 
 fn missing_primary(moment: Moment<'_>) -> Analysis {

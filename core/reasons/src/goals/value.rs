@@ -5,9 +5,11 @@ use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{NodeEvent, SystemKind};
 
-use super::entry::{self, EntryId};
-use super::{Analysis, contact};
+use super::contact;
+use super::entry;
+use crate::analysis::Analysis;
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
+use crate::entry_id::EntryId;
 use crate::question::{Moment, UnknownSubject};
 use crate::reason::{Reason, Unknown};
 
@@ -50,9 +52,11 @@ pub(super) fn answer(
     }
     if let Some(write) = pending {
         let found = entry::analyse(moment, write);
-        let reason = Reason::Uncommitted(write.index, Box::new(found.reason.clone()));
-        if found.status < Status::Reached && found.status != Status::Impossible {
-            return Ok((Claim::Unchanged(key.clone()), Analysis { reason, ..found }));
+        if found.is_open() {
+            return Ok((
+                Claim::Unchanged(key.clone()),
+                found.of_dependent(write.index),
+            ));
         }
     }
     Ok((has_value, current(moment, key, node, origin(node))))

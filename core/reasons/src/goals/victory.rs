@@ -4,7 +4,7 @@ use glassraft_base::Role;
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::Analysis;
+use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Outlook, Part, Status};
 use crate::obstacle::{Faults, absence, of_timer};
 use crate::question::Moment;

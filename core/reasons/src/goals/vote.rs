@@ -4,8 +4,9 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::NodeFrame;
 use glassraft_world::{EventId, EventKind, LossReason, MessageKind, NodeEvent, Packet, SystemKind};
 
-use super::Analysis;
-use super::ballot::{self, Ballot};
+use super::ballot::Ballot;
+use super::election;
+use crate::analysis::Analysis;
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
 use crate::obstacle::{Faults, Obstacle, held_between};
 use crate::question::Moment;
@@ -37,7 +38,7 @@ pub(super) fn answer(moment: Moment<'_>, voter: &NodeFrame) -> (Claim, Analysis)
     if matches!(voter.role(), Some(Role::Candidate | Role::PreCandidate)) {
         return (
             Claim::NotElected(voter.node),
-            ballot::of_candidate(moment, voter),
+            election::of_candidate(moment, voter),
         );
     }
     let Some(candidate) = latest_candidate(moment, voter) else {

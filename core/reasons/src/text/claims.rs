@@ -49,7 +49,7 @@ pub(super) fn question(claim: &Claim) -> Wording {
             value = shown(value)
         ),
         Claim::HasValue { key, value: None } => {
-            wording!("Why has {key} no value?", key = shown(key))
+            wording!("Why does {key} have no value?", key = shown(key))
         }
         Claim::Unchanged(key) => wording!("Why has {key} not changed?", key = shown(key)),
         Claim::Behind(node) => wording!("Why is {node} behind?", node = *node),

@@ -92,9 +92,9 @@ fn remedy(obstacle: Obstacle) -> Wording {
             wording!("Repair the link")
         }
         Obstacle::FullDisk(_) | Obstacle::SlowDisk(_) => wording!("Repair the disk"),
-        Obstacle::Held { .. } => wording!("Release it"),
+        Obstacle::Held { .. } => wording!("Release the message"),
         Obstacle::FastClock(_) | Obstacle::SlowClock(_) | Obstacle::ChangedTimeout(_) => {
-            wording!("Reset its timer")
+            wording!("Repair its timing")
         }
         Obstacle::NoOwnEntry(_) => wording!("Append an entry"),
         Obstacle::PausedClient(_) => wording!("Resume the client"),

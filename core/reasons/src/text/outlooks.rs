@@ -56,7 +56,7 @@ pub(super) fn outlook(outlook: &Outlook) -> Wording {
         }
         Outlook::NoPromise => wording!("It was never committed, so no client got OK for it."),
         Outlook::Replaces(index) => {
-            wording!("It replaced the value of entry {index}.", index = index)
+            wording!("The previous value came from entry {index}.", index = index)
         }
         Outlook::Stale(node) => wording!(
             "The result was stale: {node} already had a newer one.",

@@ -21,7 +21,7 @@ impl Reason {
     )]
     pub fn clause(&self) -> Wording {
         match self {
-            Self::Unknown(_) => wording!("something is in the way that cannot be told"),
+            Self::Unknown(_) => wording!("something unknown is in the way"),
             Self::Obstacle(obstacle) => obstacles::clause(*obstacle),
 
             Self::Elected { candidacy, voters } => elected(*candidacy, voters),
@@ -52,16 +52,16 @@ impl Reason {
             }
             Self::OutdatedLogs(nodes) => match nodes[..] {
                 [node] => wording!(
-                    "only {node} reaches a majority, and its log is too old to win the votes",
+                    "only {node} reaches a majority, and its log is not up-to-date enough to win the votes",
                     node = node
                 ),
                 _ => wording!(
-                    "only {nodes} reach a majority, and their logs are too old to win the votes",
+                    "only {nodes} reach a majority, and their logs are not up-to-date enough to win the votes",
                     nodes = &nodes[..]
                 ),
             },
             Self::WithoutQuorum(leader, reached) => wording!(
-                "{leader} reaches only {count} of the {needed} voters that it needs",
+                "the side of {leader} has only {count} of the {needed} voters that it needs",
                 leader = *leader,
                 count = reached.count,
                 needed = reached.majority()
@@ -108,7 +108,7 @@ impl Reason {
                 }
             }
             Self::OutdatedCandidate(node, voters) => wording!(
-                "the log of the candidate {node} is too old for the vote of {voters}",
+                "the log of the candidate {node} is less up-to-date than that of {voters}",
                 node = *node,
                 voters = &voters[..]
             ),
@@ -219,11 +219,11 @@ impl Reason {
                 needed = acknowledged.majority()
             ),
             Self::AwaitsQuorum(leader) => wording!(
-                "a majority has not acknowledged it to {leader}",
+                "{leader} has no majority of acknowledgements for it yet",
                 leader = *leader
             ),
             Self::EarlierTerm(leader, None) => wording!(
-                "it is from an earlier term, and {leader} counts copies only for entries of its own term (Figure 8)",
+                "it is from an earlier term, and {leader} counts replicas only for entries of its own term (Figure 8)",
                 leader = *leader
             ),
             Self::EarlierTerm(leader, Some(index)) => wording!(
@@ -243,7 +243,7 @@ impl Reason {
                 nodes = &nodes[..]
             ),
             Self::NotSynced(nodes) => wording!(
-                "a crash of {nodes} came before the entry was on the disk",
+                "{nodes} crashed before the entry was on disk",
                 nodes = &nodes[..]
             ),
 
@@ -283,9 +283,14 @@ impl Reason {
             Self::NoMember(node) => {
                 wording!("{node} is not in the leader's configuration", node = *node)
             }
-            Self::Asynchronous => wording!(
-                "a primary of Redis answers at once, and copies the write to its replicas afterwards"
+            Self::CutOff(node, leader) => wording!(
+                "{node} is cut off from the leader {leader}",
+                node = *node,
+                leader = *leader
             ),
+            Self::Asynchronous => {
+                wording!("a primary of Redis answers at once, and replicates the write afterwards")
+            }
 
             Self::LeaderUnknown(node) => {
                 wording!("{node} has not heard from the leader yet", node = *node)
@@ -297,7 +302,7 @@ impl Reason {
                 "its write was lost on the way to the leader, and etcd does not send a write again"
             ),
             Self::NotAppended(leader) => wording!(
-                "the leader {leader} has not appended its request to the log",
+                "the leader {leader} has not appended the request to its log",
                 leader = *leader
             ),
             Self::LearnerRefuses(node) => wording!(
@@ -317,7 +322,7 @@ impl Reason {
                 leader = *leader
             ),
             Self::Unconfirmable(leader, reached) => wording!(
-                "{leader} must first confirm that it still leads, and reaches only {count} of the {needed} voters that it needs",
+                "{leader} must first confirm that it still leads, and its side has only {count} of the {needed} voters for that",
                 leader = *leader,
                 count = reached.count,
                 needed = reached.majority()
@@ -368,20 +373,20 @@ fn elected(candidacy: Candidacy, voters: &[NodeId]) -> Wording {
     match candidacy {
         _ if voters.is_empty() => wording!("its own vote was a majority"),
         Candidacy::TimedOutFirst => wording!(
-            "it timed out first, and won a majority with the votes of {voters}",
+            "it timed out first, and {voters} voted for it, which makes a majority",
             voters = voters
         ),
         Candidacy::FastClock => wording!(
-            "it timed out first with its fast clock, and won a majority with the votes of {voters}",
+            "its fast clock made it time out first, and {voters} voted for it, which makes a majority",
             voters = voters
         ),
         Candidacy::HandedOver(node) => wording!(
-            "{node} handed over to it, and it won a majority with the votes of {voters}",
+            "{node} handed over to it, and {voters} voted for it, which makes a majority",
             node = node,
             voters = voters
         ),
         Candidacy::Other => wording!(
-            "it won a majority with the votes of {voters}",
+            "{voters} voted for it, which makes a majority with its own vote",
             voters = voters
         ),
     }
@@ -441,7 +446,7 @@ pub(super) fn unknown(unknown: Unknown) -> Wording {
             "Glassraft cannot tell why, because the nodes disagree about the members, or too many have been removed."
         ),
         Unknown::NotRecorded => {
-            wording!("Glassraft cannot tell why from the present state and the recent events.")
+            wording!("Glassraft cannot tell why from the current state and the recent events.")
         }
     }
 }

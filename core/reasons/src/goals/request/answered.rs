@@ -5,8 +5,9 @@ use glassraft_world::{EventId, EventKind, SystemKind};
 
 use super::call::{Call, End, Kind, Reply};
 use super::waiting;
+use crate::analysis::Analysis;
 use crate::answer::{Claim, NodeReason, Outlook, Part, Status};
-use crate::goals::{Analysis, entry};
+use crate::goals::entry;
 use crate::history::changes_faults;
 use crate::question::Moment;
 use crate::reason::{Reason, Unknown};

@@ -9,10 +9,10 @@ use glassraft_raft::{command_in, is_local_read};
 use glassraft_run::{Asked, Told, asked_by_command, told_by_program};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
-    ClientMove, Dial, Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind,
+    ClientMove, Event, EventId, EventKind, MessageKind, Outcome, ProgramEvent, SystemKind,
 };
 
-use crate::goals::entry::EntryId;
+use crate::entry_id::EntryId;
 use crate::history::appended;
 use crate::question::Moment;
 
@@ -23,8 +23,6 @@ pub(crate) struct Call {
     /// The node that has the request, or beside which the program runs.
     pub(super) node: NodeId,
     pub(super) kind: Kind,
-    /// Whether a client of etcd knows further endpoints, to which it may move.
-    pub(super) can_move: bool,
     pub(super) end: Option<End>,
 }
 
@@ -68,7 +66,6 @@ impl Call {
             start,
             node: event.node(),
             kind: kind_of(moment, event),
-            can_move: has_dialled(moment, start),
             end: None,
         };
         for (each, later) in moment.since(start).skip(1) {
@@ -190,14 +187,6 @@ impl Call {
         let origin = moment.causes(event).find_map(Self::begun_by);
         origin.is_some_and(|client| client != self.id)
     }
-}
-
-/// Whether the user has given a client of etcd its endpoints just before its request.
-fn has_dialled(moment: Moment<'_>, request: EventId) -> bool {
-    let previous = moment.trace.get(EventId(request.0.saturating_sub(1)));
-    previous.is_some_and(|event| {
-        matches!(&event.kind, EventKind::Acted { action, .. } if Dial::of(action).is_some())
-    })
 }
 
 fn kind_of(moment: Moment<'_>, start: &Event) -> Kind {

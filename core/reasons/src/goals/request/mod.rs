@@ -2,6 +2,8 @@
 
 mod answered;
 mod call;
+mod confirmation;
+mod paper_raft;
 mod waiting;
 
 pub(crate) use call::Call;
@@ -9,7 +11,7 @@ pub use call::is_timeout;
 
 use glassraft_base::RequestId;
 
-use super::Analysis;
+use crate::analysis::Analysis;
 use crate::answer::Claim;
 use crate::question::{Moment, UnknownSubject};
 

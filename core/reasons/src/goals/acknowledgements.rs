@@ -1,0 +1,233 @@
+//! Which acknowledgements a leader has for an entry, and which it can still get.
+
+use glassraft_base::NodeId;
+use glassraft_raft::has_majority;
+use glassraft_run::NodeFrame;
+use glassraft_world::{MessageKind, Packet, ProgressState, SystemKind};
+
+use super::vacancy;
+use crate::analysis::Analysis;
+use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::entry_id::EntryId;
+use crate::leadership;
+use crate::obstacle::{Faults, Obstacle, absence, held_between};
+use crate::question::Moment;
+use crate::quorum::shortfall;
+use crate::reason::{Reason, Unknown};
+use crate::tally::Tally;
+
+/// The acknowledgements that a leader has for an entry of its term, and those that it can still get.
+pub(super) struct Acknowledgements<'a> {
+    moment: Moment<'a>,
+    leader: &'a NodeFrame,
+    entry: EntryId,
+}
+
+impl<'a> Acknowledgements<'a> {
+    pub(super) fn new(moment: Moment<'a>, leader: &'a NodeFrame, entry: EntryId) -> Self {
+        Self {
+            moment,
+            leader,
+            entry,
+        }
+    }
+
+    pub(super) fn analyse(&self) -> Analysis {
+        let moment = self.moment;
+        let faults = Faults::of(moment);
+        let Some(reason) = self.reason() else {
+            return Analysis::unknown(Unknown::NotRecorded);
+        };
+        let members = moment.nodes().filter_map(|own| self.part_of(own));
+        let nodes = Vec::from_iter(members);
+        if !self.are_enough(faults) {
+            let status = if self.may_still_arrive() {
+                Status::Hindered
+            } else {
+                vacancy::status_without_leader(moment)
+            };
+            let found = Analysis::new(status, reason)
+                .with_nodes(nodes)
+                .with_repairs(moment, |left| self.are_enough(left));
+            let takes_one = matches!(found.outlook, Some(Outlook::OneRepair | Outlook::AnyRepair));
+            return if takes_one && leadership::will_be_replaced(moment, self.leader) {
+                found.then(Outlook::RepairOrSuccessor)
+            } else {
+                found
+            };
+        }
+        let is_unhindered = has_majority(&self.leader.configuration, |voter| {
+            nodes.iter().any(|own| {
+                own.node == voter
+                    && own.obstacles.is_empty()
+                    && !matches!(own.part, Part::LaterTerm(_))
+            })
+        });
+        let found = Analysis::under_way(moment, reason).with_nodes(nodes);
+        if is_unhindered {
+            found
+        } else {
+            found.with_optional_repairs(moment, Outlook::RepairOrWait)
+        }
+    }
+
+    /// What the leader lacks; `None` if it has the acknowledgements of a quorum, and just has not committed yet.
+    fn reason(&self) -> Option<Reason> {
+        let leader = self.leader.node;
+        if let Some(paused) = absence(self.leader) {
+            return Some(Reason::Obstacle(paused));
+        }
+        if self.moment.system() == SystemKind::ZooKeeper {
+            return Some(Reason::AwaitsQuorum(leader));
+        }
+        let configuration = &self.leader.configuration;
+        let has_acknowledged = |voter| self.has_acknowledged(voter);
+        let acknowledged = shortfall(configuration, has_acknowledged)?;
+        if configuration.outgoing.is_empty() {
+            return Some(Reason::TooFewAcknowledgements(leader, acknowledged));
+        }
+        let new_voters = Tally::of(&configuration.voters, has_acknowledged);
+        Some(Reason::JointMajority {
+            leader,
+            acknowledged,
+            of_old_voters: new_voters.count >= new_voters.majority(),
+        })
+    }
+
+    /// Whether the leader knows that a voter has the entry on its disk. No frame shows that of ZooKeeper, so there the disk has to do.
+    fn has_acknowledged(&self, voter: NodeId) -> bool {
+        let EntryId { index, term } = self.entry;
+        if self.moment.system() == SystemKind::ZooKeeper {
+            return self
+                .moment
+                .node(voter)
+                .is_some_and(|own| own.has_on_disk(index, term));
+        }
+        let progress = self.moment.frame.progress(self.leader.node, voter);
+        progress.is_some_and(|known| known.match_index() >= index)
+    }
+
+    /// Whether a message acknowledges the entry to the leader.
+    fn acknowledges(&self, packet: &Packet) -> bool {
+        packet.kind == MessageKind::AppendResponse
+            && !packet.reject
+            && packet.to == self.leader.node
+            && u64::from(packet.term) == self.leader.term
+            && u64::from(packet.index) >= self.entry.index
+    }
+
+    /// Whether a voter's acknowledgement is in flight, on a link that lets it arrive.
+    fn is_under_way(&self, faults: Faults<'_>, voter: NodeId) -> bool {
+        faults.is_open(voter, self.leader.node)
+            && self.moment.frame.in_flight.iter().any(|flight| {
+                flight.packet.from == voter
+                    && flight.arrives_at.is_some()
+                    && self.acknowledges(&flight.packet)
+            })
+    }
+
+    /// Whether the leader will get the acknowledgements of a quorum in spite of these faults.
+    fn are_enough(&self, faults: Faults<'_>) -> bool {
+        let leader = self.leader;
+        faults.can_store(leader.node, leader.node)
+            && has_majority(&leader.configuration, |voter| {
+                self.has_acknowledged(voter)
+                    || self.is_under_way(faults, voter)
+                    || faults.can_store(leader.node, voter)
+                        && leadership::may_follow(self.moment, voter, leader)
+            })
+    }
+
+    /// Whether a quorum might acknowledge the entry after all, because a voter has it already and only needs to say so.
+    fn may_still_arrive(&self) -> bool {
+        let faults = Faults::of(self.moment);
+        let leader = self.leader;
+        has_majority(&leader.configuration, |voter| {
+            let may_say_so = self.moment.node(voter).is_some_and(|own| {
+                let is_sent = self.moment.frame.in_flight.iter().any(|flight| {
+                    flight.packet.to == voter && faults.is_open(flight.packet.from, voter)
+                });
+                absence(own).is_none()
+                    && faults.is_open(voter, leader.node)
+                    && (self.entry.is_in(own) || is_sent)
+            });
+            may_say_so
+                || self.has_acknowledged(voter)
+                || self.is_under_way(faults, voter)
+                || faults.can_store(leader.node, voter)
+        }) && absence(leader).is_none()
+    }
+
+    /// What a member contributes; `None` for a node that is none.
+    fn part_of(&self, own: &NodeFrame) -> Option<NodeReason> {
+        let node = own.node;
+        let leader = self.leader;
+        let faults = Faults::of(self.moment);
+        if leader.configuration.learners.contains(&node) && node != leader.node {
+            return Some(NodeReason::new(node, Part::Learner));
+        }
+        if !leader.configuration.is_voter(node) && node != leader.node {
+            return None;
+        }
+        let mut obstacles = faults.round_trip(leader.node, node);
+        if self.has_acknowledged(node) {
+            let is_by_disk = node == leader.node || self.moment.system() == SystemKind::ZooKeeper;
+            // The leader has to run in order to count the others.
+            obstacles.retain(|obstacle| node == leader.node && obstacle.is_lasting());
+            let part = if is_by_disk {
+                Part::OnItsDisk
+            } else {
+                Part::Acknowledged
+            };
+            return Some(NodeReason::unless(obstacles, node, part));
+        }
+        if self.is_under_way(faults, node) {
+            obstacles.retain(|it| matches!(it, Obstacle::SlowLink { from, .. } if *from == node));
+            return Some(NodeReason::unless(
+                obstacles,
+                node,
+                Part::AcknowledgementUnderWay,
+            ));
+        }
+        obstacles.extend(held_between(self.moment, leader.node, node, |packet| {
+            self.acknowledges(packet) || self.moment.frame.carries(packet, self.entry.index)
+        }));
+        let part = if own.term > leader.term {
+            Part::LaterTerm(own.term)
+        } else {
+            copy_at(self.moment, leader, own, self.entry)
+        };
+        Some(NodeReason::unless(obstacles, node, part))
+    }
+}
+
+/// How far a leader has come with copying an entry to a node, which has not acknowledged it.
+pub(super) fn copy_at(
+    moment: Moment<'_>,
+    leader: &NodeFrame,
+    node: &NodeFrame,
+    entry: EntryId,
+) -> Part {
+    if entry.is_in(node) {
+        return if node.synced < entry.index {
+            Part::Writing
+        } else {
+            Part::HasEntry
+        };
+    }
+    let progress = moment.frame.progress(leader.node, node.node);
+    let last = node.last_index().min(leader.last_index());
+    if progress.is_some_and(|known| known.state() == ProgressState::Snapshot)
+        || node.last_index() + 1 < leader.first_index
+    {
+        Part::AwaitsSnapshot
+    } else if node
+        .term_at(last)
+        .zip(leader.term_at(last))
+        .is_some_and(|(a, b)| a != b)
+    {
+        Part::LogDiffers
+    } else {
+        Part::AwaitsEntry
+    }
+}

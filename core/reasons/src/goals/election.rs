@@ -1,0 +1,174 @@
+//! How far an election has come, and why a candidate has not won it.
+
+use glassraft_base::{Micros, Role};
+use glassraft_run::NodeFrame;
+
+use super::ballot::{Ballot, spent_on_absentee};
+use crate::analysis::Analysis;
+use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::obstacle::{Faults, Obstacle, absence};
+use crate::question::Moment;
+use crate::quorum::{has_quorum, shortfall};
+use crate::reason::Reason;
+
+/// Why the nodes around `electable`, which could win an election, have no leader yet.
+pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
+    let faults = Faults::of(moment);
+    let side = || {
+        moment.running().filter(|own| {
+            faults.can_reply(electable.node, own.node) || has_quorum(moment.frame, own.node)
+        })
+    };
+    let term = side().map(|own| own.term).max().unwrap_or(0);
+    let ballots = side()
+        .filter(|own| term_sought(own).is_some_and(|sought| sought >= term))
+        .map(|own| Ballot::of(moment, own));
+    let best = ballots.max_by_key(|ballot| (ballot.can_win(), ballot.candidate.votes.len()));
+    let next = next_timeout(moment, side());
+    let (reason, nodes, outlook) = match best {
+        Some(ballot) if ballot.can_win() => {
+            let found = Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
+            return if found.nodes.iter().any(is_held) {
+                found.with_optional_repairs(moment, Outlook::RepairOrWait)
+            } else {
+                found
+            };
+        }
+        Some(ballot) => {
+            let is_poll = ballot.candidate.role() == Some(Role::PreCandidate);
+            let outlook = if is_poll {
+                next
+            } else {
+                Some(Outlook::NextTerm(term + 1))
+            };
+            (ballot.defeat(moment), ballot.voters, outlook)
+        }
+        None => (
+            no_candidate(moment, side(), term),
+            waiting(moment, electable),
+            next,
+        ),
+    };
+    let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
+    let found = Analysis::new(Status::UnderWay, reason).with_nodes(nodes);
+    if moment.frame.raft_settings().timers() {
+        found.then(outlook)
+    } else {
+        Analysis {
+            status: Status::Hindered,
+            ..found.then(Outlook::Manual)
+        }
+    }
+}
+
+/// Why one candidate has not won, whether or not there is a leader.
+pub(super) fn of_candidate(moment: Moment<'_>, candidate: &NodeFrame) -> Analysis {
+    let node = candidate.node;
+    let ballot = Ballot::of(moment, candidate);
+    if let Some(paused) = absence(candidate) {
+        return Analysis::new(Status::Hindered, Reason::Obstacle(paused))
+            .with_nodes([NodeReason::unless(vec![paused], node, Part::Running)])
+            .with_repairs(moment, |_| true);
+    }
+    if ballot.can_win() {
+        return Analysis::under_way(moment, ballot.progress()).with_nodes(ballot.voters);
+    }
+    let faults = Faults::of(moment);
+    let has_timers = moment.frame.raft_settings().timers();
+    let stands_again = has_timers && candidate.role() == Some(Role::Candidate);
+    if let Some(reached) = shortfall(&candidate.configuration, |voter| {
+        faults.can_reply(node, voter)
+    }) {
+        return Analysis::new(Status::Hindered, Reason::WithoutQuorum(node, reached))
+            .then(stands_again.then_some(Outlook::KeepsStanding))
+            .with_nodes(ballot.voters);
+    }
+    Analysis::new(Status::Hindered, ballot.defeat(moment)).with_nodes(ballot.voters)
+}
+
+fn is_held(node: &NodeReason) -> bool {
+    matches!(node.part, Part::Obstructed(Obstacle::Held { .. }))
+}
+
+/// The term for which a node asks for votes or pre-votes.
+fn term_sought(node: &NodeFrame) -> Option<u64> {
+    match node.role()? {
+        Role::Candidate => Some(node.term),
+        Role::PreCandidate => Some(node.term + 1),
+        Role::Follower | Role::Leader => None,
+    }
+}
+
+/// Why no election is under way among these nodes, whose latest term is `term`.
+fn no_candidate<'a>(
+    moment: Moment<'a>,
+    side: impl Iterator<Item = &'a NodeFrame>,
+    term: u64,
+) -> Reason {
+    let undecided = side.filter(|own| own.term == term && own.leader.is_none());
+    let has_winner = moment
+        .frame
+        .last_committed()
+        .is_some_and(|(last, _)| last >= term)
+        || moment
+            .nodes()
+            .any(|own| own.term == term && own.leader.is_some());
+    match spent_on_absentee(moment, undecided, term) {
+        Some(spent)
+            if !has_winner
+                && matches!(
+                    spent,
+                    Reason::SpentVotes {
+                        absence: Obstacle::Down(_),
+                        ..
+                    }
+                ) =>
+        {
+            spent
+        }
+        _ => Reason::NoTimeoutYet,
+    }
+}
+
+/// The voters around a node while none of them is a candidate.
+fn waiting(moment: Moment<'_>, hub: &NodeFrame) -> Vec<NodeReason> {
+    let voters = moment
+        .nodes()
+        .filter(|own| hub.configuration.is_voter(own.node));
+    Vec::from_iter(voters.map(|own| {
+        let mut obstacles = Faults::of(moment).round_trip(hub.node, own.node);
+        obstacles.retain(|obstacle| obstacle.is_lasting());
+        let part = match (own.leader, own.vote) {
+            (Some(leader), _) if leader != own.node => Part::TrustsLeader(leader),
+            (None, Some(vote)) if vote != own.node && own.term == hub.term => {
+                Part::VotedForRival(vote)
+            }
+            _ => Part::Running,
+        };
+        NodeReason::unless(obstacles, own.node, part)
+    }))
+}
+
+fn time_left(moment: Moment<'_>, node: &NodeFrame) -> Option<Micros> {
+    if absence(node).is_some() {
+        return None;
+    }
+    let timer = moment.frame.timer(node)?;
+    Some(timer.expires_at.saturating_sub(moment.now))
+}
+
+fn with_timer(moment: Moment<'_>, mut node: NodeReason) -> NodeReason {
+    node.timeout_in_us = moment
+        .node(node.node)
+        .and_then(|own| time_left(moment, own));
+    node
+}
+
+fn next_timeout<'a>(
+    moment: Moment<'a>,
+    nodes: impl Iterator<Item = &'a NodeFrame>,
+) -> Option<Outlook> {
+    let timers = nodes.filter_map(|own| Some((time_left(moment, own)?, own.node)));
+    let (in_us, node) = timers.min()?;
+    Some(Outlook::NextTimeout { node, in_us })
+}

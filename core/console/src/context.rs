@@ -44,6 +44,8 @@ pub(crate) struct CommandContext<'a> {
     pub(crate) requests: &'a mut Vec<Request>,
     /// Whether the user has chosen `node`. If not, it is merely the first one that runs.
     pub(crate) is_prompt_chosen: bool,
+    /// Whether `why` must not answer questions, because that would give something away.
+    pub(crate) withholds_answers: bool,
     /// The host in a pasted prompt such as `root@oak:~#`.
     pub(crate) host: Option<String>,
     /// The here-document of the line.
@@ -81,6 +83,7 @@ impl CommandContext<'_> {
             is_piped: self.is_piped,
             requests: self.requests,
             is_prompt_chosen: self.is_prompt_chosen,
+            withholds_answers: self.withholds_answers,
             host: self.host.clone(),
             input,
             input_is_complete: self.input_is_complete,

@@ -75,6 +75,7 @@ struct SharedState {
     interactive: bool,
     /// Whether the user has not chosen the node of the next lines ([`Console::set_prompt_chosen`]).
     lacks_prompt: bool,
+    withholds_answers: bool,
 }
 
 /// Where a line is typed.
@@ -461,6 +462,12 @@ impl Console {
         self.state.lacks_prompt = !is_chosen;
     }
 
+    /// Says whether `why` refuses questions in the next lines, because an answer would do a student's work.
+    #[doc(hidden)]
+    pub fn set_answers_withheld(&mut self, is_withheld: bool) {
+        self.state.withholds_answers = is_withheld;
+    }
+
     /// The typed lines with their output, oldest first.
     pub fn entries(&self) -> impl DoubleEndedIterator<Item = &Rc<ConsoleEntry>> {
         self.state.entries.iter()
@@ -595,6 +602,7 @@ impl SharedState {
             is_piped: false,
             requests: &mut self.requests,
             is_prompt_chosen: !self.lacks_prompt,
+            withholds_answers: self.withholds_answers,
             input,
             input_is_complete: input.is_some() || !self.interactive,
             observer: &self.observer,

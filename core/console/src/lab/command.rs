@@ -26,6 +26,8 @@ pub(crate) enum LabCommand {
     /// Orders nodes of the paper's Raft to take snapshots, and waits for their disks.
     Snapshots(Vec<Action>),
     Print(String),
+    /// Prints the answer to a question, unless the console withholds those.
+    Answer(String),
     /// Empties the console.
     Clear,
     /// Lets this much time pass, in µs.

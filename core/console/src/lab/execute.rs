@@ -44,7 +44,11 @@ pub(crate) fn execute(
         LabCommand::Snapshots(orders) => {
             paper::take_snapshots(run, orders).map_err(|error| error.into_output(name))?
         }
-        LabCommand::Print(text) => Started::Ended(CommandOutput::success(&text)),
+        LabCommand::Answer(_) if context.withholds_answers => {
+            let reason = "there are no answers during a task, an open question or one node's view";
+            return Err(LabError::failed(reason).into_output(name));
+        }
+        LabCommand::Print(text) | LabCommand::Answer(text) => Started::Ended(CommandOutput::success(&text)),
         LabCommand::Clear => Started::Clear,
         LabCommand::Run(us) => Started::waiting(Sleep::advancing_until(run.now() + us)),
         LabCommand::Step {

@@ -19,7 +19,7 @@ pub(super) fn why(run: &Run, args: &mut Arguments<'_>) -> LabResult {
     };
     args.end()?;
     match glassraft_reasons::why(Moment::of(run), &question) {
-        Ok(answer) => Ok(LabCommand::Print(printed(&answer))),
+        Ok(answer) => Ok(LabCommand::Answer(printed(&answer))),
         Err(unknown) => Err(LabError::failed(unknown.wording().to_string())),
     }
 }

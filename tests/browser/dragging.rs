@@ -123,6 +123,24 @@ fn dragging_nodes_partitions_and_heals_the_network() -> Result<()> {
     Ok(())
 }
 
+#[test]
+fn a_dragged_node_shows_its_role_again_once_the_pointer_has_left() -> Result<()> {
+    with_page("drag-hint", START, |page| {
+        page.leader_after(0)?;
+        pause(page)?;
+        drag(page, MOUSE, 2, AWAY, "cut n2 off")?;
+        point(page, MOUSE[2], AWAY)?;
+        point(page, MOUSE[1], &node(4))?;
+        press(page, "ArrowRight")?;
+        let hint = "document.querySelector('[data-testid=node-2] .click-action')";
+        page.wait_for(
+            "no hint",
+            &format!("getComputedStyle({hint}).display === 'none'"),
+        )
+        .map(drop)
+    })
+}
+
 /// Esc cancels a drag wherever it ends, and so does a return to the node. The next click crashes it as usual.
 #[test]
 fn a_cancelled_drag_changes_nothing() -> Result<()> {

@@ -11,7 +11,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::Size;
+use crate::browser::{self, Size};
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{self, Phrase, list, phrase};
 use crate::ui::cluster::menu::{companions, is_allowed};
@@ -203,6 +203,12 @@ pub(in crate::ui::cluster::views) fn Drag(props: &DragProps) -> Html {
                     let before = state.replace_with(|gesture| advance(*gesture, event, &around));
                     if before != *state.borrow() {
                         update.force_update();
+                    }
+                    // With the focus, the node would show what a click does as soon as a key is pressed.
+                    if matches!(before, Gesture::Pressed(..) | Gesture::Dragging(..))
+                        && event.type_() == "pointerup"
+                    {
+                        browser::blur();
                     }
                     if let Gesture::Dragging(node, at) = before
                         && event.type_() == "pointerup"

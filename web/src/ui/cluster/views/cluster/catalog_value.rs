@@ -52,8 +52,11 @@ fn use_change(value: &ShownValue) -> Change {
     let (before, change) = &mut *cell.borrow_mut();
     if before != value {
         let index = |of: &ShownValue| of.source.map(|source| source.index);
+        // A node that lacked a key has not caught up merely because the others have deleted it.
+        let has_caught_up = before.text != value.text
+            && !(before.is_absent && value.is_absent && value.source.is_none());
         change.is_last = before.freshness == Freshness::Old
-            && before.text != value.text
+            && has_caught_up
             && value.freshness == Freshness::Same;
         if index(before) != index(value) {
             change.has_arrived = index(before) < index(value);

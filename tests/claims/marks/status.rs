@@ -34,6 +34,9 @@ pub(super) fn check(rendered: &Rendered<'_>) -> Result<(), String> {
 }
 
 pub(super) fn holds(said: &str, node: &NodeFrame, rendered: &Rendered<'_>) -> bool {
+    if let Some((part, fault)) = said.split_once(" · ") {
+        return holds(part, node, rendered) && holds(fault, node, rendered);
+    }
     let candidate = |name| {
         let found = rendered.frame.node(NodeId::parse(name)?);
         found.filter(|own| (own.role(), own.term) == (Some(Role::Candidate), node.term))

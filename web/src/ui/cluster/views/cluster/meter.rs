@@ -33,13 +33,29 @@ pub(super) fn Meters(props: &MetersProps) -> Html {
         view.frame
             .nodes
             .iter()
-            .map(|node| (node.node, count(view, node), Status::of(view, node)))
+            .map(|node| {
+                (
+                    node.node,
+                    count(view, node),
+                    Status::of(view, node),
+                    Status::of_machine(view, node),
+                )
+            })
             .collect::<Vec<_>>()
     });
-    let drawn = nodes.into_iter().filter_map(|(node, count, status)| {
-        let room = props.layout.meter_area(node.index())?;
-        Some(draw(node, count, status, &props.layout.measures, room))
-    });
+    let drawn = nodes
+        .into_iter()
+        .filter_map(|(node, count, status, fault)| {
+            let room = props.layout.meter_area(node.index())?;
+            Some(draw(
+                node,
+                count,
+                status,
+                fault,
+                &props.layout.measures,
+                room,
+            ))
+        });
     html! { <g class="fronts">{ for drawn }</g> }
 }
 
@@ -48,6 +64,7 @@ fn draw(
     node: NodeId,
     count: Option<Count>,
     status: Option<Status>,
+    fault: Option<Status>,
     measures: &Measures,
     room: Area,
 ) -> Html {
@@ -61,7 +78,8 @@ fn draw(
         height: room.height - meter_height,
         ..room
     };
-    let mut label = status.and_then(|own| status_label::draw(own, node, measures, below_meter));
+    let mut label =
+        status.and_then(|own| status_label::draw(own, fault, node, measures, below_meter));
     let meter = count.and_then(|Count { class: [kind, colour], index, forms }| {
         let above_label = Area { height: meter_height, ..room };
         let with_label = label.as_ref().and_then(|_| meter_drawing::draw_with_names(measures, &forms, above_label));

@@ -1,4 +1,4 @@
-//! What the label between a node and its log says: its part in an election, or else what is wrong with its machine.
+//! What the label between a node and its log says: its part in an election, and what is wrong with its machine.
 
 use glassraft_base::{Micros, NodeId, Role};
 use glassraft_explanation::story::{Stage, StoryEvent};
@@ -80,7 +80,7 @@ impl Status {
         }
     }
 
-    fn of_machine(view: &View, node: &NodeFrame) -> Option<Self> {
+    pub(super) fn of_machine(view: &View, node: &NodeFrame) -> Option<Self> {
         let machine = node.machine;
         let is_slow = machine
             .sync_latency
@@ -96,8 +96,22 @@ impl Status {
             .find_map(|(holds, fault)| holds.then_some(fault))
     }
 
+    /// The forms of the label, the longest first. The `fault` of the node's machine follows its part in an election while there is room.
+    pub(super) fn forms(self, node: NodeId, fault: Option<Self>) -> Vec<String> {
+        let [long, short] = self.texts(node);
+        let mut forms = Vec::new();
+        if let Some(fault) = fault.filter(|own| *own != self) {
+            let [long_fault, short_fault] = fault.texts(node);
+            forms.push(format!("{long} · {long_fault}"));
+            forms.push(format!("{short} · {long_fault}"));
+            forms.push(format!("{short} · {short_fault}"));
+        }
+        forms.extend([long, short]);
+        forms
+    }
+
     /// The words of the label, and a short form for a narrow column.
-    pub(super) fn texts(self, node: NodeId) -> [String; 2] {
+    fn texts(self, node: NodeId) -> [String; 2] {
         let (long, short): (Phrase, Phrase) = match self {
             Self::Waits { left_us, .. } => (
                 status::left(seconds(left_us, 1)),

@@ -14,13 +14,19 @@ use super::status::Status;
 const PADDING_EM: f64 = 0.9;
 
 /// Draws the longest form that can be read at the bottom of the area between a node and its log.
-pub(super) fn draw(status: Status, node: NodeId, measures: &Measures, front: Area) -> Option<Html> {
+pub(super) fn draw(
+    status: Status,
+    fault: Option<Status>,
+    node: NodeId,
+    measures: &Measures,
+    front: Area,
+) -> Option<Html> {
     // The label keeps clear of a meter above it, unless it could not be read then.
     let (lowest, usual) = (1.2 * measures.least, measures.status - 2.0);
     let height = Some(usual.min(front.height - 1.0).max(lowest))
         .filter(|own| *own <= usual.min(front.height + 2.0))?;
     let sizes = (measures.least, (height * 0.75).max(measures.least));
-    let texts = status.texts(node);
+    let texts = status.forms(node, fault);
     let (text, font) = texts.iter().find_map(|text| {
         Some((
             text,

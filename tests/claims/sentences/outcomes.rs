@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::Subject;
+use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{
     Action, EventKind, LinkChange, MessageFault, MessageKind, NodeEvent, ProgramEvent, StreamEvent,
@@ -230,6 +231,31 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &[
+            "It has also kept its vote for {node}, so it cannot vote for another node in term {number}.",
+        ],
+        holds: |moment, args| has_kept_vote(moment, args.node(0), args.number(1)),
+    },
+    Claim {
+        says: &[
+            "It has also kept its vote for itself, so it cannot vote for another node in term {number}.",
+        ],
+        holds: |moment, args| has_kept_vote(moment, is(moment).node, args.number(0)),
+    },
+    Claim {
+        says: &["{node}'s fast clock has shortened its wait."],
+        holds: |moment, args| {
+            has_timed_out(moment, args.node(0)) && moment.node(args.node(0)).machine.clock_ppm > 0
+        },
+    },
+    Claim {
+        says: &["{node}'s slow clock makes its heartbeats less frequent."],
+        holds: |moment, args| {
+            moment.has_role(args.node(0), Role::Leader)
+                && moment.node(args.node(0)).machine.clock_ppm < 0
+        },
+    },
+    Claim {
         says: &["Its catalog lags behind until it learns what is committed."],
         holds: |moment, _| is(moment).applied.max(is(moment).commit) < is(moment).last_index(),
     },
@@ -433,6 +459,24 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
 ];
+
+fn has_kept_vote(moment: &Moment<'_>, candidate: NodeId, term: u64) -> bool {
+    let is_bound = |node: &NodeFrame| node.vote == Some(candidate) && node.term == term;
+    is_bound(&was(moment)) && is_bound(is(moment))
+}
+
+fn has_timed_out(moment: &Moment<'_>, node: NodeId) -> bool {
+    stop(moment).any(|event| {
+        event.node() == node
+            && matches!(
+                event.kind,
+                EventKind::Node {
+                    event: NodeEvent::TimedOut(_),
+                    ..
+                }
+            )
+    })
+}
 
 fn first_appended(moment: &Moment<'_>) -> u64 {
     let firsts = stop(moment).filter_map(|event| match &event.kind {

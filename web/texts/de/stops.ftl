@@ -264,3 +264,15 @@ too-late = Das ist zu spät, denn { $leader } hat Term { $term } schon gewonnen.
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = Der Client an { $node } kann { $entry } nicht schreiben: { $error }.
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = Auch seine Stimme für { $candidate } ist erhalten, daher kann er in Term { $term } keinen anderen Knoten wählen.
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = Auch seine Stimme für sich selbst ist erhalten, daher kann er in Term { $term } keinen anderen Knoten wählen.
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = Die schnelle Uhr von { $node } hat die Wartezeit verkürzt.
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = Wegen seiner langsamen Uhr sendet { $leader } seltener Heartbeats.

@@ -69,6 +69,8 @@ stale-deleted = That is stale: { $node } has already deleted the key.
 # Elections.
 stands-again = { $node } has not won its election in time, so it starts another one, for term { $term }.
 cannot-win = It cannot win while it reaches only { SPELL($count) } of { SPELL($of) } voters.
+fast-clock = { $node }'s fast clock has shortened its wait.
+slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
 ignores = { $node } has heard from its leader, { $leader }, within the election timeout, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 leader-ignores = { $node } still regards itself as the leader, so it ignores { $candidate }'s RequestVote and stays in term { $term }.
 rival = { $node } is standing in the same term.
@@ -85,6 +87,8 @@ down = { $nodes } are now down.
 # Follows “n3 has crashed.”, if n3 was a candidate.
 crashed-candidate = It had { $votes } of the { $needed } votes that it needed, and its voters do not get theirs back.
 restarts = { $node } restarts with what its disk has kept: term { $term } and its log up to entry { $last }.
+kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
 lags = Its catalog lags behind until it learns what is committed.
 stored-snapshot = { $node } has stored the snapshot, so it sends { $leader } an acknowledgement.
 

@@ -264,3 +264,15 @@ too-late = Es demasiado tarde, porque { $leader } ya ha ganado el mandato { $ter
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = El cliente de { $node } no puede escribir { $entry }: { $error }.
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = También conserva su voto por { $candidate }, así que no puede votar a otro nodo en el mandato { $term }.
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = También conserva su voto por sí mismo, así que no puede votar a otro nodo en el mandato { $term }.
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = El reloj rápido de { $node } ha acortado su espera.
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = El reloj lento de { $leader } hace que envíe menos latidos.

@@ -264,3 +264,15 @@ too-late = Il est trop tard, car { $leader } a déjà remporté le mandat { $ter
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = Le client de { $node } ne peut pas écrire { $entry } : { $error }.
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = Il a aussi gardé son vote pour { $candidate }, et ne peut donc pas voter pour un autre nœud dans le mandat { $term }.
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = Il a aussi gardé son vote pour lui-même, et ne peut donc pas voter pour un autre nœud dans le mandat { $term }.
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = L’horloge rapide de { $node } a abrégé son attente.
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = L’horloge lente de { $leader } espace ses heartbeats.

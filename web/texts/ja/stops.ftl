@@ -264,3 +264,15 @@ too-late = { $leader }がすでに任期{ $term }で当選しているため、�
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = { $node }のクライアントは{ $entry }を書き込めません：{ $error }。
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = { $candidate }への投票も残っているので、任期{ $term }では他のノードに投票できません。
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = 自分への投票も残っているので、任期{ $term }では他のノードに投票できません。
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = { $node }は時計が速いため、待ち時間が短くなりました。
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = { $leader }は時計が遅いため、ハートビートの間隔が延びています。

@@ -264,3 +264,15 @@ too-late = É tarde demais, pois { $leader } já venceu o mandato { $term }.
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = O cliente em { $node } não consegue gravar { $entry }: { $error }.
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = Também manteve seu voto em { $candidate }, então não pode votar em outro nó no mandato { $term }.
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = Também manteve seu voto em si mesmo, então não pode votar em outro nó no mandato { $term }.
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = O relógio rápido de { $node } encurtou sua espera.
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = O relógio lento de { $leader } torna seus heartbeats menos frequentes.

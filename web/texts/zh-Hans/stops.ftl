@@ -264,3 +264,15 @@ too-late = 但为时已晚，{ $leader } 已经赢得任期 { $term }。
 
 # refused = The client at { $node } cannot write { $entry }: { $error }.
 refused = { $node } 上的客户端无法写入 { $entry }：{ $error }。
+
+# kept-vote = It has also kept its vote for { $candidate }, so it cannot vote for another node in term { $term }.
+kept-vote = 它也保留了投给 { $candidate } 的票，因此在任期 { $term } 不能再投给其他节点。
+
+# kept-own-vote = It has also kept its vote for itself, so it cannot vote for another node in term { $term }.
+kept-own-vote = 它也保留了投给自己的票，因此在任期 { $term } 不能再投给其他节点。
+
+# fast-clock = { $node }'s fast clock has shortened its wait.
+fast-clock = { $node } 的时钟偏快，缩短了等待时间。
+
+# slow-leader = { $leader }'s slow clock makes its heartbeats less frequent.
+slow-leader = { $leader } 的时钟偏慢，心跳因此变得稀疏。

@@ -6,7 +6,7 @@ use bytes::Bytes;
 
 use glassraft_base::etcd_api::KeyValue;
 use glassraft_base::kubernetes::{self, Head};
-use glassraft_run::{Frame, NodeFrame};
+use glassraft_run::{Asked, Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 
 use super::Subject;
@@ -17,12 +17,20 @@ const MAX_SEARCHED_KEYS: usize = 1_000;
 /// How many of the last entries of a log are searched for a second key.
 const MAX_SEARCHED_ENTRIES: usize = 32;
 
-/// Whether a value alone would not tell what is written, because the catalogs and the ends of the logs have more than one
-/// key, or because it is a bare number.
+/// Whether a value alone would not tell what is written, because the catalogs, the ends of the logs and the latest requests have more
+/// than one key, or because it is a bare number.
 #[must_use]
 pub fn writes_need_keys(frame: &Frame) -> bool {
     let mut first: Option<Vec<u8>> = None;
     let mut is_second = |key: &[u8]| first.get_or_insert_with(|| key.to_vec()).as_slice() != key;
+    // A write that a follower forwards is in no log yet.
+    for exchange in frame.exchanges() {
+        if let Asked::Write(value) = &exchange.asked
+            && (is_second(&exchange.key) || is_number(value))
+        {
+            return true;
+        }
+    }
     let mut searched = Vec::new();
     frame.nodes.iter().any(|node| {
         // Nodes that have come equally far have the same keys.
@@ -46,11 +54,12 @@ pub fn writes_need_keys(frame: &Frame) -> bool {
 /// Whether a client writes a number, which could be taken for an index, a term or a count.
 #[must_use]
 pub fn writes_number(subject: &Subject) -> bool {
+    subject.place().is_none() && subject.value().is_some_and(is_number)
+}
+
+fn is_number(value: &[u8]) -> bool {
     let is_numeric = |byte: &u8| byte.is_ascii_digit() || b"+-.,".contains(byte);
-    subject.place().is_none()
-        && subject
-            .value()
-            .is_some_and(|value| !value.is_empty() && value.iter().all(is_numeric))
+    !value.is_empty() && value.iter().all(is_numeric)
 }
 
 /// The keys that were written last, the newest first. While simulated clients write all the time, these

@@ -132,6 +132,12 @@ pub enum Highlight {
     Down(Vec<NodeId>),
     /// The node starts with what its disk has kept.
     Restarted,
+    /// The restarted node is still bound by its vote for this candidate, in a term that has no leader yet.
+    KeptVote(NodeId),
+    /// The node has timed out early, because its clock runs fast.
+    FastClock,
+    /// The node has timed out although it reaches this leader, whose clock runs slow.
+    SlowLeader(NodeId),
     /// The node's log has writes that it does not know to be committed.
     CatalogLags,
     /// The node's configuration has gained or lost these voters.

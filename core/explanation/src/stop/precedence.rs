@@ -186,12 +186,41 @@ impl Change<'_> {
             _ => Highlight::Restarted,
         };
         let mut told = vec![start];
+        told.extend(self.kept_vote());
         told.extend(catalog_lags(is).then_some(Highlight::CatalogLags));
         told.extend(narrated!(
             self,
             Sentence::StartedElection { .. } | Sentence::Elected { .. } | Sentence::Halted { .. }
         ));
         Some(told)
+    }
+
+    /// The vote that a restarted node has found on its disk, while its election is the latest and is still open.
+    fn kept_vote(&self) -> Option<Highlight> {
+        let term = self.is.term;
+        let has_moved_on = |node: &Rc<NodeFrame>| {
+            let knows_winner =
+                node.leader.is_some() || node.term_at(node.last_index()) == Some(term);
+            node.term > term || node.term == term && knows_winner
+        };
+        if self.was.term != term || self.after.nodes.iter().any(has_moved_on) {
+            return None;
+        }
+        self.is.vote.map(Highlight::KeptVote)
+    }
+
+    /// The drifting clock that has a part in the node's timeout.
+    fn drifting_clock(&self) -> Option<Highlight> {
+        if !self.facts.iter().any(|fact| matches!(fact, Fact::TimedOut)) {
+            return None;
+        }
+        if self.is.machine.clock_ppm > 0 {
+            return Some(Highlight::FastClock);
+        }
+        let leader = self.after.node(self.was.leader?)?;
+        let is_heard =
+            leader.role() == Some(Role::Leader) && reaches(self.after, self.is.node, leader.node);
+        (is_heard && leader.machine.clock_ppm < 0).then_some(Highlight::SlowLeader(leader.node))
     }
 
     /// The stop of a node that was running.
@@ -207,7 +236,11 @@ impl Change<'_> {
         } else {
             std::mem::take(&mut proposal)
         };
-        told.extend(self.election());
+        let election = self.election();
+        if !election.is_empty() {
+            told.extend(election);
+            told.extend(self.drifting_clock());
+        }
         // A leader that removes itself steps down only because of the commit.
         let replication = self.replication();
         let resignation = if matches!(replication.first(), Some(Highlight::Counted(_))) {

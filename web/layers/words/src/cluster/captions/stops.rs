@@ -202,6 +202,10 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
         Highlight::LastMessages => stops::last_messages().into(),
         Highlight::Down(nodes) => stops::down(list(nodes.iter().copied())),
         Highlight::Restarted => phrase!(stops::Restarts, node, term, last = stop.is.last_index()),
+        Highlight::KeptVote(candidate) if *candidate == node => stops::kept_own_vote(term),
+        Highlight::KeptVote(candidate) => phrase!(stops::KeptVote, candidate, term),
+        Highlight::FastClock => stops::fast_clock(node),
+        Highlight::SlowLeader(leader) => stops::slow_leader(*leader),
         Highlight::CatalogLags => stops::lags().into(),
         Highlight::Majority(changed) => majority(stop, changed),
     }

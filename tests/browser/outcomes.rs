@@ -65,6 +65,26 @@ fn in_present_the_mouse_chooses_a_size_adds_a_node_and_skips_to_the_outcome() ->
 }
 
 #[test]
+fn the_panel_lists_a_deletion_and_the_node_that_missed_it_does_not_light_up() -> Result<()> {
+    with_page("standing", "", |page| {
+        let lines = "until leader; etcdctl put x 1; run 50ms; kill n3; run 10ms";
+        open_after(page, Setup::default(), lines, "")?;
+        page.wait_for_text("standing-cluster", "but cannot reach n3")?;
+        page.wait_for_text("catalogs", "missing")?;
+        page.click("catalog-1")?;
+        page.click("ask-delete")?;
+        page.click("skip-to-outcome")?;
+        page.wait_for_text("standing-requests", "x←1 at n1 committed, then deleted OK")?;
+        page.wait_for_text("standing-requests", "deletion of x")?;
+        page.wait_for(
+            "no highlight",
+            "!document.querySelector('[data-column=\"3\"] .value.last')",
+        )?;
+        page.check_accessibility()
+    })
+}
+
+#[test]
 fn a_link_to_an_outcome_opens_with_it() -> Result<()> {
     with_page("outcome-shared", "#nodes=5&seed=7", |page| {
         page.leader_after(0)?;

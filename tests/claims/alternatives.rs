@@ -34,7 +34,7 @@ fn pinned(system: SystemKind) -> &'static [u64] {
     }
 }
 
-fn at_rest(system: SystemKind, nodes: u8, seed: u64) -> Store {
+pub(super) fn at_rest(system: SystemKind, nodes: u8, seed: u64) -> Store {
     let store = Store::stepping_through(system, nodes, seed);
     store.skip_still();
     store
@@ -291,7 +291,7 @@ fn a_replica_that_was_never_connected_catches_up_after_the_failover() {
 }
 
 /// Each write has a key of its own, so the data of the nodes tells its fate.
-fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
+pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     let (system, nodes) = (view.setup.system_kind(), &view.frame.nodes);
     let [node, other] = [(); 2].map(|()| nodes[random.gen_range(0..nodes.len())].node);
     let value = format!("v{}", view.frame.events);
@@ -318,14 +318,14 @@ fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
     (node, line)
 }
 
-fn has(node: &NodeFrame, value: &str) -> bool {
+pub(super) fn has(node: &NodeFrame, value: &str) -> bool {
     [format!("/{value}").as_str(), value]
         .iter()
         .any(|key| node.held(key.as_bytes()).is_some())
 }
 
 /// The run some minutes after all of its faults have ended.
-fn repaired(run: &Run) -> Run {
+pub(super) fn repaired(run: &Run) -> Run {
     let (mut copy, mut console) = (
         Run::replay(run.recording()).expect("it was recorded"),
         Console::new(),

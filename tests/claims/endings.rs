@@ -55,7 +55,7 @@ pub(super) fn action(view: &View, random: &mut Pcg64) -> (NodeId, String) {
 }
 
 /// The values that are committed after all faults of a run have ended; `None` if that leaves no leader.
-fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
+pub(super) fn after_repair(run: &Run) -> Option<Vec<Vec<u8>>> {
     let (mut copy, mut console) = (
         Run::replay(run.recording()).expect("it was recorded"),
         Console::new(),

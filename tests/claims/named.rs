@@ -78,6 +78,17 @@ fn is_command(text: &str, command: &str, term: u64) -> bool {
         return text.eq_ignore_ascii_case(&format!("the record of {node}'s health"));
     }
     let first = format!("no-op entry of term {term}");
+    if let Some(key) = text
+        .strip_prefix("the deletion of ")
+        .or(text.strip_prefix("The deletion of "))
+    {
+        let (verb, operands) = command.split_once(' ').unwrap_or_default();
+        return verb.to_lowercase().starts_with("del")
+            && operands
+                .split(' ')
+                .chain([operands])
+                .any(|real| is_part_of(key, real.as_bytes()));
+    }
     let text = text.trim_end_matches('…');
     let lower = text.to_lowercase();
     match lower.trim_start_matches("the ").trim_start_matches("a ") {

@@ -198,8 +198,12 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         );
     }
     if let Some(outcome) = view.outcome().filter(|_| phase.is_none()) {
-        if text.matches(". ").count() > 1 {
-            findings.add(&text, format!("{at}: “{text}” has more than two sentences"));
+        let reasons = outcome
+            .findings
+            .iter()
+            .filter(|found| has_second_sentence(found));
+        if text.matches(". ").count() > 1 + reasons.count() {
+            findings.add(&text, format!("{at}: “{text}” has more than two facts"));
         }
         for finding in &outcome.findings {
             let part = words::outcome::finding(
@@ -211,10 +215,10 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             .text();
             let events = event_of(finding).map_or(outcome.events, |event| event.0 + 1);
             check_text(store, &part, events, at, findings);
-            if let Some(detail) =
-                words::outcome::detail(view.voice, view.setup.system_kind(), finding)
-            {
-                check_text(store, &detail.text(), events, at, findings);
+            let remark = words::outcome::remark(view.voice, finding);
+            let detail = words::outcome::detail(view.voice, view.setup.system_kind(), finding);
+            for addition in remark.into_iter().chain(detail) {
+                check_text(store, &addition.text(), events, at, findings);
             }
         }
         return;
@@ -325,6 +329,15 @@ impl Findings {
             .take(60)
             .collect();
         self.wrong.entry(kind).or_insert(found);
+    }
+}
+
+/// Whether the reason for a finding is a sentence of its own.
+fn has_second_sentence(finding: &Finding) -> bool {
+    match finding {
+        Finding::Read { result, .. } => result.newer.is_some(),
+        Finding::Unstable { .. } | Finding::Unsettled(_) => true,
+        _ => false,
     }
 }
 

@@ -20,7 +20,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "kill n1; to two of five; kill candidate", "election timeout | now leads | Both committed writes survived"),
     (5, "kill all; restart n3 n4 n5", "survived"),
     (5, "partition n1 n2 | n3 | n4 n5; put b; play; partition n1 n2 n3 | n4 n5", "No side | undecided | now have a quorum | b is committed"),
-    (5, "n2$ put a; n3$ put b", "a and b are committed"),
+    (5, "n2$ put a; n3$ put b", "b and a are committed | a wins over b"),
     (5, "get; kill n1", "The read failed because n1 | now leads"),
     (5, "kill n5; put a; put b; skip; restart n5; to n5 now follows; kill n1", "All four committed writes survived"),
     (5, "partition n5 | rest; skip; add", "four of six"),
@@ -113,7 +113,7 @@ fn write(store: &Store, key: &str, value: &str) {
     );
 }
 
-fn act(store: &Store, line: &str) {
+pub(super) fn act(store: &Store, line: &str) {
     let (prompt, command) = line.split_once("$ ").unwrap_or(("n1", line));
     let message = |kind| {
         store

@@ -2,7 +2,7 @@
 
 use glassraft_base::etcd_api::Error;
 use glassraft_base::{NodeId, Role};
-use glassraft_run::{Frame, NodeFrame, NodeState};
+use glassraft_run::{Asked, Frame, NodeFrame, NodeState, Told};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
     Action, Event, EventId, EventKind, LossReason, MessageKind, NodeEvent, Outcome, ProgramEvent,
@@ -149,6 +149,80 @@ pub(super) const CLAIMS: &[Claim] = &[
                 .into_iter()
                 .filter(|entry| !matches!(Subject::of_entry(entry), Subject::Empty(_)));
             is_complete(moment) && writes.count() as u64 >= args.number(0)
+        },
+    },
+    Claim {
+        says: &["Everything that was committed survived, including {entry}."],
+        holds: |moment, args| {
+            is_complete(moment)
+                && entries(moment, args.text(0)).any(|entry| {
+                    let subject = Subject::of_entry(entry);
+                    let is_gone =
+                        |key| leader(&moment.shown).is_some_and(|own| own.held(key).is_none());
+                    is_committed(moment, entry)
+                        && subject.value().is_none()
+                        && subject.written_key().is_some_and(is_gone)
+                })
+        },
+    },
+    Claim {
+        says: &[
+            "Its fast clock gave {node} a head start, but the election was safe, because {node} still needed the votes of a majority.",
+        ],
+        holds: |moment, args| {
+            let node = args.node(0);
+            let has_timed_out = |event: &Event| {
+                event.node() == node && matches!(report(event), Some(NodeEvent::TimedOut(_)))
+            };
+            leads(moment, node)
+                && moment.node(node).machine.clock_ppm > 0
+                && past(moment).any(has_timed_out)
+        },
+    },
+    Claim {
+        says: &["{entry} wins over {entry}, because it reached the leader later."],
+        holds: |moment, args| {
+            let log = committed(moment);
+            let Some(place) = log.iter().rposition(|entry| is_entry(args.text(0), entry)) else {
+                return false;
+            };
+            let winner = Subject::of_entry(&log[place]);
+            let key = winner.written_key().unwrap_or_default();
+            let is_rival = |entry: &LogEntry| {
+                is_entry(args.text(1), entry) && Subject::of_entry(entry).written_key() == Some(key)
+            };
+            log[..place].iter().any(is_rival)
+                && moment
+                    .shown
+                    .nodes
+                    .iter()
+                    .any(|node| node.held(key).as_deref() == winner.value())
+        },
+    },
+    Claim {
+        says: &[
+            "The cluster has committed {number} of the last {number} writes, and has acknowledged {number}.",
+        ],
+        holds: |moment, args| {
+            let log = Vec::from_iter(committed(moment).iter().map(Subject::of_entry));
+            let mut writes = 0;
+            let mut in_log = 0;
+            let mut acknowledged = 0;
+            for exchange in moment.shown.exchanges() {
+                if let Asked::Write(value) = &exchange.asked {
+                    let is_own = |subject: &Subject| {
+                        subject.written_key() == Some(&exchange.key)
+                            && subject.value() == Some(value)
+                    };
+                    writes += 1;
+                    in_log += u64::from(log.iter().any(is_own));
+                    acknowledged += u64::from(exchange.told == Told::Ok);
+                }
+            }
+            // A lost write may have the same key and value as a committed one.
+            (acknowledged..=in_log).contains(&args.number(0))
+                && args.number(1) == writes
+                && args.number(2) == acknowledged
         },
     },
     Claim {
@@ -678,7 +752,7 @@ fn names<'t>(args: &Args<'t>) -> impl Iterator<Item = &'t str> {
         .trim_start_matches("Each of ")
         .split(", ")
         .flat_map(|part| part.split(" and "));
-    all.filter(|name| !name.ends_with(" writes"))
+    all.filter(|name| !name.ends_with(" writes") && *name != "deletions")
 }
 
 pub(super) fn each(

@@ -64,26 +64,5 @@ in-steps = Schrittweise schreiben
 # reads = Read
 reads = Lesen
 
-# answers = What the client was told
-answers = Antworten an den Client
-
-# sent-write = write { $key } ← { $value }
-sent-write = { $key } ← { $value } schreiben
-
-# sent-read = read { $key } at { $node }
-sent-read = { $key } bei { $node } lesen
-
-# sent-delete = delete { $key }
-sent-delete = { $key } löschen
-
-# waiting = waiting
-waiting = wartet
-
-# no-answer = no answer
-no-answer = keine Antwort
-
-# stale = { $value } (stale)
-stale = { $value } (veraltet)
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = ZooKeepers Schlüssel bilden einen Baum, daher muss zuerst { $parent } angelegt werden.

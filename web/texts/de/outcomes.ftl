@@ -195,3 +195,18 @@ message-outdated = { CAPITAL($message) } hat { $to } erreicht und nichts geände
 
 # client-waits = A client is still waiting for its answer.
 client-waits = Ein Client wartet noch auf seine Antwort.
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = Alles Committete ist erhalten, auch { $entry }.
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = Die schnelle Uhr gab { $leader } einen Vorsprung, doch die Wahl war sicher, weil { $leader } trotzdem die Stimmen einer Mehrheit brauchte.
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = jede von { $count } Schreib- und Löschanfragen
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = Auf { $earlier } folgt { $later } und gewinnt, weil die Anfrage den Leader später erreicht hat.
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = Der Cluster hat { $committed } der letzten { $count } Writes committet und { $acknowledged } bestätigt.

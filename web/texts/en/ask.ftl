@@ -1,4 +1,4 @@
-# The client's form, and the answers that it has received.
+# The client's form.
 
 # In the node's menu.
 open = Read or write…
@@ -29,14 +29,5 @@ add = Add
 replace = Replace
 in-steps = Write step by step
 reads = Read
-
-# The list of answers.
-answers = What the client was told
-sent-write = write { $key } ← { $value }
-sent-read = read { $key } at { $node }
-sent-delete = delete { $key }
-waiting = waiting
-no-answer = no answer
-stale = { $value } (stale)
 
 needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.

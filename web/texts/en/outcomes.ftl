@@ -8,6 +8,7 @@ skip-key = outcome
 leads-now = { $leader } now leads the cluster.
 gap = The cluster was without a working leader for { $time }.
 deposed = { $node } returned with a higher term and deposed { $leader }, which PreVote would have prevented.
+head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
 full-disk = { $leader } leads, but it cannot store another write, because its disk is full.
 too-few-disks = { $leader } cannot commit another write, because only { SPELL($count) } of { SPELL($of) } voters can store it.
 leads-all = { $leader } still leads, and reaches every voter.
@@ -16,6 +17,7 @@ survived-one = The committed write, { $entry }, survived.
 survived-two = Both committed writes survived.
 survived-many = All { SPELL($count) } committed writes survived.
 survived-all = Every committed write survived.
+survived-deletion = Everything that was committed survived, including { $entry }.
 
 # Partitions and recoveries. $nodes is one or more nodes.
 unreached = { $leader } cannot reach { $nodes }, but it still has a quorum and can commit.
@@ -37,9 +39,10 @@ members = The membership change is committed, so a quorum is now { SPELL($needed
 learners = It does not count { $nodes }, because learners have no vote.
 unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
 
-# The fate of a write. $entry is its value, a phrase from entries.ftl, or one of the next two messages.
+# The fate of a write. $entry is its value, a phrase from entries.ftl, or one of the next three messages.
 each-of = each of { $entries }
 each-of-many = each of { SPELL($count) } writes
+each-of-many-changes = each of { SPELL($count) } writes and deletions
 committed = { CAPITAL($entry) } is committed, because a majority has stored it.
 inherited = { CAPITAL($entry) } is committed, because { $leader } had it when it was elected and then committed an entry of its own term.
 repeated = { CAPITAL($entry) } is committed, because it was requested again.
@@ -81,6 +84,8 @@ elections = That took { SPELL($count) } elections.
 unaware = { $node } still believes that it leads.
 snapshot = It sent a snapshot in place of the entries that it had discarded.
 
-# Two or three writes.
+# Several writes.
 all-committed = { CAPITAL($entries) } are committed, because a majority has stored them.
+wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
 client-waits = A client is still waiting for its answer.

@@ -64,26 +64,5 @@ in-steps = Escribir por pasos
 # reads = Read
 reads = Leer
 
-# answers = What the client was told
-answers = Respuestas al cliente
-
-# sent-write = write { $key } ← { $value }
-sent-write = escribir { $key } ← { $value }
-
-# sent-read = read { $key } at { $node }
-sent-read = leer { $key } en { $node }
-
-# sent-delete = delete { $key }
-sent-delete = borrar { $key }
-
-# waiting = waiting
-waiting = esperando
-
-# no-answer = no answer
-no-answer = sin respuesta
-
-# stale = { $value } (stale)
-stale = { $value } (obsoleto)
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = Las claves de ZooKeeper forman un árbol, así que antes hay que añadir { $parent }.

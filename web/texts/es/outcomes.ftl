@@ -195,3 +195,18 @@ message-outdated = { CAPITAL($message) } llegó a { $to } y no cambió nada, por
 
 # client-waits = A client is still waiting for its answer.
 client-waits = Un cliente sigue esperando su respuesta.
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = Todo lo confirmado sobrevivió, también { $entry }.
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = Su reloj rápido dio ventaja a { $leader }, pero la elección fue segura, porque { $leader } necesitó igualmente los votos de una mayoría.
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = cada una de { $count } peticiones de escritura y borrado
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = { CAPITAL($later) } prevalece sobre { $earlier }, porque llegó después al líder.
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = El clúster ha confirmado { $committed } de las últimas { $count } escrituras, y ha respondido OK a { $acknowledged }.

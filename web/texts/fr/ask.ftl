@@ -64,26 +64,5 @@ in-steps = Écrire pas à pas
 # reads = Read
 reads = Lire
 
-# answers = What the client was told
-answers = Réponses reçues par le client
-
-# sent-write = write { $key } ← { $value }
-sent-write = écrire { $key } ← { $value }
-
-# sent-read = read { $key } at { $node }
-sent-read = lire { $key } sur { $node }
-
-# sent-delete = delete { $key }
-sent-delete = supprimer { $key }
-
-# waiting = waiting
-waiting = en attente
-
-# no-answer = no answer
-no-answer = pas de réponse
-
-# stale = { $value } (stale)
-stale = { $value } (périmé)
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = Les clés de ZooKeeper forment un arbre, il faut donc d’abord ajouter { $parent }.

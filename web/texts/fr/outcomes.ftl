@@ -195,3 +195,18 @@ message-outdated = { CAPITAL($message) } a atteint { $to } sans rien changer, ca
 
 # client-waits = A client is still waiting for its answer.
 client-waits = Un client attend toujours sa réponse.
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = Tout ce qui était validé a survécu, y compris { $entry }.
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = Son horloge rapide a avantagé { $leader }, mais l’élection est restée sûre, car { $leader } avait toujours besoin des voix d’une majorité.
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = chacune des { $count } écritures et suppressions
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = { CAPITAL($later) } l’emporte sur { $earlier }, car sa requête a atteint le leader plus tard.
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = Le cluster a validé { $committed } des { $count } dernières écritures, et en a acquitté { $acknowledged }.

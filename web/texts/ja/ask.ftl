@@ -64,26 +64,5 @@ in-steps = 1歩ずつ書き込む
 # reads = Read
 reads = 読む
 
-# answers = What the client was told
-answers = クライアントへの応答
-
-# sent-write = write { $key } ← { $value }
-sent-write = 書き込み { $key } ← { $value }
-
-# sent-read = read { $key } at { $node }
-sent-read = { $node }で{ $key }を読み取り
-
-# sent-delete = delete { $key }
-sent-delete = { $key }を削除
-
-# waiting = waiting
-waiting = 待機中
-
-# no-answer = no answer
-no-answer = 応答なし
-
-# stale = { $value } (stale)
-stale = { $value }（古い値）
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = ZooKeeperのキーは木構造なので、先に{ $parent }を追加してください。

@@ -195,3 +195,18 @@ message-outdated = { $message }は{ $to }に届きましたが、任期が古い
 
 # client-waits = A client is still waiting for its answer.
 client-waits = まだ応答を待っているクライアントがあります。
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = { $entry }を含め、コミット済みのものはすべて残りました。
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = { $leader }は時計が速いため先行しましたが、過半数の票が必要なことは変わらないので、選挙は安全でした。
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = { $count }件の書き込みと削除
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = 後からリーダーに届いたので、{ $earlier }ではなく{ $later }の結果が残ります。
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = 直近{ $count }件の書き込みのうち、コミット済みは{ $committed }件、成功を返したのは{ $acknowledged }件です。

@@ -64,26 +64,5 @@ in-steps = Escrever por passos
 # reads = Read
 reads = Ler
 
-# answers = What the client was told
-answers = Respostas ao cliente
-
-# sent-write = write { $key } ← { $value }
-sent-write = escrever { $key } ← { $value }
-
-# sent-read = read { $key } at { $node }
-sent-read = ler { $key } em { $node }
-
-# sent-delete = delete { $key }
-sent-delete = excluir { $key }
-
-# waiting = waiting
-waiting = aguardando
-
-# no-answer = no answer
-no-answer = sem resposta
-
-# stale = { $value } (stale)
-stale = { $value } (desatualizado)
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = As chaves do ZooKeeper formam uma árvore, então adicione { $parent } primeiro.

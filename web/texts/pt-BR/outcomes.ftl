@@ -195,3 +195,18 @@ message-outdated = { CAPITAL($message) } chegou a { $to } e não mudou nada, poi
 
 # client-waits = A client is still waiting for its answer.
 client-waits = Um cliente ainda espera sua resposta.
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = Tudo o que foi efetivado sobreviveu, inclusive { $entry }.
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = O relógio rápido deu vantagem a { $leader }, mas a eleição foi segura, pois { $leader } ainda precisou dos votos de uma maioria.
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = cada uma de { $count } escritas e exclusões
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = { CAPITAL($later) } prevalece sobre { $earlier }, pois chegou depois ao líder.
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = O cluster efetivou { $committed } das últimas { $count } escritas, e respondeu OK a { $acknowledged }.

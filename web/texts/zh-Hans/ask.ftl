@@ -64,26 +64,5 @@ in-steps = 逐步写入
 # reads = Read
 reads = 读取
 
-# answers = What the client was told
-answers = 客户端收到的答复
-
-# sent-write = write { $key } ← { $value }
-sent-write = 写入 { $key } ← { $value }
-
-# sent-read = read { $key } at { $node }
-sent-read = 在 { $node } 读取 { $key }
-
-# sent-delete = delete { $key }
-sent-delete = 删除 { $key }
-
-# waiting = waiting
-waiting = 等待中
-
-# no-answer = no answer
-no-answer = 没有答复
-
-# stale = { $value } (stale)
-stale = { $value }（已过时）
-
 # needs-parent = ZooKeeper's keys form a tree, so add { $parent } first.
 needs-parent = ZooKeeper 的键构成一棵树，请先添加 { $parent }。

@@ -195,3 +195,18 @@ message-outdated = { $message }已到达 { $to }，但任期已过时，没有�
 
 # client-waits = A client is still waiting for its answer.
 client-waits = 还有客户端在等待回复。
+
+# survived-deletion = Everything that was committed survived, including { $entry }.
+survived-deletion = 已提交的内容全部得以保留，包括{ $entry }。
+
+# head-start = Its fast clock gave { $leader } a head start, but the election was safe, because { $leader } still needed the votes of a majority.
+head-start = 时钟偏快让 { $leader } 抢得先机，但它仍需多数选票，因此选举是安全的。
+
+# each-of-many-changes = each of { SPELL($count) } writes and deletions
+each-of-many-changes = { $count } 次写入和删除
+
+# wins = { CAPITAL($later) } wins over { $earlier }, because it reached the leader later.
+wins = { $later } 较晚到达领导者，因此取代了 { $earlier }。
+
+# recent-writes = The cluster has committed { $committed } of the last { $count } writes, and has acknowledged { $acknowledged }.
+recent-writes = 最近 { $count } 次写入中，集群提交了 { $committed } 次，确认了 { $acknowledged } 次。

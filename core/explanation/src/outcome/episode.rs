@@ -66,6 +66,8 @@ pub(super) struct Episode {
     failures: FailedElections,
     /// A node that had a higher term than the working leader at the last action, and that leader.
     disruptor: Option<(NodeId, NodeId)>,
+    /// The nodes that have timed out with a fast clock since the last action.
+    timed_out_early: BTreeSet<NodeId>,
     /// The nodes that have installed a leader's snapshot.
     restored: BTreeSet<NodeId>,
     /// The nodes that have been down, paused or cut off.
@@ -104,6 +106,7 @@ impl Episode {
         (self.acted_at, self.terms) = (at, 0);
         self.failures = FailedElections::default();
         self.client_move = None;
+        self.timed_out_early.clear();
         let Fact::Acted(action) = *fact else {
             return;
         };
@@ -149,6 +152,9 @@ impl Episode {
             Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
                 (self.terms, self.elections, self.term) =
                     (self.terms + 1, self.elections + 1, term);
+            }
+            Fact::TimedOut if frame.nodes[node.index()].machine.clock_ppm > 0 => {
+                self.timed_out_early.insert(node);
             }
             // Clients outside the app keep an episode going, too.
             Fact::Asked { .. } if self.terms == 0 => self.acted_at = frame.at,
@@ -203,17 +209,21 @@ impl Episode {
         } else {
             Vec::new()
         };
-        // Beside the end of a request, there is no room for details.
-        let has_room = fates.is_empty() && answers.is_empty() && self.message.is_none();
         let mut findings = Vec::new();
 
         // Who leads.
         if has_new_leader {
             findings.push(leadership.takeover(leader.node));
             findings.extend(self.deposition(frame));
+            if leadership.system.has_raft_log()
+                && self.timed_out_early.contains(&leader.node)
+                && leader.machine.clock_ppm > 0
+            {
+                findings.push(Finding::HeadStart(leader.node));
+            }
         }
         if has_new_leader && sides.is_empty() && new_members.is_none() && !is_healed {
-            findings.extend(self.detail_of_failover(frame).filter(|_| has_room));
+            findings.extend(self.detail_of_failover(frame));
             findings.extend(
                 leadership
                     .survivors(leader)
@@ -232,12 +242,11 @@ impl Episode {
             && (!has_new_leader || is_healed)
             && let Some(nodes) = caught_up(&self.absent, leader, frame)
         {
-            let has_snapshot = has_room && nodes.iter().any(|node| self.restored.contains(node));
+            let has_snapshot = nodes.iter().any(|node| self.restored.contains(node));
             findings.push(Finding::CaughtUp(nodes, leader.node));
             findings.extend(has_snapshot.then_some(Finding::Snapshot));
         }
-        let max_sides = if has_room { 2 } else { 1 };
-        findings.extend(sides.into_iter().take(max_sides));
+        findings.extend(sides);
 
         // What has become of writes, messages and other requests.
         findings.extend(fates);
@@ -245,7 +254,7 @@ impl Episode {
         if self.has_fault {
             add_ability_to_commit(&mut findings, leader, frame);
         }
-        if is_healed && has_room && !self.has_truncated && !requests.has_writes() {
+        if is_healed && !self.has_truncated && !requests.has_writes() {
             findings.push(Finding::NothingDiscarded);
         }
         findings.extend(answers);

@@ -39,7 +39,7 @@ impl FailedElections {
         }
     }
 
-    /// The causes after this many terms. There may be none.
+    /// The causes after this many terms, the main one first. There may be none.
     pub(super) fn causes(&self, terms: u64, frame: &Frame) -> Vec<Cause> {
         if has_rivals_apart(frame) {
             return vec![Cause::Links];
@@ -51,12 +51,20 @@ impl FailedElections {
         if are_equal || 2 * self.early_timeouts >= terms {
             return vec![Cause::Timing];
         }
-        let splits = (self.split_terms > 0).then_some(Cause::SplitVotes(self.split_terms));
-        let outdated = Vec::from_iter(self.outdated_candidates.iter().copied());
-        splits
-            .into_iter()
-            .chain((!outdated.is_empty()).then_some(Cause::OutdatedLogs(outdated)))
-            .collect()
+        let mut causes = Vec::new();
+        if !self.outdated_candidates.is_empty() {
+            causes.push(Cause::OutdatedLogs(
+                self.outdated_candidates.iter().copied().collect(),
+            ));
+        }
+        if self.split_terms > 0 {
+            causes.push(Cause::SplitVotes(self.split_terms));
+        }
+        // Split votes are the main cause only if they have spoilt most of the elections.
+        if 2 * self.split_terms as u64 > terms {
+            causes.reverse();
+        }
+        causes
     }
 }
 

@@ -18,7 +18,7 @@ pub struct Outcome {
     pub findings: Vec<Finding>,
 }
 
-/// One or two sentences of an outcome.
+/// One fact of an outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Finding {
     /// A leader works, after this long without one.
@@ -35,6 +35,10 @@ pub enum Finding {
     Unaware(NodeId),
     /// The new leader has all writes that were committed before. They are listed unless there are too many, or they cannot be told apart.
     Survived(Vec<Subject>),
+    /// The new leader has all that was committed before, including this deletion, whose key has not been written since.
+    DeletionSurvived(Subject),
+    /// The new leader has timed out early, because its clock runs fast.
+    HeadStart(NodeId),
     /// The leader has not changed, and these voters can store its entries.
     StillLeads(NodeId, Tally),
     /// Only these nodes can commit.
@@ -59,6 +63,7 @@ pub enum Finding {
     Unstable {
         terms: u64,
         span_us: Micros,
+        /// The main cause comes first.
         causes: Vec<Cause>,
     },
     /// The cluster has not come to rest in this time, for another reason than failed elections.
@@ -73,7 +78,15 @@ pub enum Finding {
     VotersRemoved(Vec<NodeId>, usize),
     /// Consul's Autopilot has made these servers voters again, so that there are this many.
     VotersRestored(Vec<NodeId>, usize),
-    /// Writes with the same fate, and whether none of their clients has had an answer.
+    /// Two committed writes compete for a key, which has the value of the later one in the log.
+    Wins { later: Subject, earlier: Subject },
+    /// How many of the user's latest writes are committed, and how many of their clients were told so.
+    RecentWrites {
+        count: usize,
+        committed: usize,
+        acknowledged: usize,
+    },
+    /// Writes with the same fate in the order of the log, and whether none of their clients has had an answer.
     Writes {
         subjects: Vec<Subject>,
         fate: Fate,
@@ -160,6 +173,40 @@ pub enum RedisFate {
     Undecided(Vec<NodeId>),
     /// No server, disk or message has the write.
     Lost,
+}
+
+/// What has become of one of the user's writes or deletions so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RequestFate {
+    /// The request may still take effect, or be lost.
+    Undecided,
+    Committed,
+    /// The working primary of Redis has executed the request, and it is on these of the servers.
+    Copied(Tally),
+    /// The request has taken effect, and a later one has given its key another value.
+    Replaced,
+    /// The write has taken effect, and a later request has deleted its key.
+    Deleted,
+    Lost,
+}
+
+impl Finding {
+    /// Whether the finding says what has become of a request, rather than of the cluster.
+    #[must_use]
+    pub fn is_about_request(&self) -> bool {
+        matches!(
+            self,
+            Self::Writes { .. }
+                | Self::Wins { .. }
+                | Self::Acknowledged(..)
+                | Self::Read { .. }
+                | Self::Unanswered(..)
+                | Self::ClientWaits
+                | Self::Unhealthy
+                | Self::Refused(..)
+                | Self::Response(..)
+        )
+    }
 }
 
 impl Fate {

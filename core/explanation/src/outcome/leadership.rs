@@ -97,8 +97,19 @@ impl Leadership {
                 || self.system == SystemKind::Raft && matches!(subject, Subject::Command(_))
         }));
         writes.first()?;
+        let lasting_deletion = writes.iter().rfind(|subject| {
+            subject.is_deletion()
+                && subject
+                    .written_key()
+                    .is_some_and(|key| leader.held(key).is_none())
+        });
+        if let Some(deletion) = lasting_deletion {
+            return Some(Finding::DeletionSurvived(deletion.clone()));
+        }
         // A client may have sent the same write twice.
-        if (1..writes.len()).any(|place| writes[..place].contains(&writes[place])) {
+        let has_repetition =
+            (1..writes.len()).any(|place| writes[..place].contains(&writes[place]));
+        if has_repetition || writes.iter().any(Subject::is_deletion) {
             writes.clear();
         }
         Some(Finding::Survived(writes))

@@ -7,23 +7,34 @@
 //! - `leadership.rs`: the current leader, and how long the cluster was without one;
 //! - `failed_elections.rs`: why elections have brought no lasting leader;
 //! - `rest.rs`: whether the cluster is at rest, or stuck;
-//! - `requests.rs`: the fate of each write, and the answers to other requests;
+//! - `write.rs`: one write on its way through the logs;
+//! - `requests.rs`: the fates of an episode's writes, and the answers to other requests;
 //! - `redis_writes.rs`: the fate of the writes that Redis has acknowledged;
 //! - `summary.rs`: which of these findings an outcome has in each system;
 //! - `outcomes.rs`: the episodes of a run.
+//!
+//! An outcome tells what is new. A [`Standing`] reports the whole state instead, at any moment and across episodes:
+//!
+//! - `ledger.rs`: what has become of each of the user's latest requests;
+//! - `standing.rs`: who leads, and whether the catalogs agree.
 
 mod consul;
 mod episode;
 mod failed_elections;
 mod finding;
 mod leadership;
+mod ledger;
 mod outcomes;
 mod redis_writes;
 mod requests;
 mod rest;
+mod standing;
 mod summary;
+mod write;
 
 pub use episode::LONGEST_EPISODE_US;
-pub use finding::{Cause, Fate, Finding, Outcome, RedisFate};
+pub use finding::{Cause, Fate, Finding, Outcome, RedisFate, RequestFate};
+pub use ledger::RequestRow;
 pub use outcomes::Outcomes;
 pub use rest::is_at_rest;
+pub use standing::{Catalogs, Leader, Standing};

@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use glassraft_base::{Change, Micros, NodeOptions};
 use glassraft_raft::Order;
-use glassraft_run::{Frame, Run, Trace};
+use glassraft_reasons::Moment;
+use glassraft_run::{Frame, KeyIndex, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{
     Action, DiskChange, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind,
@@ -17,8 +18,10 @@ use super::consul::{is_autopilot_settled, is_gossip_settled};
 use super::episode::Episode;
 use super::finding::{Finding, Outcome};
 use super::leadership::Leadership;
+use super::ledger::Ledger;
 use super::redis_writes::RedisWrites;
 use super::requests::Requests;
+use super::standing::{Catalogs, Leader, Standing};
 use super::summary::Summary;
 use crate::fact::Fact;
 use crate::quorum::has_pre_vote;
@@ -53,6 +56,7 @@ pub struct Outcomes {
     leadership: Leadership,
     requests: Requests,
     redis_writes: RedisWrites,
+    ledger: Ledger,
     /// The outcomes so far, each with the number of events after which it no longer holds.
     told: VecDeque<(Rc<Outcome>, u64)>,
     /// The first event of the present step, and whether more than messages and timers has moved in it.
@@ -92,6 +96,7 @@ impl Outcomes {
             leadership,
             requests,
             redis_writes: RedisWrites::default(),
+            ledger: Ledger::default(),
             told: VecDeque::new(),
             step: 0,
             has_news: false,
@@ -107,6 +112,28 @@ impl Outcomes {
         (outcome.events..=*until)
             .contains(&events)
             .then_some(outcome)
+    }
+
+    /// Where things stand in a frame whose events have been read; `None` for a student's program. `keys` is kept between calls, so
+    /// that only the keys which have changed are compared.
+    #[must_use]
+    pub fn standing(&self, run: &Run, frame: &Frame, keys: &mut KeyIndex) -> Option<Standing> {
+        self.options.as_ref()?;
+        let leader = if self.has_usual_rules(frame) {
+            Leader::of(Moment {
+                frame,
+                now: frame.at,
+                ..Moment::of(run)
+            })
+        } else {
+            Leader::Unknown
+        };
+        Some(Standing {
+            claimants: leader.claimants(frame),
+            catalogs: Catalogs::of(frame, &leader, keys),
+            leader,
+            requests: self.ledger.rows(frame),
+        })
     }
 
     /// All outcomes, the oldest first.
@@ -158,10 +185,13 @@ impl Outcomes {
         settings.timers()
             && settings.sending()
             && !frame.has_kubernetes()
-            && self
-                .options
-                .as_ref()
-                .is_some_and(|options| frame.broken_rule_names(options).is_empty())
+            && self.has_usual_rules(frame)
+    }
+
+    fn has_usual_rules(&self, frame: &Frame) -> bool {
+        self.options
+            .as_ref()
+            .is_some_and(|options| frame.broken_rule_names(options).is_empty())
     }
 
     /// Looks at the next event after a frame.
@@ -272,11 +302,28 @@ impl Outcomes {
             self.requests.observe(trace, event, fact, frame);
             self.episode.observe(trace, event.node(), fact, frame);
         }
-        if trace
+        let is_end_of_step = trace
             .get(EventId(frame.events))
-            .is_none_or(Event::is_first_of_step)
-        {
+            .is_none_or(Event::is_first_of_step);
+        self.keep_ledger(event, fact, is_end_of_step, frame);
+        if is_end_of_step {
             self.end_step(frame);
+        }
+    }
+
+    fn keep_ledger(&mut self, event: &Event, fact: &Fact<'_>, is_end_of_step: bool, frame: &Frame) {
+        let system = self.leadership.system;
+        if !matches!(fact, Fact::Routine) {
+            self.ledger
+                .observe(system, event, fact, self.requests.committed.as_ref(), frame);
+            if self.requests.is_unsound || !self.has_usual_rules(frame) {
+                self.ledger.stop_proving(frame);
+            }
+        }
+        // Even a routine step can decide a write, if it loses the last message that carries it.
+        if self.has_news || is_end_of_step && self.ledger.has_undecided() {
+            self.ledger
+                .update(system, &self.redis_writes, is_end_of_step, frame);
         }
     }
 
@@ -379,6 +426,11 @@ impl Outcomes {
         }
         (self.stage, self.repair.is_under_way) = (stage, false);
         if !findings.is_empty() {
+            if self.leadership.system != SystemKind::Redis
+                && !findings.iter().any(Finding::is_about_request)
+            {
+                findings.extend(self.ledger.recent_writes(frame));
+            }
             let outcome = Outcome {
                 start: self.episode.start,
                 events: frame.events,

@@ -9,10 +9,10 @@ use glassraft_run::{Frame, NodeFrame};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{Event, MessageKind, Milestone};
 
-use super::finding::{Finding, RedisFate};
+use super::finding::{Finding, RedisFate, RequestFate};
 use crate::fact::{Fact, Reply, milestones};
 use crate::narration::{Subject, Tally};
-use crate::redis::server;
+use crate::redis::{server, working_primary};
 
 /// How many of the latest writes are followed. Nothing is said about older ones.
 const MAX_WRITES: usize = 64;
@@ -133,6 +133,20 @@ impl RedisWrites {
     /// Whether the next answer is to a write.
     pub(super) fn has_executed(&self) -> bool {
         !self.executed.is_empty()
+    }
+
+    /// What has become of the write in an entry; `None` unless it is among the latest that were acknowledged.
+    pub(super) fn fate_of(&self, entry: &LogEntry, frame: &Frame) -> Option<RequestFate> {
+        let write = self.writes.iter().rfind(|write| write.entry == *entry)?;
+        let primary = working_primary(frame).map(|own| own.node);
+        Some(match write.fate(primary, frame) {
+            RedisFate::Copied(_) | RedisFate::Survived(_) => RequestFate::Copied(Tally {
+                count: write.holders.len(),
+                of: frame.nodes.len(),
+            }),
+            RedisFate::Undecided(_) => RequestFate::Undecided,
+            RedisFate::Lost => RequestFate::Lost,
+        })
     }
 
     /// The writes whose fate is news. The number of copies is told only once.

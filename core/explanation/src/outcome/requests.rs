@@ -3,14 +3,14 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::etcd_api::Error;
-use glassraft_base::{Contents, NodeId, RequestId};
-use glassraft_consul::ConsulContents;
-use glassraft_run::{Frame, NodeFrame, NodeState, Trace};
+use glassraft_base::{NodeId, RequestId};
+use glassraft_run::{Frame, Trace};
 use glassraft_world::raft_log::LogEntry;
-use glassraft_world::{Event, EventId, MessageKind, SystemKind};
+use glassraft_world::{Event, EventId, SystemKind};
 
 use super::finding::{Fate, Finding};
-use crate::fact::{Fact, Reply, is_configuration, is_left_behind, rules_out};
+use super::write::Write;
+use crate::fact::{Fact, Reply, is_configuration};
 use crate::narration::{Sentence, Subject, describe};
 use crate::quorum::{has_quorum, is_up, working_leader};
 use crate::redis;
@@ -19,200 +19,17 @@ use crate::stop::{ReadResult, RefusedWrite};
 /// How many writes are followed at once. The oldest is dropped, preferably among those that are committed.
 const MAX_WRITES: usize = 64;
 
-/// A write whose fate is followed. Requests with the same content count as one write until it is committed, because their entries cannot be
-/// told apart.
-#[derive(Debug)]
-struct Write {
-    subject: Subject,
-    changes_members: bool,
-    /// Whether the write stands for requests that may differ although their subjects are equal, such as transactions. It has no fate then.
-    is_ambiguous: bool,
-    /// The clients that still wait, and whether one has left without an answer.
-    clients: Vec<RequestId>,
-    is_untold: bool,
-    /// The write's entries that can still be committed, and those that cannot.
-    open: Vec<LogEntry>,
-    overruled: Vec<LogEntry>,
-    /// The nodes that have deleted an entry of the write since the last outcome.
-    discarded: BTreeSet<NodeId>,
-    holders: Vec<NodeId>,
-    committed: Option<Fate>,
-    /// The node at which the write was requested, unless it has since been proposed there.
-    waits_at: Option<NodeId>,
-    /// The fate that the last outcome found.
-    known: Option<Fate>,
-}
-
-impl Write {
-    fn new(subject: Subject, changes_members: bool) -> Self {
-        Self {
-            subject,
-            changes_members,
-            is_ambiguous: false,
-            clients: Vec::new(),
-            is_untold: false,
-            open: Vec::new(),
-            overruled: Vec::new(),
-            discarded: BTreeSet::new(),
-            holders: Vec::new(),
-            committed: None,
-            waits_at: None,
-            known: None,
-        }
-    }
-
-    fn is(&self, subject: &Subject) -> bool {
-        self.subject.has_same_effect(subject)
-    }
-
-    fn on_commit(&mut self, system: SystemKind, node: &NodeFrame) {
-        if system == SystemKind::ZooKeeper {
-            // ZooKeeper's snapshots can contain what is not committed yet, and do not tell which entries those are.
-            self.is_ambiguous |= self
-                .open
-                .iter()
-                .any(|entry| entry.index() < node.first_index);
-            self.overruled.extend(
-                self.open
-                    .extract_if(.., |entry| is_left_behind(node, entry)),
-            );
-        }
-        let found = self
-            .open
-            .iter()
-            .position(|entry| entry.index() <= node.commit && holds(node, entry));
-        if let Some(place) = found {
-            self.committed = Some(if self.open[place].term() < node.term {
-                Fate::Inherited(node.node)
-            } else if place > 0 || !self.overruled.is_empty() {
-                Fate::Repeated
-            } else {
-                Fate::Committed
-            });
-        }
-        self.overruled
-            .extend(self.open.extract_if(.., |entry| rules_out(node, entry)));
-    }
-
-    /// Notes whether a node has the write. `is_told` says whether the node's leader has changed its log, rather than a crash.
-    fn on_log(&mut self, node: &NodeFrame, is_told: bool) {
-        let had = self.holders.contains(&node.node);
-        self.holders.retain(|holder| *holder != node.node);
-        if self
-            .open
-            .iter()
-            .chain(&self.overruled)
-            .any(|entry| holds(node, entry))
-        {
-            self.holders.push(node.node);
-            self.discarded.remove(&node.node);
-        } else if had && is_told {
-            self.discarded.insert(node.node);
-        }
-    }
-
-    fn fate(&self, frame: &Frame) -> Fate {
-        let has_it = |node: &NodeFrame| self.open.iter().any(|entry| holds(node, entry));
-        let holders = Vec::from_iter(
-            frame
-                .nodes
-                .iter()
-                .filter(|node| has_it(node))
-                .map(|node| node.node),
-        );
-        if let Some(committed) = &self.committed {
-            committed.clone()
-        } else if !holders.is_empty() {
-            match working_leader(frame) {
-                Some(leader) if !has_it(leader) && !self.may_return(frame) => {
-                    Fate::Doomed(leader.node)
-                }
-                Some(leader)
-                    if has_it(leader)
-                        && leader.term_at(leader.last_index()) < Some(leader.term) =>
-                {
-                    Fate::AwaitsEntry(leader.node)
-                }
-                _ => Fate::AwaitsQuorum(holders),
-            }
-        } else if self.may_return(frame) || self.is_hidden(frame) {
-            Fate::UnderWay
-        } else if self.overruled.is_empty() {
-            // A client of the paper's Raft has tried the other nodes, too.
-            self.waits_at
-                .and_then(|node| frame.node(node))
-                .filter(|node| node.role().is_none() && !node.has_paper_raft())
-                .map_or(Fate::Vanished, |down| Fate::SentToCrashed(down.node))
-        } else if self.discarded.is_empty() {
-            Fate::Overruled
-        } else {
-            Fate::Discarded(self.discarded.iter().copied().collect())
-        }
-    }
-
-    /// Whether a leader may yet append the write, because a client, a message or a paused node may have the request.
-    fn may_return(&self, frame: &Frame) -> bool {
-        let is_known_lost = self.known.as_ref().is_some_and(Fate::is_lost);
-        // A client of the paper's Raft tries every node, but one that is paused in an earlier term can commit nothing.
-        let may_accept = |node: &NodeFrame| {
-            if node.has_paper_raft() {
-                frame.leader().is_none_or(|newest| newest.term <= node.term)
-            } else {
-                self.waits_at == Some(node.node)
-            }
-        };
-        // A server of Consul keeps a forwarded call while it has no leader, even if the client has given up.
-        let may_hold = |node: &NodeFrame| {
-            is_up(frame, node.node)
-                && node.leader.is_none()
-                && node
-                    .contents
-                    .as_ref()
-                    .and_then(Contents::get::<ConsulContents>)
-                    .is_some()
-        };
-        !is_known_lost
-            && (!self.clients.is_empty()
-                || self.waits_at.is_some() && frame.nodes.iter().any(|node| may_hold(node))
-                || frame
-                    .in_flight
-                    .iter()
-                    .any(|flight| flight.packet.kind == MessageKind::Proposal)
-                || frame
-                    .nodes
-                    .iter()
-                    .any(|node| matches!(node.state, NodeState::Paused(_)) && may_accept(node)))
-    }
-
-    /// Whether an entry that no log has may survive in a message, or on a disk that has not synced its deletion.
-    fn is_hidden(&self, frame: &Frame) -> bool {
-        self.open.iter().any(|entry| {
-            frame
-                .in_flight
-                .iter()
-                .any(|flight| frame.carries(&flight.packet, entry.index()))
-                || frame
-                    .nodes
-                    .iter()
-                    .any(|node| node.synced < node.last_index())
-        })
-    }
-}
-
-fn holds(node: &NodeFrame, entry: &LogEntry) -> bool {
-    node.entry(entry.index()) == Some(entry)
-}
-
 /// The requests whose end has yet to be told. A write stays beyond its episode while it is undecided, or lost but still in a log.
 #[derive(Debug, Default)]
 pub(super) struct Requests {
+    /// Requests with the same content count as one write until it is committed, because their entries cannot be told apart.
     writes: Vec<Write>,
     /// The clients that wait, and whether each reads a key. The world limits their number.
     waiting: Vec<(RequestId, bool)>,
     /// The latest answer that no fate tells, and before it the previous one if that ended a read.
     answers: Vec<Finding>,
     /// The last entry that a leader has committed.
-    committed: Option<LogEntry>,
+    pub(super) committed: Option<LogEntry>,
     /// Whether Raft's assumptions have been broken, so that no fate can be proved.
     pub(super) is_unsound: bool,
 }
@@ -291,35 +108,14 @@ impl Requests {
                         self.follow(&subject, true);
                     }
                     if let Some(write) = self.writes.iter_mut().rfind(|write| write.is(&subject)) {
-                        // What a stranded leader appends after its successor's first commit is ruled out from the start.
-                        let is_late = self.committed.as_ref().is_some_and(|newer| {
-                            newer.term() > entry.term()
-                                && frame.nodes.iter().any(|any| holds(any, newer))
-                        });
-                        let is_replaced = trace.system_kind() == SystemKind::ZooKeeper
-                            && frame.nodes.iter().any(|other| is_left_behind(other, entry));
-                        if is_late || is_replaced {
-                            write.overruled.push(entry.clone());
-                        } else {
-                            write.open.push(entry.clone());
-                        }
-                        write.waits_at = None;
+                        write.on_append(trace.system_kind(), entry, self.committed.as_ref(), frame);
                     }
                 }
             }
             _ => {}
         }
-        for write in self
-            .writes
-            .iter_mut()
-            .filter(|write| write.committed.is_none())
-        {
-            match fact {
-                Fact::Committed { .. } => write.on_commit(trace.system_kind(), node),
-                Fact::Appended { .. } | Fact::Installed(_) => write.on_log(node, true),
-                Fact::Crashed { .. } => write.on_log(node, false),
-                _ => {}
-            }
+        for write in &mut self.writes {
+            write.observe(trace.system_kind(), fact, node);
         }
     }
 
@@ -411,14 +207,20 @@ impl Requests {
             });
     }
 
+    /// The writes whose fate can be proved, in the order of the log. Those that no leader has appended come last.
+    fn in_log_order(&self) -> Vec<&Write> {
+        if self.is_unsound {
+            return Vec::new();
+        }
+        let mut writes = Vec::from_iter(self.writes.iter().filter(|write| !write.is_ambiguous));
+        writes.sort_by_key(|write| write.entry.as_ref().map_or(u64::MAX, LogEntry::index));
+        writes
+    }
+
     /// The writes whose fate is news, with those that are not simply committed first.
     pub(super) fn fates(&self, frame: &Frame) -> Vec<Finding> {
         let mut findings = Vec::new();
-        for write in self
-            .writes
-            .iter()
-            .filter(|write| !self.is_unsound && !write.is_ambiguous)
-        {
+        for write in self.in_log_order() {
             let own = write.fate(frame);
             let is_old = write.known.as_ref() == Some(&own)
                 || own == Fate::Overruled && matches!(write.known, Some(Fate::Discarded(_)));
@@ -451,7 +253,43 @@ impl Requests {
                 );
             }
         }
+        findings.extend(self.winner(frame));
         findings
+    }
+
+    /// Finds the last two newly committed writes that compete for a key, if the catalog shows the effect of the later one.
+    fn winner(&self, frame: &Frame) -> Option<Finding> {
+        let catalog = frame.newest_catalog()?;
+        let mut changes = Vec::new();
+        for write in self.in_log_order() {
+            let is_news = write.committed.is_some() && write.known != write.committed;
+            if is_news
+                && matches!(
+                    write.subject,
+                    Subject::Put { .. } | Subject::Delete(_) | Subject::Command(_)
+                )
+            {
+                changes.push(&write.subject);
+            }
+        }
+        while let Some(later) = changes.pop() {
+            let Some(key) = later.written_key() else {
+                continue;
+            };
+            let rival = changes
+                .iter()
+                .rfind(|other| other.written_key() == Some(key) && other.value() != later.value());
+            if let Some(earlier) = rival
+                && catalog.held(key).as_deref() == later.value()
+            {
+                return Some(Finding::Wins {
+                    later: later.clone(),
+                    earlier: (*earlier).clone(),
+                });
+            }
+            changes.retain(|other| other.written_key() != Some(key));
+        }
+        None
     }
 
     /// The latest answers to requests, apart from the fates of writes.

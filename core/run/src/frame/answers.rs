@@ -6,14 +6,16 @@ use std::rc::Rc;
 use bytes::Bytes;
 use glassraft_base::etcd_api::{Error, Request, Response};
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::{ClientMove, Event, EventKind, Outcome, Output, ProgramEvent, SystemKind};
+use glassraft_world::{
+    ClientMove, Event, EventId, EventKind, Outcome, Output, ProgramEvent, SystemKind,
+};
 
 use super::exchange::{Asked, Exchange, Told};
 use super::{Frame, NodeFrame};
 use crate::systems;
 
 /// The number of requests that a frame remembers.
-const MAX_EXCHANGES: usize = 3;
+const MAX_EXCHANGES: usize = 8;
 
 impl Frame {
     /// The user's latest requests about single keys, the oldest first.
@@ -136,6 +138,7 @@ impl Frame {
         let reads = asked == Asked::Read;
         let exchange = Exchange {
             client,
+            asked_in: EventId(self.events - 1),
             node,
             before: self
                 .nodes

@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 use bytes::Bytes;
 use glassraft_base::{NodeId, RequestId};
-use glassraft_world::SystemKind;
+use glassraft_world::{EventId, SystemKind};
 
 /// A request of the user, and its answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -12,6 +12,9 @@ pub struct Exchange {
     /// The request, or the client program that has sent it.
     #[doc(hidden)]
     pub client: RequestId,
+    /// The event in which the request was sent.
+    #[doc(hidden)]
+    pub asked_in: EventId,
     pub node: NodeId,
     pub key: Bytes,
     pub asked: Asked,

@@ -180,6 +180,15 @@ impl Subject {
         }
     }
 
+    /// Whether the entry or request deletes its key.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_deletion(&self) -> bool {
+        matches!(self, Self::Delete(_) | Self::Command(_))
+            && self.written_key().is_some()
+            && self.value().is_none()
+    }
+
     /// Whether ZooKeeper or Consul logs this for itself: a client's session, or the health of a server.
     #[doc(hidden)]
     #[must_use]

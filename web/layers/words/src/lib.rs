@@ -29,7 +29,7 @@ pub use cluster::programs::{violation, workloads};
 pub use cluster::real_etcd::{backup, real_cluster};
 pub use cluster::{
     ask, futures, knowledge, kubernetes, legend, menu, message_fields, panel, playback, promises,
-    roles, rules, systems, views, what_happens_if,
+    roles, rules, standing, systems, views, what_happens_if,
 };
 pub use exam::{explore, log_table, practice, rule_changes};
 pub use learn::{course, experiment, lessons};

@@ -227,6 +227,7 @@ impl Session {
             undecided: self.console.observer().undecided_so_far(),
             explanation: self.explanation(),
             insight,
+            standing: self.standing(),
             judged: self.judged(),
             unchecked: self.findings.has_unchecked_events(),
             branches: Rc::new(self.branches.list().collect()),

@@ -8,6 +8,7 @@ use glassraft_base::{Micros, NodeId};
 use glassraft_console::{ConsoleEntry, EntryId};
 use glassraft_explanation::knowledge::Knowledge;
 use glassraft_explanation::narration::{Sentence, Situation};
+use glassraft_explanation::outcome::Standing;
 use glassraft_lessons::questions::WhatIf;
 use glassraft_lessons::scene::Picture;
 use glassraft_run::check::Explanation;
@@ -162,6 +163,8 @@ pub struct ThrottledView {
     pub perception: Option<Phrase>,
     /// What explains the shown moment.
     pub insight: Rc<Insight>,
+    /// Where things stand at the shown moment, unless that would give something away or cannot be told.
+    pub standing: Option<Rc<Standing>>,
     /// The client operations that were judged up to the shown moment.
     pub judged: JudgedOperations,
     /// Whether some events left the record before they were checked.

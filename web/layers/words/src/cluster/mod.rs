@@ -15,6 +15,7 @@ pub mod promises;
 pub(crate) mod real_etcd;
 pub mod roles;
 pub mod rules;
+pub mod standing;
 pub mod systems;
 pub mod views;
 pub mod what_happens_if;

@@ -6,11 +6,11 @@ use std::rc::Rc;
 
 use glassraft_base::NodeId;
 use glassraft_explanation::knowledge::NodeObserver;
-use glassraft_explanation::outcome::Outcomes;
+use glassraft_explanation::outcome::{Outcomes, Standing};
 use glassraft_explanation::sequence::{Chart, Recorder};
 use glassraft_explanation::story::{Stories, Story};
 use glassraft_run::check::{Explanation, RunObserver, explain, to_explain};
-use glassraft_run::{BranchId, Branches, EventFilter, Run};
+use glassraft_run::{BranchId, Branches, EventFilter, Frame, KeyIndex, Run};
 use glassraft_world::EventId;
 use glassraft_world::promises::Promise;
 
@@ -38,6 +38,8 @@ pub(crate) struct Caches {
     stories: RefCell<Option<(BranchId, Stories)>>,
     observer: RefCell<Option<Observed>>,
     insight: RefCell<Option<Rc<Insight>>>,
+    /// The keys of the last frame whose catalogs were compared.
+    keys: RefCell<KeyIndex>,
     /// The recorders of the sequence diagram: one without the heartbeats that change nothing, and one with them.
     charts: [RefCell<Option<Recorder>>; 2],
 }
@@ -133,6 +135,14 @@ impl Caches {
     /// The outcomes of a branch's stories, which have seen at least its first `events` events.
     pub(crate) fn outcomes(&mut self, branch: BranchId, run: &Run, events: u64) -> &Outcomes {
         self.read_stories(branch, run, events).outcomes()
+    }
+
+    /// Where things stand in a frame of the active branch.
+    pub(crate) fn standing(&self, branches: &Branches, frame: &Frame) -> Option<Standing> {
+        let stories = self.stories(branches.active(), branches.run(), frame.events);
+        stories
+            .outcomes()
+            .standing(branches.run(), frame, &mut self.keys.borrow_mut())
     }
 
     /// The stories of the active branch, for a caller outside this file.

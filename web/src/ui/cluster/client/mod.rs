@@ -1,10 +1,8 @@
-//! The client: one form for all its requests, and the answers that it has received.
+//! The client: one form for all its requests.
 
-mod answers;
 mod form;
 mod listeners;
 mod sending;
 
-pub(crate) use answers::Answers;
 pub(crate) use form::ClientForm;
 pub(crate) use sending::{Request, close_form, send};

@@ -1,6 +1,8 @@
-//! The panel beside the cluster: the story so far and the rule that has decided, and on request the message and the variables.
+//! The panel beside the cluster: the story so far, the rule that has decided, and where things stand. On request, it also shows the
+//! message and the variables.
 
 mod node_observations;
+mod standing;
 mod story;
 
 pub(crate) use node_observations::Noticed;
@@ -11,7 +13,6 @@ use yew::prelude::*;
 
 use crate::session::{ChangeCommand, Insight, READING_MS, SessionCommand, use_store, use_view};
 use crate::texts::{self, Voice, story_lines};
-use crate::ui::cluster::client::Answers;
 use crate::ui::cluster::futures::FuturesCount;
 use crate::ui::cluster::menu::message_card;
 use crate::ui::cluster::rules::{Explained, InForce, deciding_rule, plain_rule};
@@ -20,6 +21,7 @@ use crate::ui::learn::StartHere;
 use crate::ui::shared::widgets::{PtrEq, terms_html};
 use crate::{browser, words};
 
+use standing::WhereThingsStand;
 use story::StorySoFar;
 
 /// The key in local storage that says whether the message and the variables are shown.
@@ -58,7 +60,7 @@ pub(crate) fn Explain() -> Html {
                 } else {
                     <Parts />
                     <div class="rules"><InForce /></div>
-                    <Answers />
+                    <WhereThingsStand />
                     <AskElsewhere />
                     <AllQuestions />
                 }

@@ -212,6 +212,9 @@ fn text_is_stored_read_and_deleted_as_it_is_typed() {
                     .frame
                     .exchanges()
                     .iter()
+                    .rev()
+                    .take(3)
+                    .rev()
                     .map(|exchange| exchange.told.clone()),
             );
             assert_eq!(
@@ -234,7 +237,7 @@ fn text_is_stored_read_and_deleted_as_it_is_typed() {
                     .unwrap(),
             );
             assert_eq!(
-                cluster.at(node).frame.exchanges()[2].told,
+                cluster.at(node).frame.exchanges().back().unwrap().told,
                 Told::Value {
                     value: None,
                     newer: None

@@ -1,4 +1,7 @@
 //! The caption of an outcome.
+//!
+//! A caption has room for two facts, each with its reason. If both the cluster and a request have important news, it tells one
+//! fact about each, so that neither hides the other. The panel has all the facts.
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::narration::{Subject, Tally};
@@ -12,60 +15,81 @@ use crate::cluster::captions::{keyed_writes, stops};
 use crate::model::members_label;
 use crate::shared::names;
 use crate::texts::{
-    Phrase, Piece, Voice, consul, duration, list, outcomes, phrase, redis, zookeeper,
+    Phrase, Piece, Voice, consul, duration, entries, list, outcomes, phrase, redis, zookeeper,
 };
 
 /// More writes than this are counted instead of named.
 const MAX_NAMED: usize = 3;
 
-/// The most sentences above the picture.
-const MAX_SENTENCES: usize = 2;
 /// If Redis lacks a working primary for less than this, its sentinels have only switched between two that were running.
 const SHORTEST_FAILOVER_US: Micros = 1_000_000;
 
-/// The caption of an outcome, which says what matters most. `names_keys` is whether a value needs its key beside it.
-pub fn caption(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
-    let mut count = 0;
-    let parts = by_importance(outcome)
-        .into_iter()
-        .map(|each| finding(voice, system, each, names_keys));
-    let fitting = parts.take_while(|part| {
-        let is_first = count == 0;
-        count += sentences(part);
-        is_first || count <= MAX_SENTENCES
-    });
-    fitting.reduce(Phrase::then).unwrap_or_default()
+/// How much a finding matters, the most first.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+enum Importance {
+    Loss,
+    Standstill,
+    Request,
+    Leader,
+    /// From here on, a finding matters less than a remark on a more important one.
+    Course,
+    Reassurance,
+    Detail,
 }
 
-/// All that an outcome says, for the panel.
+/// The caption of an outcome, which says what matters most. `names_keys` is whether a value needs its key beside it.
+pub fn caption(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
+    let ranked = by_importance(outcome);
+    let Some((first, others)) = ranked.split_first() else {
+        return Phrase::default();
+    };
+    let told = |found: &&Finding| finding(voice, system, found, names_keys);
+    let mut important = others
+        .iter()
+        .filter(|found| importance(found, outcome) < Importance::Course);
+    let other_topic = important
+        .clone()
+        .find(|found| found.is_about_request() != first.is_about_request());
+    let second = other_topic
+        .or_else(|| important.next())
+        .map(told)
+        .or_else(|| remark(voice, first))
+        .or_else(|| others.first().map(told));
+    second.into_iter().fold(told(first), Phrase::then)
+}
+
+/// All that an outcome says, for the panel. The facts about the cluster stay together, and so do those about requests.
 pub fn in_full(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
-    let parts = by_importance(outcome)
-        .into_iter()
-        .map(|each| finding(voice, system, each, names_keys));
-    parts
-        .chain(
-            outcome
-                .findings
-                .iter()
-                .filter_map(|each| detail(voice, system, each)),
-        )
+    let mut ranked = by_importance(outcome);
+    let begins_with_request = ranked.first().is_some_and(|first| first.is_about_request());
+    ranked.sort_by_key(|found| found.is_about_request() != begins_with_request);
+    let facts = ranked.into_iter().flat_map(|found| {
+        let fact = finding(voice, system, found, names_keys);
+        [fact].into_iter().chain(remark(voice, found))
+    });
+    let details = outcome
+        .findings
+        .iter()
+        .filter_map(|found| detail(voice, system, found));
+    facts
+        .chain(details)
         .reduce(Phrase::then)
         .unwrap_or_default()
 }
 
-/// The consequences for the cluster and its clients come first, and how they came about last.
 fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
-    use Finding as F;
     let mut findings = Vec::from_iter(&outcome.findings);
-    let has_survivors = findings.iter().any(|found| matches!(found, F::Survived(_)));
-    findings.sort_by_key(|found| match found {
-        F::Writes {
-            fate: Fate::Committed,
-            is_untold: false,
-            ..
-        } if has_survivors => 6,
-        F::Writes { fate, .. } if fate.is_lost() => 0,
-        F::Acknowledged(_, RedisFate::Lost) => 0,
+    findings.sort_by_key(|found| importance(found, outcome));
+    findings
+}
+
+/// The consequences for the cluster and its clients matter most, and how they came about least.
+fn importance(found: &Finding, outcome: &Outcome) -> Importance {
+    use Finding as F;
+    match found {
+        _ if outcome.findings.iter().any(|other| implies(other, found)) => Importance::Detail,
+        F::Writes { fate, .. } if fate.is_lost() => Importance::Loss,
+        F::Acknowledged(_, RedisFate::Lost) => Importance::Loss,
         F::TooFew(_)
         | F::NoPrimary
         | F::Divided
@@ -74,45 +98,78 @@ fn by_importance(outcome: &Outcome) -> Vec<&Finding> {
         | F::TooFewDisks(..)
         | F::FullDisk(_)
         | F::Members(..)
-        | F::Unhealthy => 1,
+        | F::Unhealthy => Importance::Standstill,
         F::Writes { .. }
+        | F::Wins { .. }
         | F::Acknowledged(_, RedisFate::Undecided(_) | RedisFate::Copied(_))
         | F::Read { .. }
         | F::Unanswered(..)
         | F::Refused(..)
-        | F::Response(..) => 2,
-        F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) | F::StillPrimary(..) => 3,
-        F::Majority(_)
+        | F::Response(..) => Importance::Request,
+        F::TookOver { .. } | F::Deposed { .. } | F::StillLeads(..) | F::StillPrimary(..) => {
+            Importance::Leader
+        }
+        F::HeadStart(_)
+        | F::Majority(_)
         | F::Unreached(..)
         | F::CaughtUp(..)
         | F::Snapshot
         | F::Tampered(_)
         | F::Held(_)
         | F::Resent(..)
-        | F::Dropped => 4,
+        | F::Dropped => Importance::Course,
         F::Unaware(_)
         | F::VotersRemoved(..)
         | F::VotersRestored(..)
         | F::Survived(_)
+        | F::DeletionSurvived(_)
         | F::Acknowledged(_, RedisFate::Survived(_))
         | F::NotServing(_)
         | F::Minority(_)
-        | F::NothingDiscarded => 5,
-        F::Elections(_) | F::ClientWaits | F::ClientMoved(..) => 6,
-    });
-    findings
+        | F::NothingDiscarded => Importance::Reassurance,
+        F::Elections(_) | F::ClientWaits | F::ClientMoved(..) | F::RecentWrites { .. } => {
+            Importance::Detail
+        }
+    }
 }
 
-fn sentences(text: &Phrase) -> usize {
-    let ends = text.0.iter().map(|piece| match piece {
-        Piece::Text(words) => {
-            words.matches(". ").count()
-                + words.matches('。').count()
-                + usize::from(words.ends_with('.'))
+/// Whether the sentence about one finding already says the main part of another.
+fn implies(one: &Finding, other: &Finding) -> bool {
+    match (one, other) {
+        (
+            Finding::Survived(_) | Finding::DeletionSurvived(_),
+            Finding::Writes {
+                fate, is_untold, ..
+            },
+        ) => *fate == Fate::Committed && !is_untold,
+        (Finding::Writes { fate, .. }, Finding::TookOver { leader, .. }) => {
+            *fate == Fate::Inherited(*leader)
         }
-        _ => 0,
-    });
-    ends.sum::<usize>().max(1)
+        _ => false,
+    }
+}
+
+/// What follows a finding in the panel, and in the caption if nothing else is as important.
+pub fn remark(voice: Voice, found: &Finding) -> Option<Phrase> {
+    match found {
+        Finding::Writes {
+            fate,
+            is_untold: true,
+            ..
+        } if fate.is_lost() => Some(outcomes::no_promise(voice).into()),
+        Finding::Writes {
+            fate,
+            is_untold: true,
+            ..
+        } if fate.is_committed() => Some(outcomes::untold(voice).into()),
+        Finding::Read {
+            is_current: true, ..
+        } => Some(outcomes::current(voice).into()),
+        Finding::Members(_, learners) if !learners.is_empty() => {
+            Some(outcomes::learners(names(learners)))
+        }
+        _ => None,
+    }
 }
 
 /// What only the panel adds to a finding.
@@ -137,13 +194,18 @@ fn cause(of: &Cause) -> Phrase {
     }
 }
 
-/// One or two sentences of an outcome.
+/// One fact of an outcome, with its reason.
 #[expect(
     clippy::too_many_lines,
     reason = "it is a table with a row for each finding"
 )]
 pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bool) -> Phrase {
     let named = |subject: &Subject| {
+        if subject.is_deletion()
+            && let Some(key) = subject.written_key()
+        {
+            return entries::deletion(Voice::Technical, names::key(key));
+        }
         keyed_writes::writes(
             names::named(subject).and(members_of(subject)),
             names_keys.then(|| subject.clone()).as_slice(),
@@ -159,9 +221,7 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
             phrase!(redis::StillPrimary, node, count, of)
         }
         Finding::NoPrimary => redis::no_primary().into(),
-        Finding::Acknowledged(subjects, fate) => {
-            fate_in_redis(each_of(subjects.iter().map(named).collect()), fate)
-        }
+        Finding::Acknowledged(subjects, fate) => fate_in_redis(each_of(subjects, named), fate),
         Finding::NotServing(nodes) => zookeeper::not_serving(names(nodes)),
         Finding::TookOver { leader, .. } => outcomes::leads_now(voice, *leader),
         Finding::Deposed { node, leader } => phrase!(outcomes::Deposed, voice, node, leader),
@@ -175,6 +235,18 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
             [_, _] => outcomes::survived_two(voice).into(),
             _ => outcomes::survived_many(voice, writes.len()),
         },
+        Finding::DeletionSurvived(deletion) => outcomes::survived_deletion(named(deletion)),
+        Finding::HeadStart(leader) => outcomes::head_start(*leader),
+        Finding::Wins { later, earlier } => phrase!(
+            outcomes::Wins,
+            later = named(later),
+            earlier = named(earlier)
+        ),
+        &Finding::RecentWrites {
+            count,
+            committed,
+            acknowledged,
+        } => phrase!(outcomes::RecentWrites, count, committed, acknowledged),
         Finding::StillLeads(leader, reached) if reached.count == reached.of => {
             outcomes::leads_all(voice, *leader)
         }
@@ -221,40 +293,24 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
             needed = of / 2 + 1,
             of = *of
         ),
-        Finding::Members(voters, learners) => {
-            let quorum = phrase!(
-                outcomes::Members,
-                needed = voters.len() / 2 + 1,
-                of = voters.len()
-            );
-            followed(
-                quorum,
-                !learners.is_empty(),
-                outcomes::learners(names(learners)),
-            )
-        }
+        Finding::Members(voters, _) => phrase!(
+            outcomes::Members,
+            needed = voters.len() / 2 + 1,
+            of = voters.len()
+        ),
         Finding::Writes {
             subjects,
-            fate,
-            is_untold,
-        } => writes(
-            voice,
-            system,
-            Vec::from_iter(subjects.iter().map(named)),
-            fate,
-            *is_untold,
-        ),
-        Finding::NothingDiscarded => outcomes::nothing_discarded(voice).into(),
-        Finding::Read {
-            result, is_current, ..
-        } => {
-            let read = if names_keys {
-                stops::found_with_key
-            } else {
-                stops::found
-            };
-            followed(read(voice, result), *is_current, outcomes::current(voice))
+            fate: Fate::Committed,
+            is_untold: false,
+        } if (2..=MAX_NAMED).contains(&subjects.len()) => {
+            outcomes::all_committed(voice, list(subjects.iter().map(named)))
         }
+        Finding::Writes { subjects, fate, .. } => {
+            fate_of(voice, system, each_of(subjects, named), fate)
+        }
+        Finding::NothingDiscarded => outcomes::nothing_discarded(voice).into(),
+        Finding::Read { result, .. } if names_keys => stops::found_with_key(voice, result),
+        Finding::Read { result, .. } => stops::found(voice, result),
         Finding::Unanswered(node, true) => outcomes::unanswered_down(*node),
         Finding::Unanswered(node, false) => outcomes::unanswered(*node),
         Finding::Refused(write, _) => stops::refused(write, named(&write.subject)),
@@ -270,14 +326,6 @@ pub fn finding(voice: Voice, system: SystemKind, found: &Finding, names_keys: bo
         ),
         Finding::Resent(leader, nodes) => phrase!(outcomes::Resent, leader, nodes = names(nodes)),
         Finding::Dropped => outcomes::dropped().into(),
-    }
-}
-
-fn followed(first: Phrase, has_second: bool, second: impl Into<Phrase>) -> Phrase {
-    if has_second {
-        first.then(second)
-    } else {
-        first
     }
 }
 
@@ -297,33 +345,15 @@ fn members_of(subject: &Subject) -> Phrase {
 }
 
 /// One or more writes as the singular subject of a sentence.
-fn each_of(all: Vec<Phrase>) -> Phrase {
-    match all.len() {
-        1 => list(all),
-        2..=MAX_NAMED => outcomes::each_of(list(all)),
-        many => outcomes::each_of_many(many),
+fn each_of(subjects: &[Subject], named: impl Fn(&Subject) -> Phrase) -> Phrase {
+    match subjects {
+        [only] => named(only),
+        _ if subjects.len() <= MAX_NAMED => outcomes::each_of(list(subjects.iter().map(named))),
+        _ if subjects.iter().any(Subject::is_deletion) => {
+            outcomes::each_of_many_changes(subjects.len())
+        }
+        _ => outcomes::each_of_many(subjects.len()),
     }
-}
-
-fn writes(
-    voice: Voice,
-    system: SystemKind,
-    all: Vec<Phrase>,
-    fate: &Fate,
-    is_untold: bool,
-) -> Phrase {
-    if (2..=MAX_NAMED).contains(&all.len()) && *fate == Fate::Committed && !is_untold {
-        return outcomes::all_committed(voice, list(all));
-    }
-    followed(
-        fate_of(voice, system, each_of(all), fate),
-        is_untold && (fate.is_committed() || fate.is_lost()),
-        if fate.is_lost() {
-            outcomes::no_promise(voice)
-        } else {
-            outcomes::untold(voice)
-        },
-    )
 }
 
 fn fate_in_redis(entry: Phrase, fate: &RedisFate) -> Phrase {

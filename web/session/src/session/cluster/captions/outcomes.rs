@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Outcomes};
+use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Outcomes, Standing};
 use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
 use glassraft_explanation::story::Stage;
 use glassraft_run::{Run, StepBy};
@@ -31,6 +31,25 @@ impl Session {
             self.caches
                 .outcomes(self.branches.active(), self.branches.run(), events)
         })
+    }
+
+    /// Where things stand at the shown moment. A lesson or a task may ask about just that, one node does not know it, and the app
+    /// cannot see the logs and links of a real cluster.
+    pub(crate) fn standing(&self) -> Option<Rc<Standing>> {
+        let is_real = self
+            .remote
+            .as_ref()
+            .is_some_and(|remote| remote.report.is_some());
+        if self.coursework.lesson().is_some()
+            || self.coursework.task().is_some()
+            || self.seen_by.is_some()
+            || is_real
+        {
+            return None;
+        }
+        self.caches
+            .standing(&self.branches, self.playback.frame())
+            .map(Rc::new)
     }
 
     pub(crate) fn first_own_event(&self) -> Option<u64> {

@@ -180,6 +180,7 @@ pub enum RedisFate {
 pub enum RequestFate {
     /// The request may still take effect, or be lost.
     Undecided,
+    /// A leader has committed the request's entry, whatever the client was told.
     Committed,
     /// The working primary of Redis has executed the request, and it is on these of the servers.
     Copied(Tally),
@@ -187,6 +188,7 @@ pub enum RequestFate {
     Replaced,
     /// The write has taken effect, and a later request has deleted its key.
     Deleted,
+    /// The request can never take effect, or Redis has lost what it had executed.
     Lost,
 }
 

@@ -25,6 +25,7 @@ pub struct Standing {
 /// Whether the cluster has a working leader.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Leader {
+    /// This leader reaches a quorum, or is the primary that the sentinels of Redis back.
     Working {
         node: NodeId,
         term: u64,

@@ -79,8 +79,8 @@ pub enum Claim {
     NotCommitted(u64),
     /// The entry is still in a log, but can never be committed.
     Lost(u64),
-    /// No log has the entry any more.
-    Deleted(u64),
+    /// No log has the entry any more. It wrote this key and value, unless it was of another kind.
+    Deleted(u64, Option<(Bytes, Bytes)>),
 
     /// A node has the newest committed value of a key, or no value.
     HasValue {
@@ -151,8 +151,8 @@ pub enum Outlook {
 
     /// The entry with this index wrote the key earlier.
     Replaces(u64),
-    /// The value that was read had already been replaced at this node.
-    Stale(NodeId),
+    /// The value that was read had already been replaced at another node.
+    Stale,
     /// The client waits until it gives up.
     ClientGivesUp,
     /// The client has given up, but its write is committed.

@@ -17,11 +17,12 @@
 //! An [`Answer`] is data, which `text/` puts into words for both the console and the app. Its [`Status`] is a prediction, and
 //! `tests/native/explanation/why/experiment.rs` tests it by running copies of random worlds with and without the repairs.
 //!
-//! Captions, steps and outcomes share the parts that they need: [`quorum`] says why a majority is missing, and [`refusal`] why a vote is
-//! refused.
+//! Captions, steps and outcomes share the parts that they need: [`quorum`] says why a majority is missing, [`refusal()`] why a vote is
+//! refused, and [`commit_need()`] what a commit waits for.
 
 mod analysis;
 mod answer;
+mod commit_need;
 mod electability;
 mod entry_id;
 mod goals;
@@ -39,6 +40,7 @@ mod tally;
 mod text;
 
 pub use answer::{Answer, Claim, Mark, NodeReason, Outlook, Part, Status};
+pub use commit_need::{CommitNeed, commit_need};
 pub use electability::is_outdated;
 pub use goals::request::is_timeout;
 pub use goals::why;

@@ -1,5 +1,7 @@
 //! The questions that are worth asking at a moment.
 
+use std::cmp::Reverse;
+
 use bytes::Bytes;
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::NodeFrame;
@@ -30,7 +32,14 @@ pub fn questions(moment: Moment<'_>) -> Vec<Answer> {
     let mut asked = Vec::from_iter(about_value(moment));
     asked.extend(about_entries(moment));
     asked.push(Question::Leader);
-    asked.extend(request.into_iter().chain(deleted));
+    asked.extend(deleted);
+    // The request comes first among its equals if it is the last thing that the user has done.
+    let place = if moment.frame.current_exchange().is_some() {
+        0
+    } else {
+        asked.len()
+    };
+    asked.splice(place..place, request);
     let mut answers = Vec::from_iter(asked.iter().filter_map(|it| why(moment, it).ok()));
     answers.extend(about_votes(moment));
     answers
@@ -128,7 +137,7 @@ fn about_value(moment: Moment<'_>) -> Option<Question> {
         .filter(|own| own.has_catalog() && own.held(&key) != newest.held(&key));
     // It is no surprise that a node which is down is behind.
     let node = stale
-        .max_by_key(|own| own.role().is_some())
+        .max_by_key(|own| (own.role().is_some(), Reverse(own.applied_index())))
         .map_or(newest.node, |own| own.node);
     Some(Question::Value { key, node })
 }

@@ -31,6 +31,10 @@ pub enum Reason {
     OutdatedLogs(Vec<NodeId>),
     /// This leader or candidate reaches only so many of its voters.
     WithoutQuorum(NodeId, Tally),
+    /// The last leader has stepped down, because it saw the higher term of this other node.
+    Deposed(NodeId, NodeId),
+    /// The last leader has stepped down, because it had not heard from a quorum.
+    Resigned(NodeId),
     NoTimeoutYet,
     /// The candidate has so many of the votes of its voters.
     TooFewVotes(NodeId, Tally),

@@ -495,8 +495,11 @@ fn is_discarded_write(finding: &Finding) -> bool {
     )
 }
 
-/// The nodes of a set that a leader reaches and has brought up to date; `None` if there are none.
+/// The nodes of a set that a leader reaches and has brought up to date; `None` if there are none, or if its log is empty.
 fn caught_up(nodes: &BTreeSet<NodeId>, leader: &NodeFrame, frame: &Frame) -> Option<Vec<NodeId>> {
+    if leader.last_index() == 0 {
+        return None;
+    }
     let found = nodes
         .iter()
         .copied()

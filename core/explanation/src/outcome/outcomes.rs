@@ -6,13 +6,10 @@ use std::ops::Range;
 use std::rc::Rc;
 
 use glassraft_base::{Change, Micros, NodeOptions};
-use glassraft_raft::Order;
 use glassraft_reasons::Moment;
 use glassraft_run::{Frame, KeyIndex, Run, Trace};
 use glassraft_world::raft_log::{LogEntry, Subject};
-use glassraft_world::{
-    Action, DiskChange, Event, EventId, EventKind, NewCluster, NodeEvent, SystemKind,
-};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 
 use super::consul::{is_autopilot_settled, is_gossip_settled};
 use super::episode::Episode;
@@ -81,13 +78,9 @@ impl Outcomes {
     pub(crate) fn new(run: &Run, oldest: &Frame) -> Self {
         let mut leadership = Leadership::new(run.setup().system_kind());
         leadership.update(oldest);
-        let (setup, mut requests) = (run.setup(), Requests::default());
-        requests.is_unsound = run.trace().dropped() > 0
-            && run
-                .recording()
-                .actions
-                .iter()
-                .any(|it| undermines(&it.action));
+        let setup = run.setup();
+        let mut requests = Requests::default();
+        requests.is_unsound = is_unsound(oldest);
         Self {
             options: (setup.system_kind() != SystemKind::Maelstrom).then(|| setup.options.clone()),
             has_autopilot: setup.behaviour.has(Change::ConsulAutopilot),
@@ -250,7 +243,6 @@ impl Outcomes {
             self.episode.end_message(message);
         }
         self.repair.is_milestone |= is_action || tampered.is_some();
-        self.requests.is_unsound |= matches!(fact, Fact::Acted(action) if undermines(action));
     }
 
     /// Ends the last outcome, and begins an episode unless one is under way.
@@ -278,6 +270,7 @@ impl Outcomes {
         if self.options.is_none() {
             return;
         }
+        self.requests.is_unsound |= is_unsound(frame);
         if self.leadership.system == SystemKind::Redis {
             if let Fact::Answered { client, .. } = fact
                 && self.redis_writes.has_executed()
@@ -453,16 +446,7 @@ fn keep<T>(queue: &mut VecDeque<T>, item: T) {
     queue.push_back(item);
 }
 
-/// Whether an action breaks an assumption on which Raft's guarantees rest. A table of logs need not be a possible one.
-fn undermines(action: &Action) -> bool {
-    matches!(
-        action,
-        Action::Wipe { .. }
-            | Action::Restore { .. }
-            | Action::Disk {
-                change: DiskChange::Lies(true),
-                ..
-            }
-    ) || matches!(Order::of(action), Some(Order::Hand { .. } | Order::Load(_)))
-        || NewCluster::of(action).is_some()
+/// Whether Raft's guarantees may not hold. A table of logs need not be a possible one.
+fn is_unsound(frame: &Frame) -> bool {
+    frame.has_broken_assumptions() || frame.loaded_at().is_some()
 }

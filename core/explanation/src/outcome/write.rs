@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 
 use glassraft_base::{Contents, NodeId, RequestId};
 use glassraft_consul::ConsulContents;
+use glassraft_reasons::{CommitNeed, commit_need};
 use glassraft_run::{Frame, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind, SystemKind};
@@ -158,16 +159,18 @@ impl Write {
         if let Some(committed) = &self.committed {
             committed.clone()
         } else if !holders.is_empty() {
-            match working_leader(frame) {
-                Some(leader) if !has_it(leader) && !self.may_return(frame) => {
-                    Fate::Doomed(leader.node)
+            let needs = working_leader(frame).and_then(|leader| {
+                let each = self.open.iter();
+                let furthest = each
+                    .map(|entry| commit_need(leader, entry.index(), entry.term()))
+                    .max();
+                Some((leader.node, furthest?))
+            });
+            match needs {
+                Some((leader, CommitNeed::TheEntry)) if !self.may_return(frame) => {
+                    Fate::Doomed(leader)
                 }
-                Some(leader)
-                    if has_it(leader)
-                        && leader.term_at(leader.last_index()) < Some(leader.term) =>
-                {
-                    Fate::AwaitsEntry(leader.node)
-                }
+                Some((leader, CommitNeed::OwnEntry)) => Fate::AwaitsEntry(leader),
                 _ => Fate::AwaitsQuorum(holders),
             }
         } else if self.may_return(frame) || self.is_hidden(frame) {

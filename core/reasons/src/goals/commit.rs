@@ -7,6 +7,7 @@ use super::acknowledgements::Acknowledgements;
 use super::vacancy;
 use crate::analysis::Analysis;
 use crate::answer::{NodeReason, Outlook, Part, Status};
+use crate::commit_need::{CommitNeed, commit_need};
 use crate::entry_id::EntryId;
 use crate::leadership;
 use crate::obstacle::Obstacle;
@@ -18,25 +19,22 @@ pub(super) fn undecided(moment: Moment<'_>, entry: EntryId) -> Analysis {
     let Some(leader) = leadership::working(moment).or_else(stranded) else {
         return without_leader(moment);
     };
-    if !entry.is_in(leader) {
-        return not_in_leaders_log(moment, leader, entry);
-    }
+    let need = commit_need(leader, entry.index, entry.term);
     // ZooKeeper commits the whole history of a new leader.
-    if entry.term == leader.term || moment.system() == SystemKind::ZooKeeper {
-        return Acknowledgements::new(moment, leader, entry).analyse();
-    }
-    let reason = |own: Option<EntryId>| Reason::EarlierTerm(leader.node, own.map(|it| it.index));
-    match first_own_entry(leader) {
-        Some(own) => {
-            let found = Acknowledgements::new(moment, leader, own).analyse();
-            Analysis {
-                reason: reason(Some(own)),
-                entries: vec![(leader.node, own.index)],
-                ..found
-            }
+    let counts_directly = entry.term == leader.term || moment.system() == SystemKind::ZooKeeper;
+    match (need, first_own_entry(leader)) {
+        (CommitNeed::TheEntry, _) => not_in_leaders_log(moment, leader, entry),
+        _ if counts_directly => Acknowledgements::new(moment, leader, entry).analyse(),
+        (CommitNeed::Quorum, Some(own)) => Analysis {
+            reason: Reason::EarlierTerm(leader.node, Some(own.index)),
+            entries: vec![(leader.node, own.index)],
+            ..Acknowledgements::new(moment, leader, own).analyse()
+        },
+        _ => {
+            let reason = Reason::EarlierTerm(leader.node, None);
+            awaits_own_entry(moment, leader, reason, Outlook::NextEntryCommits)
+                .with_others(holders(moment, entry))
         }
-        None => awaits_own_entry(moment, leader, reason(None), Outlook::NextEntryCommits)
-            .with_others(holders(moment, entry)),
     }
 }
 

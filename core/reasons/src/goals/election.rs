@@ -1,7 +1,8 @@
 //! How far an election has come, and why a candidate has not won it.
 
-use glassraft_base::{Micros, Role};
+use glassraft_base::{Micros, Role, TimerKind};
 use glassraft_run::NodeFrame;
+use glassraft_world::{EventId, EventKind, NodeEvent};
 
 use super::ballot::{Ballot, spent_on_absentee};
 use crate::analysis::Analysis;
@@ -50,7 +51,13 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
         ),
     };
     let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
-    let found = Analysis::new(Status::UnderWay, reason).with_nodes(nodes);
+    let (reason, cause) = match step_down(moment) {
+        Some((event, why)) => (why, Some(event)),
+        None => (reason, None),
+    };
+    let found = Analysis::new(Status::UnderWay, reason)
+        .with_nodes(nodes)
+        .caused_by(cause);
     if moment.frame.raft_settings().timers() {
         found.then(outlook)
     } else {
@@ -59,6 +66,50 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
             ..found.then(Outlook::Manual)
         }
     }
+}
+
+/// The event in which the last leader stepped down and the reason for that, unless a node has stood since.
+fn step_down(moment: Moment<'_>) -> Option<(EventId, Reason)> {
+    let (won, leader, led_term) =
+        moment
+            .reports()
+            .rev()
+            .find_map(|(id, node, report)| match *report {
+                NodeEvent::Became {
+                    role: Role::Leader,
+                    term,
+                    ..
+                } => Some((id, node, term)),
+                _ => None,
+            })?;
+    let mut later = moment.reports().skip_while(|(id, ..)| *id <= won);
+    let (end, _, report) = later.find(|(_, node, report)| {
+        *node == leader && matches!(report, NodeEvent::Became { .. } | NodeEvent::Crashed(_))
+    })?;
+    let is_candidacy = |it: &NodeEvent| {
+        matches!(
+            it,
+            NodeEvent::Became {
+                role: Role::Candidate,
+                ..
+            }
+        )
+    };
+    let has_crashed = matches!(report, NodeEvent::Crashed(_));
+    if has_crashed || is_candidacy(report) || later.any(|(.., each)| is_candidacy(each)) {
+        return None;
+    }
+    let reason = match moment.causes(end).next()?.kind {
+        EventKind::Delivered { packet, .. } if u64::from(packet.term) > led_term => {
+            Reason::Deposed(leader, packet.from)
+        }
+        EventKind::Node {
+            event: NodeEvent::TimedOut(TimerKind::CheckQuorum),
+            ..
+        } => Reason::Resigned(leader),
+        _ => return None,
+    };
+    Some((end, reason))
 }
 
 /// Why one candidate has not won, whether or not there is a leader.

@@ -3,8 +3,9 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
+use bytes::Bytes;
 use glassraft_base::NodeId;
-use glassraft_world::raft_log::LogEntry;
+use glassraft_world::raft_log::{LogEntry, Subject};
 use glassraft_world::{EventId, NodeEvent, SystemKind};
 
 use super::commit;
@@ -28,7 +29,7 @@ pub(super) fn answer(
     let found = analyse(moment, entry);
     let claim = match found.status {
         _ if entry.is_committed(moment) => Claim::Committed(index),
-        _ if found.entries.is_empty() => Claim::Deleted(index),
+        _ if found.entries.is_empty() => Claim::Deleted(index, written_by(moment, entry)),
         Status::Impossible => Claim::Lost(index),
         _ => Claim::NotCommitted(index),
     };
@@ -53,6 +54,14 @@ fn identify(moment: Moment<'_>, index: u64, term: Option<u64>) -> Option<EntryId
         );
     let term = terms.find(|found| term.is_none_or(|wanted| wanted == *found))?;
     Some(EntryId { index, term })
+}
+
+/// The key and the value of an entry that was recently appended.
+fn written_by(moment: Moment<'_>, entry: EntryId) -> Option<(Bytes, Bytes)> {
+    let mut recent = moment.recent().rev().flat_map(|(_, event)| appended(event));
+    let subject = Subject::of_entry(recent.find(|it| EntryId::of(it) == entry)?);
+    let key = Bytes::copy_from_slice(subject.written_key()?);
+    Some((key, Bytes::copy_from_slice(subject.value()?)))
 }
 
 /// How far an entry is from being committed.

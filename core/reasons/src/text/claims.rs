@@ -39,7 +39,12 @@ pub(super) fn question(claim: &Claim) -> Wording {
             "Why is the old entry {index} not committed?",
             index = *index
         ),
-        Claim::Deleted(index) => wording!("Why was the old entry {index} deleted?", index = *index),
+        Claim::Deleted(_, Some((key, value))) => {
+            wording!("Why is {write} gone?", write = write(key, value))
+        }
+        Claim::Deleted(index, None) => {
+            wording!("Why was the old entry {index} deleted?", index = *index)
+        }
         Claim::HasValue {
             key,
             value: Some(value),
@@ -97,7 +102,10 @@ pub(super) fn claim(claim: &Claim) -> Wording {
             "The old entry {index} can never be committed",
             index = *index
         ),
-        Claim::Deleted(index) => wording!("The old entry {index} is gone", index = *index),
+        Claim::Deleted(_, Some((key, value))) => {
+            wording!("{write} is gone from the logs", write = write(key, value))
+        }
+        Claim::Deleted(index, None) => wording!("The old entry {index} is gone", index = *index),
         Claim::HasValue {
             key,
             value: Some(value),
@@ -113,4 +121,9 @@ pub(super) fn claim(claim: &Claim) -> Wording {
         Claim::GotError => wording!("The client got an error"),
         Claim::GotNoAnswer => wording!("The client got no answer"),
     }
+}
+
+/// A write as the log shows it.
+fn write(key: &[u8], value: &[u8]) -> String {
+    format!("{}←{}", shown(key), shown(value))
 }

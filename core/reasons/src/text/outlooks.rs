@@ -7,12 +7,12 @@ use crate::answer::Outlook;
 
 pub(super) fn outlook(outlook: &Outlook) -> Wording {
     match *outlook {
-        Outlook::OneRepair => wording!("This repair would change that."),
+        Outlook::OneRepair => wording!("The repair below would change that."),
         Outlook::AnyRepair => wording!("Any one of these repairs would do."),
         Outlook::AnyTwoRepairs => wording!("Any two of these repairs would do."),
         Outlook::AllRepairs => wording!("Together, these repairs would change that."),
         Outlook::RepairOrSuccessor => {
-            wording!("One repair would do, or else a new leader will decide.")
+            wording!("One repair would do; without one, a new election follows.")
         }
         Outlook::RepairOrWait => wording!("Waiting may be enough, but a repair would help."),
         Outlook::Time => wording!("It only takes time."),
@@ -58,10 +58,9 @@ pub(super) fn outlook(outlook: &Outlook) -> Wording {
         Outlook::Replaces(index) => {
             wording!("The previous value came from entry {index}.", index = index)
         }
-        Outlook::Stale(node) => wording!(
-            "The result was stale: {node} already had a newer one.",
-            node = node
-        ),
+        Outlook::Stale => {
+            wording!("That was stale, because another node had already applied a later write.")
+        }
         Outlook::ClientGivesUp => wording!("The client will wait until its deadline."),
         Outlook::WriteCommitted => wording!("Its write is committed all the same."),
         Outlook::WriteUndecided => wording!("Its write is not committed, but still may be."),

@@ -66,6 +66,15 @@ impl Reason {
                 count = reached.count,
                 needed = reached.majority()
             ),
+            Self::Deposed(leader, node) => wording!(
+                "{leader} saw the higher term of {node}, and had to step down",
+                leader = *leader,
+                node = *node
+            ),
+            Self::Resigned(leader) => wording!(
+                "{leader} had not heard from a majority, and stepped down (CheckQuorum)",
+                leader = *leader
+            ),
             Self::NoTimeoutYet => {
                 wording!("the voters wait for an election timeout before one of them stands")
             }
@@ -195,7 +204,7 @@ impl Reason {
                 wording!("a leader learned that a majority had stored it or a later entry")
             }
 
-            Self::NoLeader(None) => wording!("a leader has yet to be elected"),
+            Self::NoLeader(None) => wording!("there is no working leader at the moment"),
             Self::NoLeader(Some(inner)) => inner.clause(),
             Self::TooFewAcknowledgements(leader, acknowledged) => too_few(*leader, *acknowledged),
             Self::JointMajority {
@@ -373,20 +382,20 @@ fn elected(candidacy: Candidacy, voters: &[NodeId]) -> Wording {
     match candidacy {
         _ if voters.is_empty() => wording!("its own vote was a majority"),
         Candidacy::TimedOutFirst => wording!(
-            "it timed out first, and {voters} voted for it, which makes a majority",
+            "it timed out first, and {voters} voted for it, which made a majority with its own vote",
             voters = voters
         ),
         Candidacy::FastClock => wording!(
-            "its fast clock made it time out first, and {voters} voted for it, which makes a majority",
+            "its fast clock made it time out first, and {voters} voted for it, which made a majority with its own vote",
             voters = voters
         ),
         Candidacy::HandedOver(node) => wording!(
-            "{node} handed over to it, and {voters} voted for it, which makes a majority",
+            "{node} handed over to it, and {voters} voted for it, which made a majority with its own vote",
             node = node,
             voters = voters
         ),
         Candidacy::Other => wording!(
-            "{voters} voted for it, which makes a majority with its own vote",
+            "{voters} voted for it, which made a majority with its own vote",
             voters = voters
         ),
     }

@@ -65,10 +65,7 @@ fn succeeded(moment: Moment<'_>, call: &Call, end: &End) -> Analysis {
 fn newer_value(moment: Moment<'_>, call: &Call) -> Option<Outlook> {
     let mut exchanges = moment.frame.exchanges().iter();
     match exchanges.rfind(|exchange| exchange.client == call.id)?.told {
-        Told::Value {
-            newer: Some((node, _)),
-            ..
-        } => Some(Outlook::Stale(node)),
+        Told::Value { newer: Some(_), .. } => Some(Outlook::Stale),
         _ => None,
     }
 }

@@ -1,8 +1,8 @@
 //! The words of the caption about the run.
 
-use glassraft_explanation::narration::{Sentence, writes_need_keys};
+use glassraft_explanation::narration::{Sentence, Situation, writes_need_keys};
 use glassraft_explanation::outcome::Outcome;
-use glassraft_explanation::quorum::has_pre_vote;
+use glassraft_explanation::quorum::{has_pre_vote, has_quorum};
 use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::Phase;
 
@@ -108,7 +108,13 @@ impl View {
             }
         });
         let has_pre_vote = has_pre_vote(&self.throttled.frame, &self.setup.options);
-        let situation = &self.throttled.situation;
+        let situation = match &*self.throttled.situation {
+            // A new leader with a quorum is not out of touch, although its followers have yet to hear from it.
+            Situation::Unheard { leader } if has_quorum(&self.throttled.frame, *leader) => {
+                &Situation::NoLeader
+            }
+            other => other,
+        };
         let keyed = |phrase, about| {
             if self.names_keys() {
                 words::keyed_writes::situation(phrase, about, &self.throttled.frame)

@@ -148,17 +148,10 @@ fn a_partition_has_sides_and_a_write_of_the_minority_says_what_it_needs() -> Res
         let entry = "document.querySelector('[data-row=\"5\"] .cell[data-index=\"3\"]')";
         let click = format!("{entry}.dispatchEvent(new MouseEvent('click', {{ bubbles: true }}))");
         page.session().run(&click, &[])?;
-        let shown = page.wait_for(
-            "the state of the entry",
-            "document.querySelector('[data-testid=\"entry-status\"]')?.textContent || null",
-        )?;
-        let status = shown.as_str().context("a text")?;
-        ensure!(
-            status.contains(
-                "of 5 disks, but it needs a quorum of 3. The links to n1, n2 and n3 are cut."
-            ),
-            "{status}"
-        );
+        page.wait_for_text("sentence", "Entry 3 is not committed")?;
+        for node in ["n1", "n2", "n3"] {
+            page.wait_for_text("reason-list", &format!("{node}✕"))?;
+        }
 
         page.click("play")?;
         // The other side elects a leader, whose entry has the same index.

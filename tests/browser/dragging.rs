@@ -24,7 +24,7 @@ fn node(number: u8) -> String {
 }
 
 /// Sends an event of a pointer to the middle of an element.
-fn point(page: &Page, event: &str, selector: &str) -> Result<()> {
+pub(crate) fn point(page: &Page, event: &str, selector: &str) -> Result<()> {
     let at = page.session().eval(&format!(
         "(box => ({{ x: box.x + box.width / 2, y: box.y + box.height / 2 }}))(document.querySelector(`{selector}`).getBoundingClientRect())"
     ))?;

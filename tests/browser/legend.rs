@@ -49,7 +49,7 @@ fn resting_the_pointer_explains_a_mark_and_a_click_still_crashes_a_node() -> Res
         page.click(&format!("node-{leader}"))?;
         page.wait_until_crashed(leader, true)?;
         ensure!(page.count("mark-card")? == 0 && page.count("start-here")? == 1);
-        page.session().click(".chip.no-op")?;
+        point_at(page, ".chip.no-op")?;
         wait_for_card(page, "no-op")
     })
 }

@@ -72,6 +72,7 @@ mod viewports;
 mod webkit;
 mod what_happens;
 mod what_if;
+mod why;
 mod wires;
 
 use anyhow::{Context as _, Result, ensure};

@@ -17,6 +17,7 @@
 //! - `knowledge`: that one node's view gives nothing away;
 //! - `stepping`: the stops of a write, and the meter at each;
 //! - `wires`: the band between two stops, and what stays in the picture after a crash;
+//! - `why`: that the picture shows an answer as the core gives it, and none that would give something away;
 //! - `improvised`: random actions at random stops, each of which has one subject;
 //! - `answers`: the captions that answer each question of a class;
 //! - `endings`: the outcomes of questions and of random actions;
@@ -77,6 +78,7 @@ mod tables;
 mod visible_data;
 mod what_if;
 mod whole_paper;
+mod why;
 mod wires;
 
 use std::ops::Range;

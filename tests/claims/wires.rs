@@ -22,7 +22,7 @@ fn after(system: SystemKind, lines: &str) -> Store {
     in_cluster_of(5, system, lines)
 }
 
-fn in_cluster_of(nodes: u8, system: SystemKind, lines: &str) -> Store {
+pub(super) fn in_cluster_of(nodes: u8, system: SystemKind, lines: &str) -> Store {
     let mut setup = Setup::of_system(system);
     setup.nodes = nodes;
     setup.options.check_quorum = false;

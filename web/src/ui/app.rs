@@ -20,6 +20,7 @@ use crate::ui::cluster::rules::Catalogue;
 use crate::ui::cluster::tools::drawer::Drawer;
 use crate::ui::cluster::views::is_mesh;
 use crate::ui::cluster::what_happens_if::QuestionsDialog;
+use crate::ui::cluster::why::WhyDialog;
 use crate::ui::exam::ExamPage;
 use crate::ui::exam::explore::ExplorePage;
 use crate::ui::exam::log_table::{AnswersPanel, TableEditor, TableWithAnswers};
@@ -181,6 +182,7 @@ fn Page() -> Html {
             { main }
             <div>if has_marks { <Explainer requested={*dialog} on_dialog={set_dialog} /> }</div>
             <QuestionsDialog />
+            <WhyDialog />
             <Help open={*dialog == Some(PageDialog::Help)} on_close={on_close.clone()} />
             if is_full {
                 <Sessions open={*dialog == Some(PageDialog::Sessions)} on_close={on_close.clone()} />
@@ -260,7 +262,7 @@ const WITHOUT_FOCUS: &str = ".quick-actions button:not([aria-expanded]), .button
     .tools button, .trial-bar button, .drawer-toggle, .destinations button, .timeline, \
     .undo-redo button, .offer-list button, .futures-link, .explain > .variables, \
     .lab-buttons button, .time-tools button, .program-output button, .headline .broken, \
-    .catalog-controls :is(button, label)";
+    .catalog-controls :is(button, label), .answer-buttons button, .repair, .reason-list button";
 
 fn listen_to_clicks() -> EventListener {
     EventListener::new(&window(), "click", |event| {

@@ -18,3 +18,12 @@ variable = Auf { $nodes } hat { $name } den Wert { $value }.
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index } für { $peer }
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $count ->
+    [one] { $nodes } ist aus.
+   *[other] { $nodes } sind aus.
+}

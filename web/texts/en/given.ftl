@@ -9,3 +9,8 @@ candidate = { $node } is a candidate.
 variable = On { $nodes }, { $name } is { $value }.
 # One item in the value of nextIndex or matchIndex.
 for-peer = { $index } for { $peer }
+
+nodes-down = { $count ->
+    [one] { $nodes } is down.
+   *[other] { $nodes } are down.
+}

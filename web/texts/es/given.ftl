@@ -18,3 +18,12 @@ variable = En { $nodes }, { $name } vale { $value }.
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index } para { $peer }
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $count ->
+    [one] { $nodes } está caído.
+   *[other] { $nodes } están caídos.
+}

@@ -18,3 +18,12 @@ variable = Sur { $nodes }, { $name } vaut { $value }.
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index } pour { $peer }
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $count ->
+    [one] { $nodes } est en panne.
+   *[other] { $nodes } sont en panne.
+}

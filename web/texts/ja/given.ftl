@@ -18,3 +18,9 @@ variable = { $nodes }の{ $name }は{ $value }です。
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index }（{ $peer }）
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $nodes }はダウン中です。

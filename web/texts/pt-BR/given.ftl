@@ -18,3 +18,12 @@ variable = Em { $nodes }, { $name } vale { $value }.
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index } para { $peer }
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $count ->
+    [1] { $nodes } está fora do ar.
+   *[other] { $nodes } estão fora do ar.
+}

@@ -18,3 +18,9 @@ variable = { $nodes } 的 { $name } 为 { $value }。
 
 # for-peer = { $index } for { $peer }
 for-peer = { $index }（{ $peer }）
+
+# nodes-down = { $count ->
+#     [one] { $nodes } is down.
+#    *[other] { $nodes } are down.
+# }
+nodes-down = { $nodes } 已宕机。

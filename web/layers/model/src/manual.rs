@@ -46,6 +46,7 @@ pages! {
     Lecture => "lecture.html",
     Slides => "slides.html",
     Questions => "questions.html",
+    Why => "page.html#asking-why",
     Class => "class.html",
     Experiments => "experiments.html",
     Homework => "homework.html",

@@ -39,7 +39,7 @@ pub use lines::{unbreakable, width};
 pub use list::{list, series};
 pub use phrase::{Phrase, Piece};
 pub use voice::Voice;
-pub use wording::told;
+pub use wording::{told, told_phrase};
 
 use language::{File, filled, fixed, voiced};
 

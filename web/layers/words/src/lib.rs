@@ -20,7 +20,7 @@ use glassraft_model as model;
 use glassraft_texts as texts;
 
 pub use crate::texts::{Phrase, Piece};
-pub use cluster::captions::facts::{ClientStatus, EntryCopies, NodeFacts};
+pub use cluster::captions::facts::{ClientStatus, NodeFacts};
 pub use cluster::captions::narrated::sentence;
 pub use cluster::captions::situation::after;
 pub use cluster::captions::{keyed_writes, outcome, paper, phases, situation, stops, story_lines};
@@ -29,7 +29,7 @@ pub use cluster::programs::{violation, workloads};
 pub use cluster::real_etcd::{backup, real_cluster};
 pub use cluster::{
     ask, futures, knowledge, kubernetes, legend, menu, message_fields, panel, playback, promises,
-    roles, rules, standing, systems, views, what_happens_if,
+    roles, rules, standing, systems, views, what_happens_if, why,
 };
 pub use exam::{explore, log_table, practice, rule_changes};
 pub use learn::{course, experiment, lessons};

@@ -20,6 +20,7 @@ use crate::model::{
 use crate::texts::Voice;
 
 use super::cluster::client_form::FormCommand;
+use super::cluster::why_state::WhyCommand;
 use super::exam::{ChangeCommand, ExamCommand, ExploreCommand, PracticeCommand, TableCommand};
 use super::learn::lab_trace::TraceSource;
 use super::teach::class::ClassCommand;
@@ -144,6 +145,8 @@ pub enum SessionCommand {
     /// Ask a question of the class, which pauses the run, or change the members.
     Arrange(Arrangement),
     Futures(FuturesCommand),
+    /// Ask why something in the picture is as it is.
+    Why(WhyCommand),
     /// Pause, and return to the moment before the last action.
     Undo,
     Redo,
@@ -254,6 +257,7 @@ groups! {
     LearnCommand => SessionCommand::Learn,
     AssignmentCommand => SessionCommand::Assignment,
     FuturesCommand => SessionCommand::Futures,
+    WhyCommand => SessionCommand::Why,
     ExperimentCommand => SessionCommand::Experiment,
     TraceCommand => SessionCommand::Trace,
     ClassCommand => SessionCommand::Class,

@@ -13,6 +13,8 @@ pub(super) struct Properties {
     pub(super) needs_run: bool,
     /// Whether the command pauses the run, even if it then fails.
     pub(super) pauses: bool,
+    /// Whether the command acts on the cluster, and leaves it to the user whether the run plays.
+    pub(super) acts: bool,
     /// Whether the command takes back or replaces the last action.
     replaces_action: bool,
     is_search: bool,
@@ -23,6 +25,7 @@ const PLAIN: Properties = Properties {
     follows_address: false,
     needs_run: false,
     pauses: false,
+    acts: false,
     replaces_action: false,
     is_search: false,
 };
@@ -56,14 +59,15 @@ impl Properties {
                 replaces_action: true,
                 ..ON_RUN
             },
+            C::ToggleNode(_) | C::Act(_) | C::SubmitLine(..) | C::RunLine(..) => Self {
+                acts: true,
+                ..ON_RUN
+            },
             C::NextPause
             | C::SkipToOutcome
             | C::Learn(LearnCommand::RestartTask)
-            | C::ToggleNode(_)
-            | C::Act(_)
             | C::Futures(_)
-            | C::SubmitLine(..)
-            | C::RunLine(..)
+            | C::Why(_)
             | C::TypeInput(..) => ON_RUN,
             C::Seek(_)
             | C::GoTo(_)

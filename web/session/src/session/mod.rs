@@ -11,7 +11,7 @@
 //!
 //! - [`cluster`] acts on the run and answers the queries of its views. [`cluster::time`] plays, steps and branches, and
 //!   [`cluster::captions`] chooses what the caption says, for which a playing run waits. [`cluster::live`] follows the cluster of
-//!   `glassraft live`, and [`cluster::programs`] is about students' programs.
+//!   `glassraft live`, [`cluster::programs`] is about students' programs, and [`cluster::why_state`] holds the answer to “Why?”.
 //! - [`learn`] has lessons, which move along a run that was played before, and tasks, which judge a student's run.
 //!   [`learn::coursework`] holds the one that is open, and what the student has achieved.
 //! - [`exam`] has the tools of *Exam practice*.
@@ -47,6 +47,7 @@ pub use cluster::time::branch_comparison::{
 };
 pub use cluster::time::timeline::{ShownMark, TimelineWindow};
 pub use cluster::time::wait::WaitStatus;
+pub use cluster::why_state::WhyCommand;
 pub use command::{
     AssignmentCommand, ExperimentCommand, LearnCommand, SessionCommand, TraceCommand,
 };

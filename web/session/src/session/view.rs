@@ -35,6 +35,7 @@ use super::cluster::time::branch_comparison::BranchFindings;
 use super::cluster::time::timeline::TimelineWindow;
 use super::cluster::time::wait::WaitStatus;
 use super::cluster::undo_stack::Ending;
+use super::cluster::why_state::WhyState;
 use super::exam::ExamState;
 use super::learn::lab_trace::OpenTrace;
 use super::learn::lesson_view::LessonView;
@@ -57,6 +58,7 @@ pub struct View {
     pub lecture: LectureState,
     pub class: ClassState,
     pub exam: ExamState,
+    pub why: WhyState,
     /// The trace of a lab that was opened last.
     pub trace: Option<OpenTrace>,
     /// The words with which the search is open, or what an address has asked it to do.

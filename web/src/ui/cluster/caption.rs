@@ -63,8 +63,11 @@ pub(crate) fn pause_text(lesson: &PlayedScene, pause: Pause) -> Option<Phrase> {
         .reduce(|first, second| first.and("\n").and(second))
 }
 
-/// What has happened, and what follows from it.
+/// The answer to the user's question, or else what has happened and what follows from it.
 pub(crate) fn current_caption(view: &View) -> Option<Phrase> {
+    if let Some(answer) = view.why.answer() {
+        return Some(words::why::caption(answer));
+    }
     if let Some(chart) = view.lesson_chart() {
         return Some(words::experiment::title(chart.kind()).into());
     }

@@ -1,18 +1,14 @@
 //! Texts about log entries, for the view and for the table of logs.
 
-use std::rc::Rc;
-
 use glassraft_base::etcd_api::Operation;
-use glassraft_base::{NodeId, Role};
-use glassraft_explanation::narration::{Subject, Tally, writes_need_keys};
+use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_raft::configuration_of;
+use glassraft_reasons::Question;
 use glassraft_run::{Frame, LinkOverrides, NodeFrame, NodeState};
 use glassraft_world::raft_log::LogEntry;
-use yew::prelude::*;
 
 use crate::model::{is_made_up, members_label};
-use crate::session::use_view;
-use crate::words::{self, EntryCopies, KnownKeys, shortened};
+use crate::words::{self, KnownKeys, shortened};
 
 /// The maximum length of a spelled-out value.
 const MAX_VALUE_CHARS: usize = 40;
@@ -36,8 +32,12 @@ impl EntryId {
         }
     }
 
-    fn is_in(self, node: &NodeFrame) -> bool {
-        node.entry(self.index).map(LogEntry::term) == Some(self.term)
+    /// The question why this entry is committed, or why it is not.
+    pub(crate) fn question(self) -> Question {
+        Question::Entry {
+            index: self.index,
+            term: Some(self.term),
+        }
     }
 }
 
@@ -160,66 +160,4 @@ pub(crate) fn is_doomed(
         && reaches
         && entry.index() > node.commit
         && term(leader).is_some_and(|other| Some(other) != term(node))
-}
-
-/// Where an entry is stored, and what keeps it from the other nodes. `None` if no node has it.
-pub(crate) fn copies(
-    nodes: &[Rc<NodeFrame>],
-    links: &LinkOverrides,
-    entry: EntryId,
-) -> Option<EntryCopies> {
-    let find = |node: NodeId| nodes.get(node.index());
-    let holders = nodes.iter().filter(|node| entry.is_in(node));
-    let rank = |node: &&Rc<NodeFrame>| (node.role() == Some(Role::Leader), node.term);
-    // The node that sends the copies.
-    let source = holders.clone().max_by_key(rank)?;
-    let configuration = &source.configuration;
-    let has_copy =
-        |node: NodeId| find(node).is_some_and(|node| node.has_on_disk(entry.index, entry.term));
-    let outgoing = &configuration.outgoing;
-    let missing = nodes
-        .iter()
-        .map(|node| node.node)
-        .filter(|node| configuration.is_voter(*node) && !has_copy(*node));
-    let (cut, reachable): (Vec<_>, Vec<_>) =
-        missing.partition(|node| links.get(source.node, *node).cut);
-    let is_down = |node: &NodeId| find(*node).is_some_and(|node| node.role().is_none());
-    let is_committed = holders.clone().any(|node| node.commit >= entry.index);
-    let forgot =
-        |node: &&Rc<NodeFrame>| is_committed && node.role().is_none() && node.commit < entry.index;
-    let leaders = nodes
-        .iter()
-        .filter(|node| node.role() == Some(Role::Leader));
-    let leader = leaders.max_by_key(|node| node.term).filter(|leader| {
-        let own = leader.entry(entry.index);
-        !is_committed && own.is_some_and(|own| own.term() != entry.term)
-    });
-    Some(EntryCopies {
-        index: entry.index,
-        copies: Tally::of(&configuration.voters, has_copy),
-        outgoing: (!outgoing.is_empty()).then(|| Tally::of(outgoing, has_copy)),
-        is_committed,
-        lacks_commit: source.lacks_commit(),
-        cut,
-        down: reachable.into_iter().filter(is_down).collect(),
-        forgotten_by: holders.filter(forgot).map(|node| node.node).collect(),
-        overwritten_by: leader.map(|leader| leader.node),
-    })
-}
-
-#[derive(PartialEq, Properties)]
-pub(crate) struct EntryStatusProps {
-    pub(crate) entry: EntryId,
-}
-
-/// Why an entry is committed or not.
-#[component]
-pub(crate) fn EntryStatus(props: &EntryStatusProps) -> Html {
-    let entry = props.entry;
-    let (copies, voice) = use_view(move |view| {
-        let frame = &view.throttled.frame;
-        (copies(&frame.nodes, &frame.links, entry), view.voice)
-    });
-    let text = copies.map(|copies| words::views::copies(voice, &copies));
-    html! { <p class="entry-status" role="status" data-testid="entry-status">{ text }</p> }
 }

@@ -22,3 +22,4 @@ pub(crate) mod tools;
 pub(crate) mod undo;
 pub(crate) mod views;
 pub(crate) mod what_happens_if;
+pub(crate) mod why;

@@ -39,11 +39,12 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 29] = [
+    let all: [(&[&'static str], &'static str); 30] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
         (&[">"], texts::outcomes::skip()),
+        (&["Y"], texts::why::help()),
         (&[keys::home(), keys::end()], texts::help::go_to_ends()),
         (
             &[texts::undo::undo_key(), texts::undo::redo_key()],

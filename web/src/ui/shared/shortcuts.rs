@@ -1,7 +1,7 @@
 //! Keyboard shortcuts.
 //!
 //! Letters belong to the console: typing one anywhere begins a line there. The presenter mode has no console, so
-//! there letters act. In a step with a question, they are answers.
+//! there letters act. In a step with a question, they are answers. Only `Y`, with which no command begins, asks why in both modes.
 
 use std::rc::Rc;
 
@@ -24,6 +24,7 @@ use crate::ui::cluster::actions::{
 };
 use crate::ui::cluster::futures::futures_key;
 use crate::ui::cluster::what_happens_if::ask_by_key;
+use crate::ui::cluster::why::{list_key, why_key};
 use crate::{browser, words};
 
 /// Elements that handle all keys themselves.
@@ -86,9 +87,15 @@ pub(crate) fn key_action(event: &KeyboardEvent, store: &Store) -> Option<KeyActi
         return undo_command(name, &store.view()).map(KeyAction::Send);
     }
     // No other key acts on the run behind the questions.
-    if store.view().lists_questions() {
-        let is_free = !has_modifier && !event.repeat() && !is_in("input, select, .search");
-        return prompt_key(&key, &store.view()).filter(|_| is_free);
+    let view = store.view();
+    if view.lists_questions() || view.why.list().is_some() {
+        if has_modifier || event.repeat() || is_in("input, select, .search") {
+            return None;
+        }
+        return match view.why.list() {
+            Some(listed) => list_key(&key, listed).map(KeyAction::Send),
+            None => prompt_key(&key, &view),
+        };
     }
     let plays = key == " " && is_in(PACE);
     if has_modifier || event.default_prevented() || (is_in(TYPING) && !plays) {
@@ -127,6 +134,7 @@ fn is_in_closed_dialog(target: &Element, view: &View) -> bool {
     let is_in = |selector: &str| matches!(target.closest(selector), Ok(Some(_)));
     is_in("dialog:not([open])")
         || !view.lists_questions() && is_in("dialog[data-testid=what-if]")
+        || view.why.list().is_none() && is_in("dialog[data-testid=why-dialog]")
         || view.search.is_none() && is_in("dialog.search")
 }
 
@@ -384,7 +392,8 @@ fn of_key(key: &str, store: &Store) -> Option<KeyAction> {
         return (key.trim().chars().count() == 1).then_some(KeyAction::TypeInConsole);
     }
     // The answers come first: `B` is one of them.
-    let special = futures_key(key, &view)
+    let special = why_key(key, &view)
+        .or_else(|| futures_key(key, &view))
         .or_else(|| class_key(key, &view))
         .or_else(|| lesson_key(key, &view))
         .or_else(|| write_key(key, store))

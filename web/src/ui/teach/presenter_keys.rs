@@ -93,6 +93,7 @@ pub(crate) fn KeyLine() -> Html {
     let can_skip =
         use_view(|view| view.has_outcomes() && view.throttled.lesson.is_none() || view.can_skip());
     let comma = use_view(comma_label);
+    let may_ask_why = use_view(View::may_ask_why);
     let may_start = !browser::is_served_live();
     let close = key_button("Escape", keys::escape(), lecture::close());
     let content = match prompt.as_deref() {
@@ -137,6 +138,7 @@ pub(crate) fn KeyLine() -> Html {
                     }
                     if nodes > 1 && (!has_lesson || has_left) { { key_button("c", "C", cut) } }
                     { key_button("i", "I", lecture::what_if_key()) }
+                    if has_lesson && may_ask_why { { key_button("y", "Y", texts::why::key()) } }
                     if has_lesson && !has_left { { key_button("s", "S", lecture::speaker_key()) } }
                     // Without a keyboard, these buttons are the only way.
                     if browser::is_touch_screen() {

@@ -15,6 +15,7 @@ use crate::ui::cluster::tools::console::NothingFollows;
 use crate::ui::cluster::undo::{OtherEnding, UndoButtons};
 use crate::ui::cluster::views::{DisplayKind, Views};
 use crate::ui::cluster::what_happens_if::AskElsewhere;
+use crate::ui::cluster::why::WhyButton;
 use crate::ui::learn::lessons::LessonQuestion;
 use crate::ui::shared::widgets::{key_button, phrase_html, use_lost_focus};
 use crate::ui::teach::class::{Vote, is_voting};
@@ -75,6 +76,8 @@ pub(crate) fn Presenting() -> Html {
                 if let Some(scene) = scene { <LessonQuestion {scene} /> }
                 if let Some(forecast) = forecast { <FuturesCount {forecast} /> }
                 <UndoButtons />
+                // The keys of a lesson take the place of its timeline, and have this button among them.
+                if keeps_rule_line { <WhyButton /> }
                 <ThinTimeline />
             </>
         }

@@ -19,3 +19,4 @@ pub mod standing;
 pub mod systems;
 pub mod views;
 pub mod what_happens_if;
+pub mod why;

@@ -13,7 +13,7 @@ use crate::shared::user_text::{beginning, readable};
 use crate::texts::{
     self, Phrase, Voice, consul, flights, list, messages, nodes, phrase, views, zookeeper,
 };
-use crate::{ClientStatus, EntryCopies, NodeFacts};
+use crate::{ClientStatus, NodeFacts};
 
 /// The longest name of a lock or key at a client.
 const MAX_NAME_CHARS: usize = 12;
@@ -300,102 +300,6 @@ pub fn click_hint(state: DisplayState) -> Option<&'static str> {
         DisplayState::Removed => None,
         DisplayState::Crashed => Some(views::restart_hint()),
         _ => Some(views::crash_hint()),
-    }
-}
-
-/// Why an entry is committed or not: “Entry 5: on 1 of 5 disks, needs 3. The links to n3, n4 and n5 are cut.”
-pub fn copies(voice: Voice, entry: &EntryCopies) -> String {
-    let names = |nodes: &[NodeId]| list(nodes.iter().copied());
-    let mut sentences = vec![status(voice, entry)];
-    if let Some(leader) = entry.overwritten_by {
-        sentences.push(phrase!(
-            texts::copies::Overwritten,
-            voice,
-            leader,
-            index = entry.index
-        ));
-    }
-    if !entry.cut.is_empty() {
-        sentences.push(phrase!(
-            texts::copies::LinksCut,
-            nodes = names(&entry.cut),
-            count = entry.cut.len()
-        ));
-    }
-    if !entry.down.is_empty() {
-        sentences.push(phrase!(
-            texts::copies::NodesDown,
-            nodes = names(&entry.down),
-            count = entry.down.len()
-        ));
-    }
-    if !entry.forgotten_by.is_empty() {
-        sentences.push(phrase!(
-            texts::copies::Forgotten,
-            nodes = names(&entry.forgotten_by),
-            count = entry.forgotten_by.len()
-        ));
-    }
-    let said: Vec<String> = sentences.iter().map(Phrase::text).collect();
-    said.join(texts::common::sentence_gap())
-}
-
-/// Where an entry is, and whether that is enough.
-fn status(voice: Voice, entry: &EntryCopies) -> Phrase {
-    let (index, Tally { count, of }) = (entry.index, entry.copies);
-    let needed = entry.copies.majority();
-    match entry.outgoing {
-        _ if entry.lacks_commit => phrase!(texts::copies::InLogs, voice, index, copies = count, of),
-        None if entry.is_committed => {
-            phrase!(texts::copies::Committed, voice, index, copies = count, of)
-        }
-        None if count >= needed => {
-            phrase!(texts::copies::OnMajority, voice, index, copies = count, of)
-        }
-        None => phrase!(
-            texts::copies::Needs,
-            voice,
-            index,
-            needed,
-            copies = count,
-            of
-        ),
-        Some(old) if entry.is_committed => phrase!(
-            texts::copies::CommittedByBoth,
-            voice,
-            index,
-            copies = count,
-            of,
-            old_copies = old.count,
-            old_of = old.of
-        ),
-        Some(old) if count >= needed && old.count >= old.majority() => phrase!(
-            texts::copies::OnBothMajorities,
-            voice,
-            index,
-            copies = count,
-            of,
-            old_copies = old.count,
-            old_of = old.of
-        ),
-        Some(old) => {
-            let of_old = phrase!(
-                texts::copies::NeedsOld,
-                voice,
-                copies = old.count,
-                of = old.of,
-                needed = old.majority()
-            );
-            phrase!(
-                texts::copies::NeedsNew,
-                voice,
-                index,
-                copies = count,
-                of,
-                needed
-            )
-            .then(of_old)
-        }
     }
 }
 

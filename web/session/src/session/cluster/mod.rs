@@ -23,3 +23,7 @@ pub(crate) mod undo_stack;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod undo_tests;
 mod what_happens_if;
+mod why;
+pub(crate) mod why_state;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod why_tests;

@@ -88,7 +88,12 @@ impl Store {
         if properties.needs_run {
             session.finish_opening()?;
         }
-        view.playing &= !properties.pauses;
+        if properties.pauses {
+            view.playing = false;
+            view.why.close();
+        } else if properties.acts {
+            view.why.close_and_resume(&mut view.playing);
+        }
         Ok(())
     }
 
@@ -170,6 +175,7 @@ impl Store {
             SessionCommand::Act(actions) => session().act(actions)?,
             SessionCommand::Arrange(wanted) => arrange(&mut session(), wanted, view)?,
             SessionCommand::Futures(wanted) => futures(&mut session(), wanted, view)?,
+            SessionCommand::Why(asked) => view.ask_why(asked, &session())?,
             SessionCommand::Undo => session().undo()?,
             SessionCommand::Redo => session().redo()?,
             SessionCommand::SwapEndings => session().swap_endings()?,

@@ -48,6 +48,7 @@ use crate::model::{Day, PageView, PictureChoice, Screen, Speed, Theme};
 use crate::storage::{Autosave, SessionStorage, StartupState, latest_progress, stored_progress};
 use crate::texts::{self, Voice};
 
+use super::cluster::why_state::WhyState;
 use super::command::SessionCommand;
 use super::exam::ExamState;
 use super::state::Session;
@@ -353,6 +354,7 @@ fn first_view(session: &Session) -> View {
         lecture: LectureState::default(),
         class: ClassState::default(),
         exam: ExamState::default(),
+        why: WhyState::default(),
         trace: None,
         search: None,
         drawer: None,
@@ -422,6 +424,7 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
         let throttled = reuse_unchanged(session.throttled_view(), &view.throttled);
         view.throttled = Rc::new(throttled);
     }
+    view.close_outdated_answer(session);
 }
 
 /// Returns whether another phase or outcome is told than the view has, which has to appear together with its picture.

@@ -13,6 +13,7 @@ use glassraft_world::{EventId, SystemKind};
 
 use crate::model::{CommandError, Speed};
 use crate::session::cluster::captions::narration::narrate;
+use crate::session::cluster::why_state::WhyCommand;
 use crate::session::shared::work::LessonOpening;
 use crate::session::state::{FIRST_BRANCH, Session};
 use crate::texts::Voice;
@@ -111,6 +112,15 @@ impl Store {
     /// Asks one of `view().throttled.questions`.
     pub fn ask_still(&self, question: WhatIf) {
         self.show(|session| session.arrange(Arrangement::Question(question)));
+    }
+
+    /// Asks why, or closes the answer.
+    pub fn why_still(&self, command: WhyCommand) {
+        self.adjust(|view| {
+            let asked = self.query(|session| view.ask_why(command, session));
+            asked.expect("the subject is known");
+        });
+        self.show(|_| Ok(()));
     }
 
     /// A store of a task that was just opened.

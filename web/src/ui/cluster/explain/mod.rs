@@ -17,6 +17,7 @@ use crate::ui::cluster::futures::FuturesCount;
 use crate::ui::cluster::menu::message_card;
 use crate::ui::cluster::rules::{Explained, InForce, deciding_rule, plain_rule};
 use crate::ui::cluster::what_happens_if::{AllQuestions, AskElsewhere, FirstQuestions};
+use crate::ui::cluster::why::WhyQuestions;
 use crate::ui::learn::StartHere;
 use crate::ui::shared::widgets::{PtrEq, terms_html};
 use crate::{browser, words};
@@ -62,6 +63,7 @@ pub(crate) fn Explain() -> Html {
                     <div class="rules"><InForce /></div>
                     <WhereThingsStand />
                     <AskElsewhere />
+                    <WhyQuestions />
                     <AllQuestions />
                 }
                 <div class="onwards">

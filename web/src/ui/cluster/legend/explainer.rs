@@ -25,7 +25,8 @@ const REST_MS: u32 = 700;
 const LEAVE_MS: u32 = 200;
 
 /// The elements on which a click already does something else.
-const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .link-place, [data-testid^=catalog-]:is(.row *)";
+const CLICKABLE: &str = "button, [role=button], [role=option], [role=slider], .askable, .link-place, \
+    .may-ask :is(.asks, [data-entry-term]), [data-testid^=catalog-]:is(.row *)";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct ExplainerProps {
@@ -130,6 +131,11 @@ impl State {
     }
 
     fn explained_at(&self, target: &Element, trigger: Trigger) -> Option<Explained> {
+        // The picture is a part of an open answer, so a card that was not asked for must not cover it.
+        let has_answer = self.store.view().why.answer().is_some();
+        if has_answer && trigger != Trigger::Click && !target.has_attribute("data-mark") {
+            return None;
+        }
         let (mark, element) = mark_at(target, self.system())?;
         Some(Explained {
             mark,

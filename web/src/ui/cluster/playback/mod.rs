@@ -23,6 +23,7 @@ use crate::texts::{self, branches, time_dialogs};
 use crate::ui::cluster::tools::branches::BranchList;
 use crate::ui::cluster::tools::console::Status;
 use crate::ui::cluster::tools::time_dialogs::{GoTo, RunUntil};
+use crate::ui::cluster::why::WhyButton;
 use crate::ui::shared::widgets::{Button, Dialog, Dropdown, Select};
 use crate::words;
 
@@ -71,6 +72,7 @@ pub(crate) fn Playback() -> Html {
             <Story />
             <Buttons />
             <Pace />
+            <WhyButton />
             <div class="past">
                 <Timeline />
                 <Requests />

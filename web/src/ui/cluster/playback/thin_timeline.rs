@@ -1,12 +1,15 @@
-//! The timeline of the presenter mode: only the bar, and the moments of a lesson.
+//! The timeline of the presenter mode: only the bar, and the moments of a lesson. Outside a lesson, a click on the bar shows that
+//! moment, and asks why a node leads then or why none does.
 
 use std::rc::Rc;
 
 use glassraft_base::Micros;
+use glassraft_reasons::Question;
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::use_size;
-use crate::session::use_view;
+use crate::session::{SessionCommand, Store, WhyCommand, use_store, use_view};
 use crate::ui::shared::widgets::px;
 
 use super::moments::{MomentScale, moments};
@@ -44,8 +47,12 @@ pub(crate) fn ThinTimeline() -> Html {
         end: x(end),
         width,
     };
+    let asks = use_view(|view| view.may_ask_why() && view.throttled.lesson.is_none());
+    let store = use_store();
+    let onclick = asks.then(|| ask_on_click(store, place.clone()));
     html! {
-        <div class={classes!("thin-timeline", scene.is_some().then_some("has-moments"))} ref={place} aria-hidden="true">
+        <div class={classes!("thin-timeline", scene.is_some().then_some("has-moments"), asks.then_some("asks"))} ref={place}
+            aria-hidden="true" {onclick}>
             <svg width={px(size.width)} height={px(size.height)}>
                 <g transform={format!("translate({side:.1} 0)")}>
                     <rect class="future" y={px(y - bar / 2.0)} width={px(width)} height={px(bar)} />
@@ -55,4 +62,29 @@ pub(crate) fn ThinTimeline() -> Html {
             </svg>
         </div>
     }
+}
+
+#[expect(
+    clippy::cast_possible_truncation,
+    clippy::cast_sign_loss,
+    reason = "a part of the window's time"
+)]
+fn ask_on_click(store: Store, bar: NodeRef) -> Callback<MouseEvent> {
+    Callback::from(move |click: MouseEvent| {
+        let Some(area) = bar
+            .cast::<Element>()
+            .map(|own| own.get_bounding_client_rect())
+        else {
+            return;
+        };
+        let view = store.view();
+        let share = (f64::from(click.client_x()) - area.left()) / area.width();
+        let at = view.window_start + (share * window(view.end, false) as f64) as Micros;
+        if at < view.end {
+            store.send(SessionCommand::Seek(at));
+        } else if !view.live {
+            store.send(SessionCommand::ToLive);
+        }
+        store.send(WhyCommand::Ask(Question::Leader).into());
+    })
 }

@@ -4,12 +4,13 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_explanation::survival::NoReturn;
+use glassraft_reasons::Question;
 use glassraft_world::EventId;
 use web_sys::Element;
 use yew::prelude::*;
 
 use crate::browser::use_size;
-use crate::session::{SessionCommand, TimelineWindow, use_store, use_view};
+use crate::session::{SessionCommand, TimelineWindow, WhyCommand, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::ui::shared::widgets::px;
 use crate::{texts, words};
@@ -141,8 +142,8 @@ pub(super) fn Timeline() -> Html {
         <div class="timeline" ref={place} data-testid="timeline" role="slider" tabindex="0"
             aria-label={texts::playback::timeline()} aria-valuemin="0" aria-valuemax={(end / 100_000).to_string()}
             aria-valuenow={(now / 100_000).to_string()} aria-valuetext={texts::views::time(seconds(now, 3)).text()}
-            onpointerdown={scrub.down} onpointermove={scrub.moved} onpointerup={scrub.up.clone()}
-            onpointercancel={scrub.up} onkeydown={scrub.key}>
+            onpointerdown={scrub.down} onpointermove={scrub.moved} onpointerup={scrub.up}
+            onpointercancel={scrub.cancel} onkeydown={scrub.key}>
             if size.width > 80.0 {
                 <svg width={px(size.width)} height={px(size.height)} aria-hidden="true">
                     <g transform={format!("translate({SIDE_PX:.1} 0)")}>
@@ -200,12 +201,24 @@ fn times(now: Micros, start: Micros, (head, width): (f64, f64), y: f64) -> Html 
     }
 }
 
-/// The event handlers that move the playhead.
+/// The event handlers that move the playhead. A click that is neither a drag nor on a mark also asks why a node leads, or why none does.
 struct Scrubbing {
     down: Callback<PointerEvent>,
     moved: Callback<PointerEvent>,
     up: Callback<PointerEvent>,
+    cancel: Callback<PointerEvent>,
     key: Callback<KeyboardEvent>,
+}
+
+/// What the pointer has done since it went down on the timeline.
+#[derive(Clone, Copy)]
+enum Press {
+    /// It is still at this horizontal position, which may be that of a mark.
+    Resting {
+        x: f64,
+        is_on_mark: bool,
+    },
+    Dragging,
 }
 
 /// How far arrow keys and page keys move the playhead, in µs.
@@ -216,8 +229,7 @@ const PAGE_US: Micros = 2_000_000;
 #[hook]
 fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
     let store = use_store();
-    // Where the pointer went down. It drags once it has left this place.
-    let pressed_at = use_mut_ref(|| None::<f64>);
+    let press = use_mut_ref(|| None::<Press>);
     let time_at = {
         let (store, place) = (store.clone(), place.clone());
         move |event: &PointerEvent| {
@@ -236,12 +248,13 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
         }
     };
     let down = {
-        let (pressed_at, store, place) = (pressed_at.clone(), store.clone(), place.clone());
+        let press = press.clone();
+        let store = store.clone();
+        let place = place.clone();
         Callback::from(move |event: PointerEvent| {
             if event.button() != 0 {
                 return;
             }
-            *pressed_at.borrow_mut() = Some(event.client_x().into());
             if let Some(element) = place.cast::<Element>() {
                 // If this fails, the drag ends at the edge of the timeline.
                 let _refused = element.set_pointer_capture(event.pointer_id());
@@ -252,6 +265,10 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
             let snap = u64::try_from(scale.time(SNAP_PX)).unwrap_or(0);
             let marked = event_of_label(&event)
                 .or_else(|| marked_event(&store.view().throttled.timeline, at, snap));
+            press.replace(Some(Press::Resting {
+                x: event.client_x().into(),
+                is_on_mark: marked.is_some(),
+            }));
             store.send(match marked {
                 Some(id) => SessionCommand::GoTo(id.0 + 1),
                 None => SessionCommand::Seek(at),
@@ -259,18 +276,32 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
         })
     };
     let moved = {
-        let pressed_at = pressed_at.clone();
+        let press = press.clone();
         Callback::from(move |event: PointerEvent| {
-            let Some(from) = *pressed_at.borrow() else {
-                return;
+            let drags = match *press.borrow() {
+                Some(Press::Resting { x, .. }) => (f64::from(event.client_x()) - x).abs() > SNAP_PX,
+                Some(Press::Dragging) => true,
+                None => false,
             };
-            if (f64::from(event.client_x()) - from).abs() > SNAP_PX {
-                *pressed_at.borrow_mut() = Some(f64::INFINITY);
+            if drags {
+                press.replace(Some(Press::Dragging));
                 seek(&event);
             }
         })
     };
-    let up = Callback::from(move |_: PointerEvent| *pressed_at.borrow_mut() = None);
+    let up = {
+        let press = press.clone();
+        let store = store.clone();
+        Callback::from(move |_: PointerEvent| {
+            if let Some(Press::Resting {
+                is_on_mark: false, ..
+            }) = press.take()
+            {
+                store.send(WhyCommand::Ask(Question::Leader).into());
+            }
+        })
+    };
+    let cancel = Callback::from(move |_: PointerEvent| *press.borrow_mut() = None);
     let key = Callback::from(move |event: KeyboardEvent| {
         let view = store.view();
         let command = match event.key().as_str() {
@@ -290,6 +321,7 @@ fn use_scrubbing(place: &NodeRef, scale: Scale) -> Scrubbing {
         down,
         moved,
         up,
+        cancel,
         key,
     }
 }

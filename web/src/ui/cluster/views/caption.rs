@@ -9,6 +9,7 @@ use crate::model::PageView;
 use crate::session::{LessonView, SessionCommand, View, use_store, use_view};
 use crate::texts;
 use crate::ui::cluster::caption::{current_caption, step_heading, step_point, step_text};
+use crate::ui::cluster::why::{AnswerButtons, use_answer};
 use crate::ui::shared::widgets::{caption_html, phrase_html};
 use crate::words::{self, Phrase};
 
@@ -37,14 +38,8 @@ pub(super) struct CaptionBarProps {
 #[component]
 pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
     let events = use_view(|view| view.throttled.frame.events);
-    let announcement = use_view(|view| {
-        // Only the story is read out while the run plays, because a screen reader could not keep up with more.
-        let is_story = view.outcome().is_some()
-            || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
-        // The panel reads out a lesson.
-        ((is_story || !view.playing || view.seen_by().is_some()) && step_point(view).is_none())
-            .then(|| view.narration(view.stop_caption()))?
-    });
+    let announcement = use_view(announcement);
+    let has_answer = use_answer().is_some();
     let leader = use_view(|view| {
         view.frame
             .leader()
@@ -52,16 +47,13 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             .filter(|_| view.seen_by().is_none())
     });
     let (told, store) = (use_view(current_caption), use_store());
-    let heading = use_view(|view| {
-        (view.page == PageView::Presenting)
-            .then(|| step_heading(view))
-            .flatten()
-    });
+    let heading = use_view(heading);
     let point = use_view(|view| {
         let lesson = view.throttled.lesson.as_ref();
         let is_silent =
             step_heading(view).is_some() && lesson.is_some_and(LessonView::is_for_beginners);
         match view.page {
+            _ if view.why.answer().is_some() => None,
             PageView::Presenting => step_text(view).or(is_silent.then(Phrase::default)),
             _ => step_point(view),
         }
@@ -99,18 +91,50 @@ pub(super) fn CaptionBar(props: &CaptionBarProps) -> Html {
             shrink_to_fit(&fitted);
         },
     );
+    let onclick = if has_answer {
+        None
+    } else {
+        props.onclick.clone()
+    };
     html! {
         <header ref={room} class="headline" data-testid="event" data-event={events.to_string()}>
             if let Some(title) = heading {
                 <h2 class="step-heading" data-testid="step-heading">{ phrase_html(&title) }</h2>
             }
-            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" onclick={props.onclick.clone()}>
-                { for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }
+            <p ref={line} class={classes!("sentence", length)} data-testid="sentence" {onclick}>
+                <>{ for sentence.as_ref().map(|words| caption_html(words, leader, has_terms)) }</>
+                if has_answer { <AnswerButtons /> }
             </p>
             <p class="unseen" role="status" aria-live="polite">{ announcement.as_ref().map(Phrase::text) }</p>
             <Broken />
         </header>
     }
+}
+
+/// What a screen reader says of the caption.
+fn announcement(view: &View) -> Option<Phrase> {
+    if let Some(answer) = view.why.answer() {
+        return Some(words::why::spoken(answer));
+    }
+    // Only the story is read out while the run plays, because a screen reader could not keep up with more.
+    let is_story =
+        view.outcome().is_some() || view.phase().is_some_and(|phase| phase.rank > Rank::Traffic);
+    // The panel reads out a lesson.
+    ((is_story || !view.playing || view.seen_by().is_some()) && step_point(view).is_none())
+        .then(|| view.narration(view.stop_caption()))?
+}
+
+/// The heading of a presented lesson's step. Above an answer, the question takes its place.
+fn heading(view: &View) -> Option<Phrase> {
+    if view.page != PageView::Presenting {
+        return None;
+    }
+    let of_step = step_heading(view)?;
+    Some(
+        view.why
+            .answer()
+            .map_or(of_step, |answer| words::why::title(answer)),
+    )
 }
 
 fn is_first_screen(view: &View) -> bool {
@@ -119,6 +143,7 @@ fn is_first_screen(view: &View) -> bool {
         && run.lesson.is_none()
         && run.task.is_none()
         && run.perception.is_none()
+        && view.why.answer().is_none()
         && view.is_untouched();
     is_fresh
         && view.page == PageView::Full

@@ -6,10 +6,11 @@ use glassraft_explanation::outcome::{Finding, RedisFate};
 use glassraft_explanation::stop::ReadResult;
 use glassraft_run::{Asked, StreamUse, Told};
 use glassraft_world::{Outcome, SystemKind};
+use web_sys::Element;
 use yew::prelude::*;
 
 use crate::model::PageView;
-use crate::session::{LessonView, View, use_view};
+use crate::session::{LessonView, Store, View, WhyCommand, use_store, use_view};
 use crate::texts::{self, phrase};
 use crate::ui::shared::widgets::px;
 use crate::words::{self, ClientStatus};
@@ -31,11 +32,26 @@ pub(super) struct AtNode {
     pub(super) workload: Option<ClientStatus>,
     /// The node from which the user's client has just moved here.
     pub(super) came_from: Option<usize>,
+    /// Whether the open answer is about a request of the user's client here.
+    pub(super) is_asked_about: bool,
 }
 
 pub(super) fn all(view: &View) -> Vec<AtNode> {
     let nodes = view.frame.nodes.iter();
     nodes.filter_map(|node| at_node(view, node.node)).collect()
+}
+
+/// The click handler of a group of clients, which asks about the latest request of the one below the pointer.
+pub(super) fn ask_on_click(store: &Store) -> Callback<MouseEvent> {
+    store.on(|click: MouseEvent| WhyCommand::AskAboutClient(clicked_node(&click)))
+}
+
+fn clicked_node(click: &MouseEvent) -> Option<NodeId> {
+    let client = click
+        .target_dyn_into::<Element>()?
+        .closest("[data-node]")
+        .ok()??;
+    NodeId::new(client.get_attribute("data-node")?.parse().ok()?)
 }
 
 #[derive(PartialEq, Properties)]
@@ -51,6 +67,7 @@ pub(super) struct ClientMarksProps {
 /// The clients as marks alone, for a picture that has no room for boxes.
 #[component]
 pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
+    let onclick = ask_on_click(&use_store());
     let drawn = use_view(all).into_iter().filter_map(|client| {
         let stale = client
             .user
@@ -81,7 +98,7 @@ pub(super) fn ClientMarks(props: &ClientMarksProps) -> Html {
             </g>
         })
     });
-    html! { <g class="clients">{ for drawn }</g> }
+    html! { <g class="clients asks" {onclick}>{ for drawn }</g> }
 }
 
 /// What a client has read, with the newer value beside a stale one.
@@ -137,6 +154,7 @@ fn at_node(view: &View, node: NodeId) -> Option<AtNode> {
     let client = AtNode {
         node: node.index(),
         came_from: view.frame.moved_to(node).map(|(_, from)| from.index()),
+        is_asked_about: view.why.client() == Some(node),
         user,
         workload: workload.map(|(status, _)| status),
     };

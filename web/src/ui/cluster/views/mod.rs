@@ -53,16 +53,17 @@ use yew::prelude::*;
 
 use crate::browser::{Size, use_size};
 use crate::model::{MenuTarget, PageView};
-use crate::session::{SessionCommand, View, use_store, use_view};
-use crate::ui::cluster::entry_texts::{EntryId, EntryStatus};
+use crate::session::{SessionCommand, View, WhyCommand, use_store, use_view};
+use crate::ui::cluster::entry_texts::EntryId;
 use crate::ui::cluster::menu::{Menu, OpenMenu, sent_message};
 use crate::ui::cluster::tools::details::history;
+use crate::ui::cluster::why::ReasonList;
 use crate::ui::learn::experiment::ExperimentChart;
 use crate::{browser, texts};
 
 use caption::CaptionBar;
 use class_vote::Voted;
-use cluster::{ClusterPicture, Drag, KnownPicture, Layout, Mesh, entry_below, use_ordered_needs};
+use cluster::{ClusterPicture, Drag, KnownPicture, Layout, Mesh, use_ordered_needs};
 use logs::LogsPicture;
 use roles::RolesPicture;
 use sequence::SequencePicture;
@@ -128,25 +129,12 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     // Nodes glide to their places, but not when the size of the view changes.
     let last_size = use_mut_ref(Size::default);
     let glides = last_size.replace(size) == size;
-    // The entry that the user asks about.
-    let entry = use_state_eq(|| None::<EntryId>);
-    let on_entry = {
-        let set = entry.setter();
-        use_callback(*entry, move |clicked, shown| {
-            set.set(Some(clicked).filter(|clicked| Some(*clicked) != *shown));
-        })
-    };
-    // On a projector, pointing is enough.
-    let onpointermove = (kind == DisplayKind::Projected).then(|| {
-        let set = entry.setter();
-        Callback::from(move |event: PointerEvent| set.set(entry_below(&event)))
+    let store = use_store();
+    let on_entry = use_callback(store.clone(), |entry: EntryId, own| {
+        own.send(WhyCommand::Ask(entry.question()).into())
     });
-    let set_entry = entry.setter();
-    let onpointerdown = move |event: PointerEvent| {
-        if entry_below(&event).is_none() {
-            set_entry.set(None);
-        }
-    };
+    let may_ask = use_view(View::may_ask_why);
+    let has_answer = use_view(|view| view.why.answer().is_some());
     let (on_history, key_history) = use_history();
     let asking = catalog_controls::use_asking(on_history);
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
@@ -160,7 +148,6 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
         && !inert
         && chart.is_none()
         && voted.is_none();
-    let store = use_store();
     let message = pointed_at
         .filter(|_| menu.is_none() && seen_by.is_none())
         .and_then(|sent| sent_message(&store, sent));
@@ -170,7 +157,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     };
     let is_drawn = room.width > 0.0 && room.height > 0.0 && nodes > 0;
     html! {
-        <section class="card views" aria-label={texts::views::cluster_view()} {onpointerdown}>
+        <section class={classes!("card", "views", may_ask.then_some("may-ask"), has_answer.then_some("answers"))}
+            aria-label={texts::views::cluster_view()}>
             <CaptionBar {switch_width} onclick={props.on_sentence.clone()} />
             <PictureSwitch place={switch} is_offered={has_switch} />
             if has_tour {
@@ -178,7 +166,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
                     title={texts::help::explain()} aria-label={texts::help::explain()} />
             }
             <div class={classes!("picture", (size != room).then_some("scaled-down"))} data-testid="picture"
-                data-picture={shown.name()} ref={picture.clone()} {inert} {onpointermove}
+                data-picture={shown.name()} ref={picture.clone()} {inert}
                 onpointerleave={on_point.reform(|_| None)}>
                 if let Some(experiment) = chart.filter(|_| is_drawn) {
                     <ExperimentChart {experiment} {size} />
@@ -208,9 +196,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
             </div>
             if let Some(contents) = message {
                 <div class="inspector-place"><div class="inspector" role="tooltip">{ contents }</div></div>
-            } else if let Some(entry) = entry.filter(|_| seen_by.is_none()) {
-                <div class="inspector-place"><div class="inspector"><EntryStatus {entry} /></div></div>
             }
+            <div>if has_answer && shown != Picture::Cluster { <ReasonList /> }</div>
             { key_history }
             { props.children.clone() }
         </section>

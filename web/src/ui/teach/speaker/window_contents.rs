@@ -12,6 +12,7 @@ use crate::session::{LessonView, View, use_view};
 use crate::texts::{self, keys, lecture, quick_actions, speaker};
 use crate::ui::cluster::prompt::Prompted;
 use crate::ui::cluster::what_happens_if::KeyedQuestions;
+use crate::ui::cluster::why::WhyList;
 use crate::ui::shared::widgets::{PtrEq, key_button, key_hint};
 use crate::words;
 
@@ -54,6 +55,7 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
     let is_improvising = use_view(View::is_improvising);
     let all_keys =
         (shows_all_keys || scene.is_none() && systems.is_none()) && !shows_slide && !is_alone;
+    let lists_why = use_view(|view| view.why.list().is_some());
     let lists_questions = use_view(View::lists_questions);
     let has_view = is_presenting && systems.is_none();
     let asks = scene.as_ref().is_some_and(LessonView::waits_for_answer);
@@ -77,6 +79,8 @@ pub(super) fn WindowContents(props: &WindowContentsProps) -> Html {
             <Prompted />
             if lists_questions {
                 <div class="speaker-offers"><KeyedQuestions />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
+            } else if lists_why {
+                <div class="speaker-offers"><WhyList />{ key_button("Escape", keys::escape(), lecture::close()) }</div>
             }
             <nav class="speaker-keys" aria-label={speaker::keys()}>
                 { key_button("ArrowLeft", "←", speaker::back()) }

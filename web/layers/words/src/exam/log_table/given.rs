@@ -6,7 +6,7 @@ use glassraft_base::NodeId;
 use glassraft_logs::{Cell, Row, Table};
 
 use crate::model::Answered;
-use crate::texts::{Phrase, copies, given, list, phrase, whole_paper};
+use crate::texts::{Phrase, given, list, phrase, whole_paper};
 
 /// What a table states besides the logs; `None` if it has nothing else.
 pub(super) fn given_facts(answered: &Answered) -> Option<Phrase> {
@@ -69,7 +69,7 @@ fn roles(table: &Table) -> Vec<Phrase> {
     };
     let count = those(Row::is_down).count();
     let down =
-        (count > 0).then(|| phrase!(copies::NodesDown, count, nodes = list(those(Row::is_down))));
+        (count > 0).then(|| phrase!(given::NodesDown, count, nodes = list(those(Row::is_down))));
     those(Row::leads)
         .map(given::leader)
         .chain(those(Row::is_candidate).map(given::candidate))

@@ -3,19 +3,17 @@
 use std::rc::Rc;
 
 use glassraft_base::Role;
-use glassraft_explanation::narration::Subject;
+use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_run::{LinkOverrides, NodeFrame};
 use glassraft_world::SystemKind;
 use glassraft_world::raft_log::LogEntry;
 use yew::prelude::*;
 
 use crate::model::DisplayState;
-use crate::session::{View, use_view};
-use crate::texts::{self, Argument, Voice, phrase};
-use crate::ui::cluster::entry_texts::{EntryId, EntryStatus, command, copies, is_doomed};
-use crate::ui::shared::widgets::{
-    Meter, VisibleRows, callback, clipped_key, density_class, use_rows,
-};
+use crate::session::{View, WhyCommand, use_store, use_view};
+use crate::texts::{self, Argument, phrase};
+use crate::ui::cluster::entry_texts::{EntryId, command, is_doomed};
+use crate::ui::shared::widgets::{Meter, VisibleRows, clipped_key, density_class, use_rows};
 use crate::words;
 
 use super::node_header::head;
@@ -27,7 +25,7 @@ struct Logs {
     /// How much of each log is committed.
     committed: Vec<u64>,
     links: Rc<LinkOverrides>,
-    voice: Voice,
+    may_ask_why: bool,
 }
 
 /// By the Log Matching Property two logs with the same last entry are equal, so the other entries
@@ -42,7 +40,7 @@ impl PartialEq for Logs {
             };
             Rc::ptr_eq(a, b) || is_same_log && key(a) == key(b)
         };
-        self.voice == other.voice
+        self.may_ask_why == other.may_ask_why
             && self.nodes.len() == other.nodes.len()
             && self.nodes.iter().zip(&other.nodes).all(is_same)
             && self.committed == other.committed
@@ -61,7 +59,7 @@ impl Logs {
                 .map(|node| frame.shown_commit(node))
                 .collect(),
             links: Rc::clone(&frame.links),
-            voice: view.voice,
+            may_ask_why: view.may_ask_why(),
         }
     }
 
@@ -176,11 +174,7 @@ pub(crate) fn LogTable() -> Html {
     });
     let total = entries.len();
     let rows = use_rows(total, true, None);
-    // The entry that the user asks about.
-    let asked = use_state_eq(|| None::<EntryId>);
-    let on_ask = callback(&asked, |asked, entry: EntryId| {
-        asked.set((**asked != Some(entry)).then_some(entry));
-    });
+    let on_ask = use_store().on(|entry: EntryId| WhyCommand::Ask(entry.question()));
     let (from, to) = rows.seen;
     let last = logs.nodes.iter().map(|node| node.last_index()).max();
     let index = |row: usize| {
@@ -219,11 +213,7 @@ pub(crate) fn LogTable() -> Html {
                 </table>
                 <p class="empty" hidden={total > 0}>{ why_empty }</p>
             </div>
-            if let Some(entry) = *asked {
-                <EntryStatus {entry} />
-            } else {
-                <p class="note" data-testid="log-note">{ words::systems::log_note(system) }</p>
-            }
+            <p class="note" data-testid="log-note">{ words::systems::log_note(system) }</p>
         </div>
     }
 }
@@ -272,18 +262,34 @@ fn what(logs: &Logs, logged: &LogEntry, command: &str, on_ask: &Callback<EntryId
         .written_key()
         .or(logged.as_command().map(str::as_bytes));
     let text = clipped_key(command, key.unwrap_or_default());
-    let copies = copies(&logs.nodes, &logs.links, entry);
-    let Some(copies) = copies.filter(|copies| !copies.is_committed) else {
+    let Some(tally) = uncommitted_copies(logs, entry) else {
         return html! { <code>{ text }</code> };
     };
     let onclick = on_ask.reform(move |_: MouseEvent| entry);
-    let label = words::views::copies(logs.voice, &copies);
     html! {
         <div>
-            <button type="button" class="plain" data-testid="open-entry" {onclick}><code>{ text }</code></button>
-            <Meter tally={copies.copies} {label} />
+            if logs.may_ask_why {
+                <button type="button" class="plain" data-testid="open-entry" {onclick}><code>{ text }</code></button>
+            } else {
+                <code>{ text }</code>
+            }
+            <Meter {tally} label={words::views::side(tally, false)} />
         </div>
     }
+}
+
+/// How many voters have an entry on disk; `None` once a node knows that it is committed.
+fn uncommitted_copies(logs: &Logs, entry: EntryId) -> Option<Tally> {
+    let is_holder = |node: &&Rc<NodeFrame>| node.entry(entry.index).map(EntryId::of) == Some(entry);
+    let holders = logs.nodes.iter().filter(is_holder);
+    if holders.clone().any(|node| node.commit >= entry.index) {
+        return None;
+    }
+    let sender = holders.max_by_key(|node| (node.role() == Some(Role::Leader), node.term))?;
+    Some(Tally::of(&sender.configuration.voters, |voter| {
+        let node = logs.nodes.get(voter.index());
+        node.is_some_and(|own| own.has_on_disk(entry.index, entry.term))
+    }))
 }
 
 fn cell(logs: &Logs, node: &NodeFrame, index: u64, shown: Option<&LogEntry>) -> Html {

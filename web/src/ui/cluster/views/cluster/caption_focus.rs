@@ -4,10 +4,14 @@ use std::rc::Rc;
 
 use glassraft_explanation::story::Topic;
 use glassraft_lessons::visible_data::CaptionFocus;
+use glassraft_reasons::{Answer, Question};
 
 use crate::session::View;
 
 pub(super) fn caption_focus(view: &View) -> CaptionFocus {
+    if let Some(answer) = view.why.answer() {
+        return focus_of_answer(answer);
+    }
     let (throttled, frame) = (&view.throttled, &view.frame);
     // At its pauses, a lesson names what matters itself. Among the writes of other clients, the rows would never come to rest.
     let is_at_pause = throttled
@@ -38,4 +42,15 @@ pub(super) fn caption_focus(view: &View) -> CaptionFocus {
     // Kubernetes reads and writes keys of its own all the time.
     focus.key.take_if(|_| frame.has_kubernetes());
     focus
+}
+
+fn focus_of_answer(answer: &Answer) -> CaptionFocus {
+    let newest = answer.entries.iter().map(|(_, index)| *index).max();
+    let (index, key) = match &answer.question {
+        Question::Entry { index, .. } => (Some(*index), None),
+        Question::Value { key, .. } => (newest, Some(Rc::from(&key[..]))),
+        Question::Request(_) => (newest, None),
+        Question::Leader | Question::Vote(_) => (None, None),
+    };
+    CaptionFocus { index, key }
 }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use glassraft_base::NodeId;
+use glassraft_reasons::Answer;
 use glassraft_run::NodeState;
 use yew::prelude::*;
 
@@ -13,6 +14,7 @@ use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Source;
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::text_width::{fitting_font, text_em};
+use crate::ui::cluster::why::{has_reason, use_answer};
 use crate::ui::shared::widgets::px;
 
 use super::catalog::{catalog, source_below};
@@ -47,6 +49,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
     let nodes = || props.content.nodes.iter();
     let shared = Shared {
         pointed: *pointed,
+        answer: use_answer(),
         names_terms: !use_named().hides_terms,
         longest: nodes()
             .flat_map(|node| node.cells.iter().flatten())
@@ -67,6 +70,7 @@ pub(super) fn Columns(props: &ColumnsProps) -> Html {
 struct Shared {
     /// The entry that the user points at, in a log or by a value that it has written.
     pointed: Option<Source>,
+    answer: Option<Rc<Answer>>,
     /// The width of the longest command in any log.
     longest: f64,
     names_terms: bool,
@@ -88,7 +92,12 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
     } else {
         row.log + layout.measures.log_height + 6.0
     };
-    let note = disk_note(layout, content, node, column.width);
+    let answer = shared.answer.as_ref();
+    let note = if answer.is_some_and(|open| has_reason(open, node.node)) {
+        None
+    } else {
+        disk_note(layout, content, node, column.width)
+    };
     let log = log(props, node, column.width, shared);
     html! {
         <g key={node.node.number()} class={classes!("column", state_class(node.state), node.outdated.then_some("outdated"),
@@ -114,12 +123,14 @@ fn column(props: &ColumnsProps, node: &NodeContent, shared: &Shared) -> Html {
 fn log(props: &ColumnsProps, node: &NodeContent, column: f64, shared: &Shared) -> Html {
     let (width, longest) = (column - 2.0 * inset(column), shared.longest);
     let cells = props.content.rows.iter().zip(&node.cells).map(|(row, cell)| {
-        let is_compared = props.compared.iter().any(|(at, index)| *at == node.node && row.indexes.contains(index));
+        let is_here = |(at, index): &(NodeId, u64)| *at == node.node && row.indexes.contains(index);
+        let is_compared = shared.answer.is_none() && props.compared.iter().any(is_here);
+        let is_asked_about = shared.answer.as_ref().is_some_and(|answer| answer.entries.iter().any(is_here));
         let pointed = shared.pointed.filter(|entry| row.indexes.contains(&entry.index));
         let is_pointed = pointed.zip(cell.as_ref()).is_some_and(|(entry, own)| own.terms.contains(&entry.term));
         html! {
             <LogCell row={row.clone()} cell={cell.clone()} {width} {is_compared} {is_pointed} {longest} names_term={shared.names_terms}
-                on_entry={&props.on_entry} />
+                {is_asked_about} on_entry={&props.on_entry} />
         }
     });
     html! {

@@ -36,6 +36,7 @@ fn use_first_click() -> bool {
         let is_guided = throttled.lesson.is_some()
             || throttled.task.is_some()
             || throttled.running_question.is_some()
+            || view.why.answer().is_some()
             || view.can_skip();
         let is_free = !is_guided && view.report().is_none() && !is_explained;
         is_free && view.page == PageView::Full && view.frame.leader().is_some()

@@ -18,7 +18,7 @@ const WIDTH_FOR_TERM_EM: f64 = 6.0;
 /// The space before the term.
 const INDENT_EM: f64 = 0.35;
 
-pub(in crate::ui::cluster::views) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
+pub(super) fn entry_below(event: &PointerEvent) -> Option<EntryId> {
     let target = event.target_dyn_into::<Element>()?;
     let chip = target.closest("[data-entry-term]").ok()??;
     let number = |name| chip.get_attribute(name)?.parse().ok();
@@ -35,6 +35,8 @@ pub(super) struct LogCellProps {
     pub(super) width: f64,
     /// Whether a voter has compared the entry before refusing a candidate.
     pub(super) is_compared: bool,
+    /// Whether the open answer is about the entry.
+    pub(super) is_asked_about: bool,
     /// Whether the user points at the entry, or at a value that it has written.
     pub(super) is_pointed: bool,
     /// The width of the longest command in any cell, which decides for all whether they name their terms.
@@ -94,6 +96,7 @@ pub(super) fn LogCell(props: &LogCellProps) -> Html {
                 { texts(cell, mark, (width, middle), font, props.longest) }
             }
             if props.is_compared { { part("compared", 0.0) } }
+            if props.is_asked_about { { part("asked-about", 0.0) } }
         </g>
     }
 }

@@ -8,13 +8,15 @@ use glassraft_base::{NodeId, Role};
 use glassraft_explanation::narration::{Sentence, Subject};
 use glassraft_explanation::stop::{Highlight, Meter};
 use glassraft_explanation::story::Stage;
+use glassraft_reasons::Question;
 use glassraft_run::NodeFrame;
 use glassraft_world::SystemKind;
 use yew::prelude::*;
 
-use crate::session::{View, use_view};
+use crate::session::{Store, View, WhyCommand, use_store, use_view};
 use crate::ui::cluster::views::appearance::is_outdated;
 use crate::ui::cluster::views::geometry::Area;
+use crate::ui::cluster::why::has_reason;
 
 use super::layout::Layout;
 use super::measures::Measures;
@@ -29,10 +31,13 @@ pub(super) struct MetersProps {
 
 #[component]
 pub(super) fn Meters(props: &MetersProps) -> Html {
+    let store = use_store();
     let nodes = use_view(|view| {
+        let answer = view.why.answer();
         view.frame
             .nodes
             .iter()
+            .filter(|node| answer.is_none_or(|open| !has_reason(open, node.node)))
             .map(|node| {
                 (
                     node.node,
@@ -48,6 +53,7 @@ pub(super) fn Meters(props: &MetersProps) -> Html {
         .filter_map(|(node, count, status, fault)| {
             let room = props.layout.meter_area(node.index())?;
             Some(draw(
+                &store,
                 node,
                 count,
                 status,
@@ -61,6 +67,7 @@ pub(super) fn Meters(props: &MetersProps) -> Html {
 
 /// Draws a node's meter, and its status label below that.
 fn draw(
+    store: &Store,
     node: NodeId,
     count: Option<Count>,
     status: Option<Status>,
@@ -78,16 +85,21 @@ fn draw(
         height: room.height - meter_height,
         ..room
     };
-    let mut label =
-        status.and_then(|own| status_label::draw(own, fault, node, measures, below_meter));
-    let meter = count.and_then(|Count { class: [kind, colour], index, forms }| {
+    let mut label = status.and_then(|own| {
+        let ask = own
+            .is_about_election()
+            .then(|| store.on_click(WhyCommand::Ask(Question::Vote(node))));
+        status_label::draw(own, fault, node, measures, below_meter, ask)
+    });
+    let meter = count.and_then(|Count { class: [kind, colour], index, question, forms }| {
         let above_label = Area { height: meter_height, ..room };
         let with_label = label.as_ref().and_then(|_| meter_drawing::draw_with_names(measures, &forms, above_label));
         // The label gives way to the meter if they cannot both be read.
         label.take_if(|_| with_label.is_none());
         let drawing = with_label.or_else(|| meter_drawing::draw(measures, &forms, room))?;
         Some(html! {
-            <g data-testid={format!("front-{}", node.number())} data-counted={index.map(|counted| counted.to_string())}>
+            <g data-testid={format!("front-{}", node.number())} data-counted={index.map(|counted| counted.to_string())}
+                class="asks" onclick={store.on_click(question)}>
                 <g class={classes!(kind, colour)}>{ drawing }</g>
             </g>
         })

@@ -3,11 +3,12 @@
 use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_raft::has_majority;
+use glassraft_reasons::Question;
 use glassraft_run::{NodeFrame, NodeState};
 
-use crate::session::View;
+use crate::session::{View, WhyCommand};
 use crate::texts::{self, phrase};
-use crate::ui::cluster::entry_texts::{keyed_value, value};
+use crate::ui::cluster::entry_texts::{EntryId, keyed_value, value};
 use crate::words;
 
 use super::meter_drawing::{Part, RESERVED};
@@ -26,6 +27,8 @@ pub(super) struct Count {
     pub(super) class: [&'static str; 2],
     /// The index of the entry, if replicas are counted.
     pub(super) index: Option<u64>,
+    /// What a click on the meter asks.
+    pub(super) question: WhyCommand,
     /// The ways to show the count, the fullest first.
     pub(super) forms: Vec<Vec<Part>>,
 }
@@ -48,6 +51,7 @@ pub(super) fn votes(node: &NodeFrame, role: Role) -> Count {
     Count {
         class: ["votes", if is_elected { "yes" } else { "" }],
         index: None,
+        question: WhyCommand::Ask(Question::Leader),
         forms,
     }
 }
@@ -114,6 +118,7 @@ pub(super) fn replicas(view: &View, leader: &NodeFrame) -> Option<Count> {
     Some(Count {
         class: ["copies", if meter.is_green { "yes" } else { "" }],
         index: Some(meter.index),
+        question: WhyCommand::Ask(EntryId::of(entry).question()),
         forms,
     })
 }
@@ -131,6 +136,7 @@ pub(super) fn confirmations(leader: &NodeFrame, by: &[NodeId]) -> Count {
     Count {
         class: ["confirmations", if is_confirmed { "yes" } else { "" }],
         index: None,
+        question: WhyCommand::AskAboutClient(None),
         forms: vec![full, named],
     }
 }
@@ -184,6 +190,7 @@ pub(super) fn followers(view: &View, leader: &NodeFrame) -> Count {
             },
         ],
         index: None,
+        question: WhyCommand::Ask(Question::Leader),
         forms: vec![lines],
     }
 }

@@ -9,6 +9,7 @@
 //! | a node | [`node`], [`node_label`], [`election_timer`] |
 //! | the meter, in which a majority is counted | [`meter`], [`meter_counts`], [`meter_replicas`], [`meter_drawing`] |
 //! | the label below a node, such as its vote | [`status`], [`status_label`] |
+//! | the reasons and repairs of an answer to “Why?” | [`reasons`], [`reason_fitting`] |
 //! | the column below a node | [`mod@column`], [`log`], [`row_labels`], [`caption_focus`] |
 //! | the catalog in a column | [`catalog`], [`catalog_value`], [`catalog_footer`], [`catalog_browsing`], [`catalog_table`], [`leases`] |
 //! | wires, messages and clients | [`network`] |
@@ -50,6 +51,8 @@ mod partition;
 mod picture;
 mod program_exits;
 mod proportions;
+mod reason_fitting;
+mod reasons;
 mod row_labels;
 mod seen_by_node;
 mod status;
@@ -60,7 +63,6 @@ pub(super) use drag::Drag;
 pub(super) use layout::Layout;
 pub(super) use layout_needs::{use_needs, use_ordered_needs};
 pub(crate) use legend::marks_of_cluster;
-pub(super) use log::entry_below;
 pub(super) use mesh::Mesh;
 pub(crate) use mesh::is_mesh;
 #[cfg(all(test, not(target_family = "wasm")))]

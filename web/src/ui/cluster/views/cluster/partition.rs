@@ -11,6 +11,7 @@ use crate::session::use_view;
 use crate::texts::{self, phrase};
 use crate::ui::cluster::views::geometry::Area;
 use crate::ui::cluster::views::text_width::{bold_em, fitting_font, text_em};
+use crate::ui::cluster::why::use_answer;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
@@ -30,6 +31,13 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
     let placed = Rc::clone(layout);
     let voters = use_view(move |view| voters(&view.frame, &placed));
     let system = use_view(|view| view.setup.system_kind());
+    // The links between two sides have no wires that an answer could mark.
+    let blocked = use_answer()
+        .map(|answer| answer.wires())
+        .unwrap_or_default();
+    let is_in_the_way = blocked
+        .iter()
+        .any(|(from, to)| layout.cut_between(from.index(), to.index()).is_some());
     let sides = layout
         .sides
         .iter()
@@ -51,7 +59,7 @@ pub(super) fn Partition(props: &PartitionProps) -> Html {
                     px(layout.sides[next].bottom() - 10.0)
                 )
             };
-            html! { <path key={next} class="cut-line" d={path} /> }
+            html! { <path key={next} class={classes!("cut-line", is_in_the_way.then_some("in-the-way"))} d={path} /> }
         });
     html! { <g class={classes!("partition", bridge(layout).map(|_| "bridged"))}><g>{ for sides }</g><g>{ for cuts }</g></g> }
 }

@@ -15,6 +15,7 @@ use crate::ui::cluster::views::catalog_controls::Asking;
 use crate::ui::cluster::views::data::Fingerprint;
 use crate::ui::cluster::views::lesson_focus::use_named;
 use crate::ui::cluster::views::node_and_message_shapes::hatch;
+use crate::ui::cluster::why::{ReasonList, use_answer};
 use crate::ui::shared::widgets::px;
 
 use super::broken_rules::BrokenRulesLabel;
@@ -34,6 +35,8 @@ use super::network::Band;
 use super::node::Node;
 use super::partition::Partition;
 use super::program_exits::ProgramExits;
+use super::reason_fitting::{Detail, Fit};
+use super::reasons::Reasons;
 use super::row_labels::RowLabels;
 use super::status::compared_entries;
 use super::stray_messages::StrayMessages;
@@ -85,6 +88,8 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             .as_ref()
             .is_some_and(LessonView::waits_for_answer)
     });
+    let fitted = use_answer().map(|answer| (Fit::of(&answer, layout), answer));
+    let detail = fitted.as_ref().map(|(fit, _)| fit.detail);
     let real_cluster = use_view(|view| view.report().cloned());
     let (width, height) = (layout.size.width, layout.size.height);
     let ids: Vec<NodeId> = NodeId::first(u8::try_from(layout.columns.len()).unwrap_or(0)).collect();
@@ -123,6 +128,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
                 <Node key={node.number()} {node} layout={Rc::clone(layout)} names_only={props.names_only}
                     catalog={content.spoken(node)} open_menu={open_menu.clone()} />
             }) }</g>
+            <g>if let Some((fit, answer)) = fitted { <Reasons layout={Rc::clone(layout)} {answer} {fit} /> }</g>
             // Keys, wires and messages follow after the nodes in the order of the Tab key.
             if real_cluster.is_none() {
                 <RowLabels layout={Rc::clone(layout)} content={Rc::clone(&content)} asking={has_controls.then(|| asking.clone())} />
@@ -142,6 +148,9 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             <Scroller content={Rc::clone(&content)} browsing={browsing.clone()}>{ drawing }</Scroller>
             if has_catalogs && has_controls { <Controls content={Rc::clone(&content)} {browsing} /> }
             if has_catalogs { { spoken_table(&content) } }
+            <div>
+                if detail.is_some_and(|own| !own.has_repairs()) { <ReasonList only_repairs={detail != Some(Detail::OnlySigns)} /> }
+            </div>
         </>
     }
 }

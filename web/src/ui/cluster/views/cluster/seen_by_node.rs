@@ -199,7 +199,7 @@ fn own_node(
                 { label.draw(&look, &layout.measures) }
                 { dots(id, radius, within_card(radius, layout.measures.head()), onmore) }
             </g>
-            { vote.and_then(|status| status_label::draw(status, None, id, &layout.measures, room)) }
+            { vote.and_then(|status| status_label::draw(status, None, id, &layout.measures, room, None)) }
         </g>
     })
 }

@@ -136,6 +136,14 @@ impl Status {
         [long.text(), short.text()]
     }
 
+    /// Whether the label is about the node's part in an election, and not about its machine.
+    pub(super) fn is_about_election(self) -> bool {
+        matches!(
+            self,
+            Self::Waits { .. } | Self::VotedForItself | Self::VotedFor(_) | Self::Refused(_)
+        )
+    }
+
     pub(super) fn class(self) -> &'static str {
         match self {
             Self::Waits { is_first: true, .. } => "time-left first",

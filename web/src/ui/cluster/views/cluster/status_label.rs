@@ -20,6 +20,7 @@ pub(super) fn draw(
     node: NodeId,
     measures: &Measures,
     front: Area,
+    onclick: Option<Callback<MouseEvent>>,
 ) -> Option<Html> {
     // The label keeps clear of a meter above it, unless it could not be read then.
     let (lowest, usual) = (1.2 * measures.least, measures.status - 2.0);
@@ -39,7 +40,8 @@ pub(super) fn draw(
         front.bottom() - height / 2.0,
     );
     Some(html! {
-        <g class={classes!("node-status", status.class())} data-testid={format!("status-{}", node.number())}>
+        <g class={classes!("node-status", status.class(), onclick.is_some().then_some("asks"))}
+            data-testid={format!("status-{}", node.number())} {onclick}>
             <title>{ texts[0].clone() }</title>
             <rect x={px(x - width / 2.0)} y={px(y - height / 2.0)} width={px(width)} height={px(height)} rx={px(height / 2.0)} />
             <text x={px(x)} y={px(y)} dy="0.35em" font-size={px(font)}>{ text.clone() }</text>

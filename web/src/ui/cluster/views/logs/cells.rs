@@ -1,5 +1,6 @@
 //! The log in a row: its snapshot, entries and folds, and the marks that point into it.
 
+use glassraft_base::NodeId;
 use glassraft_explanation::narration::Subject;
 use glassraft_lessons::paper::{snapshot_of, undiscarded};
 use glassraft_lessons::visible_data::lagging_applied;
@@ -18,8 +19,13 @@ use super::columns::{Column, GAP_EM};
 use super::labels::{PADDING_EM, is_bold, is_stressed, label, value_start_em};
 use super::layout::Layout;
 
-/// The log of a node, around the middle of its row.
-pub(super) fn draw(layout: &Layout, node: &NodeFrame, on_entry: &Callback<EntryId>) -> Html {
+/// The log of a node, around the middle of its row. `asked_about` are the entries that the open answer outlines.
+pub(super) fn draw(
+    layout: &Layout,
+    node: &NodeFrame,
+    asked_about: &[(NodeId, u64)],
+    on_entry: &Callback<EntryId>,
+) -> Html {
     if layout.is_blank() {
         let font = layout.heights.small.min(layout.log_font);
         return html! {
@@ -42,12 +48,19 @@ pub(super) fn draw(layout: &Layout, node: &NodeFrame, on_entry: &Callback<EntryI
         let column = layout.column_of(*index).filter(|column| !column.is_fold())?;
         Some(html! { <g class="compared" data-index={index.to_string()}>{ ring(layout, area(layout, column)) }</g> })
     });
+    let outlines = asked_about
+        .iter()
+        .filter(|(at, _)| *at == node.node)
+        .filter_map(|(_, index)| {
+            Some(rect("asked-about", area(layout, layout.column_of(*index)?)))
+        });
     html! {
         <g font-size={px(layout.log_font)}>
             <>{ saved(layout, node) }</>
             <>{ snapshot(layout, node) }</>
             <g>{ for cells }</g>
             <g>{ for rings }</g>
+            <g>{ for outlines }</g>
             { deleted(layout, node) }
             { marks(layout, node) }
         </g>

@@ -125,6 +125,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
     let layout = PtrEq(use_memo(inputs, |(shown, named, leader, ..)| {
         Layout::new(&store.view(), named, *leader, shown.is_asking, (size, kind))
     }));
+    let asked_about = use_view(|view| Some(view.why.answer()?.entries.clone())).unwrap_or_default();
     let heights = &layout.heights;
     let nodes = || layout.frame.nodes.iter().map(|node| node.node);
     let centers: Vec<_> = nodes().map(|node| layout.badge(node)).collect();
@@ -143,7 +144,7 @@ pub(super) fn LogsPicture(props: &LogsPictureProps) -> Html {
             viewBox={format!("0 0 {} {}", px(size.width), px(size.height))} role="group"
             aria-label={texts::logs_view::label()}>
             { hatch() }
-            { table::draw(&layout, &props.on_entry, &props.asking, &on_select) }
+            { table::draw(&layout, &asked_about, &props.on_entry, &props.asking, &on_select) }
             { network::faults(&layout) }
             <g>{ for badges }</g>
             <ClientMarks {centers} {radius} font={heights.least} />

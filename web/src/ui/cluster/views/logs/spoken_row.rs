@@ -7,7 +7,6 @@ use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 
 use crate::texts::{self, Phrase, list, logs_view, phrase};
-use crate::ui::cluster::entry_texts::{EntryId, copies};
 use crate::words;
 
 use super::fields::Field;
@@ -45,13 +44,6 @@ pub(super) fn row(layout: &Layout, node: &NodeFrame) -> String {
             matched = peer.match_index()
         ));
     }
-    // The leader tells what its oldest uncommitted entry is waiting for.
-    let open = node
-        .entry(node.commit + 1)
-        .filter(|_| layout.focus.leader == Some(id));
-    let status =
-        open.and_then(|entry| copies(&layout.frame.nodes, &layout.frame.links, EntryId::of(entry)));
-    said.extend(status.map(|status| words::views::copies(layout.voice, &status).into()));
     said.extend(network(layout, id));
     said.extend(
         layout

@@ -31,6 +31,7 @@ const MAX_TITLE_CHARS: usize = 400;
 
 pub(super) fn draw(
     layout: &Layout,
+    asked_about: &[(NodeId, u64)],
     on_entry: &Callback<EntryId>,
     asking: &Asking,
     on_select: &Callback<NodeId>,
@@ -49,7 +50,7 @@ pub(super) fn draw(
                 <g class={classes!("row", state_class(node.state))} data-row={node.node.number().to_string()}
                     role="img" aria-label={spoken_row::row(layout, node)}>
                     <g>{ for fields }</g>
-                    { cells::draw(layout, node, on_entry) }
+                    { cells::draw(layout, node, asked_about, on_entry) }
                     <>{ note(layout, node) }</>
                 </g>
                 <>{ selector(layout, node, on_select) }</>

@@ -7,7 +7,7 @@ use glassraft_base::{NodeId, Role};
 use glassraft_run::{Asked, Told};
 use yew::prelude::*;
 
-use crate::session::{View, use_view};
+use crate::session::{View, use_store, use_view};
 use crate::texts::{self, Voice, phrase};
 use crate::ui::cluster::views::client::{self, AtNode, bubble, class, corner, result};
 use crate::ui::cluster::views::geometry::{Area, Point};
@@ -82,7 +82,8 @@ pub(super) fn Clients(props: &ClientsProps) -> Html {
         .iter()
         .filter(|(at, _)| !boxed.contains(&at.node))
         .filter_map(|(at, _)| mark(at, layout));
-    html! { <g class="clients"><>{ for drawn }</><g>{ for marks }</g></g> }
+    let onclick = client::ask_on_click(&use_store());
+    html! { <g class="clients asks" {onclick}><>{ for drawn }</><g>{ for marks }</g></g> }
 }
 
 /// The one write or deletion for which the user's client at a node is waiting.
@@ -244,6 +245,9 @@ impl<'a> ClientBox<'a> {
             <g class={classes!("client", class(status), is_old.then_some("old"), read.as_ref().map(|_| "read"))} data-testid="client"
                 data-node={(client.node + 1).to_string()} data-from={client.came_from.map(|from| (from + 1).to_string())}>
                 <rect x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="7" />
+                if client.is_asked_about {
+                    <rect class="asked-about" x={px(area.x)} y={px(area.y)} width={px(area.width)} height={px(area.height)} rx="7" />
+                }
                 <>{ for lines }</>
             </g>
         }

@@ -9,6 +9,7 @@ use crate::session::use_view;
 use crate::ui::cluster::menu::OpenMenu;
 use crate::ui::cluster::views::geometry::Point;
 use crate::ui::cluster::views::message_button::on_activation;
+use crate::ui::cluster::why::use_answer;
 use crate::ui::shared::widgets::px;
 use crate::words;
 
@@ -97,8 +98,13 @@ pub(super) fn WireLine(props: &WireLineProps) -> Html {
     let open = opener(wire, route, &props.open_menu);
     let name = words::menu::link_hint([wire.hub, wire.peer], [wire.outward, wire.inward]);
     let (a, b) = wire.pair();
+    let blocked = use_answer()
+        .map(|answer| answer.wires())
+        .unwrap_or_default();
+    let is_in_the_way = blocked.contains(&(a, b)) || blocked.contains(&(b, a));
     html! {
-        <g class={classes!("link-place", fault_class(wire))} role="button" {tabindex} aria-label={name.clone()}
+        <g class={classes!("link-place", fault_class(wire), is_in_the_way.then_some("in-the-way"))} role="button" {tabindex}
+            aria-label={name.clone()}
             data-testid={MenuTarget::Link(a, b).test_id()}
             onclick={open.reform(|_: MouseEvent| ())} oncontextmenu={open.reform(|event: MouseEvent| event.prevent_default())}
             onkeydown={on_activation(open)}>

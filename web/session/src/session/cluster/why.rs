@@ -1,0 +1,95 @@
+//! When the user may ask why, and about which moment.
+
+use glassraft_reasons::Moment;
+use glassraft_world::SystemKind;
+
+use crate::model::{CommandError, PageView, Screen};
+use crate::session::learn::lesson_view::LessonView;
+use crate::session::state::Session;
+use crate::session::view::View;
+use crate::texts;
+
+use super::why_state::{AskedMoment, MomentId, WhyCommand};
+
+impl Session {
+    /// The shown moment, for computing its reasons.
+    pub fn moment(&self) -> Moment<'_> {
+        Moment {
+            frame: self.playback.frame(),
+            trace: self.run().trace(),
+            setup: self.setup(),
+            now: self.playback.now(),
+        }
+    }
+}
+
+impl View {
+    /// Whether the user may ask why. An answer must not do a student's work, settle an open question, or tell what one node cannot know.
+    pub fn may_ask_why(&self) -> bool {
+        let run = &self.throttled;
+        let shows_run = matches!(self.screen, Screen::Run | Screen::Trial(_))
+            && !self.shows_slide()
+            && !self.asks_without_picture()
+            && self.lesson_chart().is_none();
+        // Nothing is known about the insides of a real cluster or of a student's program.
+        let is_simulated =
+            self.report().is_none() && self.setup.system_kind() != SystemKind::Maelstrom;
+        let would_give_away = run.task.is_some()
+            || self.question().is_some()
+            || run.running_question.is_some()
+            || self.seen_by().is_some();
+        let lesson = run.lesson.as_ref();
+        shows_run
+            && is_simulated
+            && !would_give_away
+            && lesson.is_none_or(|open| allows_asking(open, self.page))
+    }
+
+    /// Executes a command about the reasons for the shown moment.
+    pub(crate) fn ask_why(
+        &mut self,
+        command: WhyCommand,
+        session: &Session,
+    ) -> Result<(), CommandError> {
+        // Work in the background, such as a replay, is about to show another moment.
+        if !self.may_ask_why() || session.is_busy() {
+            return Ok(());
+        }
+        if !matches!(command, WhyCommand::Close | WhyCommand::CloseList) {
+            self.lecture.close_prompt();
+        }
+        let asked = AskedMoment {
+            id: self.moment_id(session),
+            moment: session.moment(),
+            may_act: !session.only_watches(session.branch()),
+        };
+        self.why
+            .execute(command, asked, &mut self.playing)
+            .map_err(|unknown| CommandError::Line(texts::told(&unknown.wording())))
+    }
+
+    /// Closes an answer that may no longer be true, or that may no longer be shown.
+    pub(crate) fn close_outdated_answer(&mut self, session: &Session) {
+        let has_moved = self.why.is_outdated_at(self.moment_id(session));
+        if self.playing || has_moved || !self.may_ask_why() {
+            self.why.close();
+        }
+    }
+
+    fn moment_id(&self, session: &Session) -> MomentId {
+        MomentId {
+            run: self.runs,
+            branch: session.branch(),
+            position: session.playback.shown(),
+        }
+    }
+}
+
+/// Whether a lesson lets the user ask. A beginner who reads it alone has yet to learn the terms that the answers use.
+fn allows_asking(lesson: &LessonView, page: PageView) -> bool {
+    if lesson.is_plain() {
+        return false;
+    }
+    let is_too_early = lesson.is_for_beginners() && page != PageView::Presenting;
+    lesson.left || lesson.arrived && !lesson.waits_for_answer() && !is_too_early
+}

@@ -1,0 +1,40 @@
+//! The open answer, and the buttons that follow its sentences.
+
+use std::rc::Rc;
+
+use glassraft_base::NodeId;
+use glassraft_reasons::Answer;
+use yew::prelude::*;
+
+use crate::session::{SessionCommand, WhyCommand, use_store, use_view};
+use crate::texts;
+
+/// The answer that is open.
+#[hook]
+pub(crate) fn use_answer() -> Option<Rc<Answer>> {
+    use_view(|view| view.why.answer().cloned())
+}
+
+/// Whether an answer has a reason or a repair for a node, which then takes the place of the node's meter and label.
+pub(crate) fn has_reason(answer: &Answer, node: NodeId) -> bool {
+    answer.nodes.iter().any(|reason| reason.node == node)
+        || answer.repairs.iter().any(|repair| repair.node == node)
+}
+
+/// The link to the moment of an answer's cause, and the button that closes the answer.
+#[component]
+pub(crate) fn AnswerButtons() -> Html {
+    let store = use_store();
+    let cause = use_view(|view| view.why.answer()?.cause);
+    html! {
+        <span class="answer-buttons">
+            if let Some(event) = cause {
+                <button type="button" data-testid="to-cause" onclick={store.on_click(SessionCommand::GoTo(event.0 + 1))}>
+                    { texts::why::to_cause() }
+                </button>
+            }
+            <button type="button" class="close-answer" data-testid="close-answer" title={texts::why::close()}
+                aria-label={texts::why::close()} onclick={store.on_click(WhyCommand::Close)} />
+        </span>
+    }
+}

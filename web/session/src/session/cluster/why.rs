@@ -51,11 +51,11 @@ impl View {
         command: WhyCommand,
         session: &Session,
     ) -> Result<(), CommandError> {
-        // Work in the background, such as a replay, is about to show another moment.
-        if !self.may_ask_why() || session.is_busy() {
-            return Ok(());
-        }
         if !matches!(command, WhyCommand::Close | WhyCommand::CloseList) {
+            // Work in the background, such as a replay, is about to show another moment.
+            if !self.may_ask_why() || session.is_busy() {
+                return Ok(());
+            }
             self.lecture.close_prompt();
         }
         let asked = AskedMoment {

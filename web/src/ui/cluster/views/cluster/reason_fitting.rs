@@ -3,7 +3,7 @@
 use glassraft_reasons::Answer;
 
 use crate::ui::cluster::views::geometry::Area;
-use crate::ui::cluster::views::text_width::bold_em;
+use crate::ui::cluster::views::text_width::{bold_em, halves};
 use crate::ui::cluster::views::wrapped_text::{LEADING, widest, wrap};
 use crate::{texts, words};
 
@@ -16,6 +16,12 @@ pub(super) const BUTTON_PADDING_EM: f64 = 0.5;
 
 /// The part of its width to which a line may be condensed.
 const MIN_CONDENSED_SHARE: f64 = 0.72;
+
+/// The part of its width to which a line is condensed if that saves another line.
+const TIGHT_SHARE: f64 = 0.8;
+
+/// The largest size of a sign that stands alone, as a multiple of the smallest letters.
+const MAX_SIGN_EM: f64 = 1.7;
 
 const FONT_STEP_PX: f64 = 0.5;
 
@@ -46,6 +52,8 @@ impl Detail {
 pub(super) struct Fit {
     pub(super) detail: Detail,
     pub(super) font: f64,
+    /// Whether lines are condensed rather than broken.
+    is_tight: bool,
 }
 
 /// The texts below one node.
@@ -75,7 +83,18 @@ impl Fit {
             .filter(|detail| !layout.is_narrow() || !detail.has_repairs());
         let mut choices = usable.flat_map(|detail| {
             let fonts = std::iter::successors(Some(measures.log), smaller);
-            fonts.map(move |font| Self { detail, font })
+            let tight = Self {
+                detail,
+                font: measures.least,
+                is_tight: true,
+            };
+            fonts
+                .map(move |font| Self {
+                    detail,
+                    font,
+                    is_tight: false,
+                })
+                .chain([tight])
         });
         let fits_everywhere = |fit: &Self| {
             (0..layout.columns.len()).all(|node| {
@@ -83,15 +102,18 @@ impl Fit {
                 room.is_none_or(|area| fit.has_room(&fit.lines(answer, node, area), area))
             })
         };
+        let height = layout.meter_area(0).map_or(0.0, |room| room.height);
         choices.find(fits_everywhere).unwrap_or(Self {
             detail: Detail::OnlySigns,
-            font: measures.least,
+            font: (height / LEADING).clamp(measures.least, MAX_SIGN_EM * measures.least),
+            is_tight: false,
         })
     }
 
     /// The texts below the node with this index. A repair takes the place of a note.
     pub(super) fn lines(self, answer: &Answer, node: usize, room: Area) -> Lines {
-        let width_em = room.width / self.font;
+        let share = if self.is_tight { TIGHT_SHARE } else { 1.0 };
+        let width_em = room.width / self.font / share;
         let mut lines = Lines::default();
         if self.detail.has_repairs() {
             let repair = answer.repairs.iter().find(|own| own.node.index() == node);
@@ -102,13 +124,13 @@ impl Fit {
         };
         lines.label = match self.detail {
             Detail::OnlySigns => wrap(words::why::sign(reason), width_em),
-            _ => wrap(&words::why::label(reason), width_em),
+            _ => balanced(&words::why::label(reason), width_em),
         };
         if let Some(note) = reason.note()
             && self.detail.has_notes()
             && lines.repair.is_none()
         {
-            lines.note = wrap(&texts::told(&note), width_em);
+            lines.note = balanced(&texts::told(&note), width_em);
         }
         lines
     }
@@ -122,5 +144,14 @@ impl Fit {
         }
         height_em == 0.0
             || height_em * self.font <= room.height && width_em * self.font <= room.width
+    }
+}
+
+/// The lines of a text. Two lines get a similar width, so that the second is not a single digit.
+fn balanced(text: &str, width_em: f64) -> Vec<String> {
+    let lines = wrap(text, width_em);
+    match halves(text).map(|both| both.map(str::to_owned)) {
+        Some(even) if lines.len() == 2 && widest(&even) <= width_em => even.into(),
+        _ => lines,
     }
 }

@@ -64,7 +64,13 @@ fn reason(
     let note = lines.note.iter().map(|text| ("reason-note", text));
     let texts = label.chain(note).enumerate().map(|(place, (class, text))| {
         let y = room.y + (place as f64 + 0.5) * LEADING * font;
-        line(class, text, (room.middle().x, y), font, room.width)
+        line(
+            class,
+            text.trim_end(),
+            (room.middle().x, y),
+            font,
+            room.width,
+        )
     });
     let is_about_election = matches!(answer.question, Question::Leader | Question::Vote(_));
     let onclick = is_about_election.then(|| store.on_click(WhyCommand::Ask(Question::Vote(node))));

@@ -130,7 +130,7 @@ pub(crate) fn KeyLine() -> Html {
                     } else if turn != Some(Turn::Nowhere) {
                         { space_button(&store, go_on, label) }
                     }
-                    { key_button(",", ",", comma) }
+                    if !(has_left && may_ask_why) { { key_button(",", ",", comma) } }
                     { key_button("w", "W", quick_actions::write_key()) }
                     if !has_lesson || has_left { { key_button("e", "E", lecture::step_write_key()) } }
                     if let Some(node) = paused {

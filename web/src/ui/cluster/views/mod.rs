@@ -131,7 +131,7 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let glides = last_size.replace(size) == size;
     let store = use_store();
     let on_entry = use_callback(store.clone(), |entry: EntryId, own| {
-        own.send(WhyCommand::Ask(entry.question()).into())
+        own.send(WhyCommand::Ask(entry.question()).into());
     });
     let may_ask = use_view(View::may_ask_why);
     let has_answer = use_view(|view| view.why.answer().is_some());

@@ -86,6 +86,20 @@ fn each_caption_is_true_and_says_what_matters() {
     conclude("Captions", findings);
 }
 
+#[test]
+fn a_new_leader_is_not_called_out_of_touch_before_its_followers_have_heard_from_it() {
+    let store = after(
+        SystemKind::Raft,
+        "kill leader; to becomes the leader; partition n4 | n1 n2 n3 n5",
+    );
+    let told = caption(&store);
+    assert!(store.view().frame.followed_leader().is_none(), "{told}");
+    assert!(
+        told.contains("partitioned") && !told.contains("out of touch"),
+        "{told}"
+    );
+}
+
 /// Two nodes with outdated logs keep standing, and the votes are split only once.
 #[test]
 fn the_caption_of_failed_elections_gives_their_main_cause() {

@@ -48,7 +48,9 @@ pub(crate) fn execute(
             let reason = "there are no answers during a task, an open question or one node's view";
             return Err(LabError::failed(reason).into_output(name));
         }
-        LabCommand::Print(text) | LabCommand::Answer(text) => Started::Ended(CommandOutput::success(&text)),
+        LabCommand::Print(text) | LabCommand::Answer(text) => {
+            Started::Ended(CommandOutput::success(&text))
+        }
         LabCommand::Clear => Started::Clear,
         LabCommand::Run(us) => Started::waiting(Sleep::advancing_until(run.now() + us)),
         LabCommand::Step {

@@ -7,8 +7,9 @@ use std::fmt::Write as _;
 use std::fs;
 use std::path::Path;
 
-use glassraft_console::BlockingConsole;
+use glassraft_console::{BlockingConsole, Console};
 use glassraft_run::{Run, systems};
+use glassraft_tests::n;
 use glassraft_world::Setup;
 
 const SEED: u64 = 7;
@@ -31,6 +32,19 @@ fn the_answers_about_requests_and_values_are_as_recorded() {
 #[test]
 fn the_answers_of_the_other_systems_are_as_recorded() {
     check("other-systems");
+}
+
+#[test]
+fn a_console_that_withholds_answers_still_prints_the_causes_of_an_event() {
+    let mut run = Run::new(Setup::default(), SEED).unwrap();
+    let mut console = Console::new();
+    for is_withheld in [false, true] {
+        console.set_answers_withheld(is_withheld);
+        let answer = console.submit(&mut run, n(1), "why leader");
+        let causes = console.submit(&mut run, n(1), "why 0");
+        assert_eq!(console.has_failed(answer), is_withheld);
+        assert!(!console.has_failed(causes));
+    }
 }
 
 fn check(name: &str) {

@@ -24,7 +24,16 @@ impl Session {
 }
 
 impl View {
-    /// Whether the user may ask why. An answer must not do a student's work, settle an open question, or tell what one node cannot know.
+    /// Whether an answer would do a student's work, settle an open question, or tell what one node cannot know.
+    pub(crate) fn withholds_answers(&self) -> bool {
+        let run = &self.throttled;
+        run.task.is_some()
+            || self.question().is_some()
+            || run.running_question.is_some()
+            || self.seen_by().is_some()
+    }
+
+    /// Whether the user may ask why in the picture.
     pub fn may_ask_why(&self) -> bool {
         let run = &self.throttled;
         let shows_run = matches!(self.screen, Screen::Run | Screen::Trial(_))
@@ -34,14 +43,10 @@ impl View {
         // Nothing is known about the insides of a real cluster or of a student's program.
         let is_simulated =
             self.report().is_none() && self.setup.system_kind() != SystemKind::Maelstrom;
-        let would_give_away = run.task.is_some()
-            || self.question().is_some()
-            || run.running_question.is_some()
-            || self.seen_by().is_some();
         let lesson = run.lesson.as_ref();
         shows_run
             && is_simulated
-            && !would_give_away
+            && !self.withholds_answers()
             && lesson.is_none_or(|open| allows_asking(open, self.page))
     }
 

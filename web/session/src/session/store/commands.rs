@@ -88,6 +88,9 @@ impl Store {
         if properties.needs_run {
             session.finish_opening()?;
         }
+        session
+            .console
+            .set_answers_withheld(view.withholds_answers());
         if properties.pauses {
             view.playing = false;
             view.why.close();

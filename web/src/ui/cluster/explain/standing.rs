@@ -1,14 +1,15 @@
 //! *Where things stand*: who leads, and what has become of the user's latest requests.
 
 use glassraft_explanation::outcome::{RequestFate, RequestRow};
+use glassraft_reasons::Question;
 use glassraft_run::Told;
 use glassraft_world::SystemKind;
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
 
-use crate::session::{View, use_view};
-use crate::texts::standing;
+use crate::session::{View, WhyCommand, use_store, use_view};
+use crate::texts::{standing, why};
 use crate::ui::shared::widgets::phrase_html;
 use crate::words::{self, KnownKeys};
 
@@ -20,6 +21,8 @@ pub(super) fn WhereThingsStand() -> Html {
     let is_outcome = use_view(|view| view.outcome().is_some());
     let known = use_view(known_keys);
     let _language = use_view(|view| view.language);
+    let may_ask = use_view(View::may_ask_why);
+    let store = use_store();
     let list = use_node_ref();
     let rows = state.as_ref().map_or(&[][..], |own| &own.requests);
     let latest = rows.iter().map(|row| row.exchange.asked_in).max();
@@ -28,6 +31,15 @@ pub(super) fn WhereThingsStand() -> Html {
     });
     let Some(state) = &state else {
         return html! { <div hidden=true /> };
+    };
+    // An answer is about the latest command of a client, so its earlier ones cannot be asked about.
+    let ask = |row: &RequestRow| {
+        let own = &row.exchange;
+        let is_superseded = rows.iter().any(|other| {
+            other.exchange.client == own.client && other.exchange.asked_in > own.asked_in
+        });
+        (may_ask && !is_superseded)
+            .then(|| store.on_click(WhyCommand::Ask(Question::Request(own.client))))
     };
     html! {
         <section class={classes!("standing", is_outcome.then_some("at-rest"))} data-testid="standing">
@@ -38,7 +50,7 @@ pub(super) fn WhereThingsStand() -> Html {
             } else {
                 <p class="columns" aria-hidden="true"><span>{ standing::requests() }</span><span>{ standing::told() }</span></p>
                 <ol ref={list} tabindex="0" aria-label={standing::requests()} data-testid="standing-requests">
-                    { for rows.iter().map(|row| request_line(system, row, &known, Some(row.exchange.asked_in) == latest)) }
+                    { for rows.iter().map(|row| request_line(system, row, &known, Some(row.exchange.asked_in) == latest, ask(row))) }
                 </ol>
             }
         </section>
@@ -56,7 +68,13 @@ fn known_keys(view: &View) -> KnownKeys {
     }
 }
 
-fn request_line(system: SystemKind, row: &RequestRow, known: &KnownKeys, is_latest: bool) -> Html {
+fn request_line(
+    system: SystemKind,
+    row: &RequestRow,
+    known: &KnownKeys,
+    is_latest: bool,
+    ask: Option<Callback<MouseEvent>>,
+) -> Html {
     let exchange = &row.exchange;
     let request = words::standing::request(exchange, known).text();
     let fate = words::standing::fate(system, row).map(|phrase| phrase.text());
@@ -67,14 +85,18 @@ fn request_line(system: SystemKind, row: &RequestRow, known: &KnownKeys, is_late
         Told::Value { .. } | Told::NoAnswer => "doubtful",
         Told::Refused(_) => "refused",
     };
+    let label = format!("{request}: {}", why::title());
     let is_lost = row.fate == Some(RequestFate::Lost);
     html! {
         <li key={exchange.asked_in.0} class={classes!(is_latest.then_some("latest"), is_lost.then_some("lost"))}
             data-request={exchange.client.0.to_string()}>
             <span class="index">{ row.index.map(|index| format!("#{index}")) }</span>{ " " }
-            <b class="request" title={request.clone()}>{ request }</b>{ " " }
+            <b class="request" title={request.clone()}>{ request.clone() }</b>{ " " }
             <span class="fate" title={fate.clone()}>{ fate }</span>{ " " }
             <b class={classes!("answer", tone)} title={answer.clone()}>{ answer }</b>
+            if let Some(onclick) = ask {
+                <button type="button" class="ask" title={label.clone()} aria-label={label} {onclick} />
+            }
         </li>
     }
 }

@@ -145,7 +145,7 @@ fn count(view: &View, node: &NodeFrame) -> Option<Count> {
         Role::Leader if !is_newly_elected(view, node) => {
             replicas(view, node).or_else(|| has_two_leaders().then(|| followers(view, node)))
         }
-        role => Some(votes(node, role)),
+        role => Some(votes(&view.frame, node, role)),
     }
 }
 

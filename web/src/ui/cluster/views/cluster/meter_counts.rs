@@ -34,7 +34,7 @@ pub(super) struct Count {
 }
 
 /// The votes that have arrived, in the order of their arrival.
-pub(super) fn votes(node: &NodeFrame, role: Role) -> Count {
+pub(super) fn votes(frame: &Frame, node: &NodeFrame, role: Role) -> Count {
     let brief = boxes_with_tally(&node.configuration, &node.votes, &briefly);
     let full = boxes_with_tally(
         &node.configuration,
@@ -48,10 +48,17 @@ pub(super) fn votes(node: &NodeFrame, role: Role) -> Count {
     let elected = vec![verdict(texts::views::elected(), is_elected)];
     let mut forms = vec![[&full[..], &elected].concat(), full];
     forms.extend(is_elected.then(|| [brief, elected].concat()));
+    // Beside a working leader, the question is why this candidate does not win.
+    let is_challenger = !is_elected && frame.followed_leader().is_some();
+    let question = if is_challenger {
+        Question::Vote(node.node)
+    } else {
+        Question::Leader
+    };
     Count {
         class: ["votes", if is_elected { "yes" } else { "" }],
         index: None,
-        question: WhyCommand::Ask(Question::Leader),
+        question: WhyCommand::Ask(question),
         forms,
     }
 }

@@ -153,10 +153,10 @@ fn no_answer_is_given_in_a_task_an_open_question_or_the_view_of_one_node() {
     }
     assert!(questions_seen > 0);
 
-    let store = in_cluster_of(5, SystemKind::Etcd, "etcdctl put x 1");
-    store.ask_still(WhatIf::BothSides);
-    assert!(store.view().throttled.running_question.is_some());
-    assert!(!is_answered(&store, Question::Leader));
+    let arranged = in_cluster_of(5, SystemKind::Etcd, "etcdctl put x 1");
+    arranged.ask_still(WhatIf::BothSides);
+    assert!(arranged.view().throttled.running_question.is_some());
+    assert!(!is_answered(&arranged, Question::Leader));
 
     let store = in_cluster_of(5, SystemKind::Etcd, STUCK);
     assert!(is_answered(&store, ENTRY));

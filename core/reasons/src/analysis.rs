@@ -3,11 +3,11 @@
 use glassraft_base::NodeId;
 use glassraft_world::EventId;
 
-use crate::answer::{NodeReason, Outlook, Status};
+use crate::answer::{NodeReason, Outlook, Repair, Status};
 use crate::obstacle::Faults;
 use crate::question::Moment;
 use crate::reason::{Reason, Unknown};
-use crate::repair::{self, Repair};
+use crate::repair;
 
 /// How far a goal is, and why. A goal that waits for another passes on that one's analysis.
 #[derive(Clone, Debug)]
@@ -101,6 +101,14 @@ impl Analysis {
         self.repairs = repair::repairs(moment, &self.nodes);
         self.outlook = repair::needed(moment, &self.repairs, enough).or(self.outlook);
         self
+    }
+
+    /// Adds that a new election follows without a repair, if a single one would do.
+    pub(crate) fn or_successor(self) -> Self {
+        match self.outlook {
+            Some(Outlook::OneRepair | Outlook::AnyRepair) => self.then(Outlook::RepairOrSuccessor),
+            _ => self,
+        }
     }
 
     /// Offers to remove the obstacles of the nodes, although the goal may be reached without that.

@@ -2,12 +2,11 @@
 
 use bytes::Bytes;
 use glassraft_base::{Micros, NodeId};
-use glassraft_world::EventId;
+use glassraft_world::{Action, EventId};
 
 use crate::obstacle::Obstacle;
 use crate::question::Question;
 use crate::reason::Reason;
-use crate::repair::Repair;
 
 /// The answer to a question: a claim, the reason for it, and what would change it.
 #[derive(Clone, Debug, PartialEq)]
@@ -160,6 +159,16 @@ pub enum Outlook {
     /// The client has given up, but its write may still be committed.
     WriteUndecided,
     WriteLost,
+}
+
+/// The ordinary actions that remove the obstacles of one node.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Repair {
+    pub node: NodeId,
+    /// The actions, in the order in which to take them.
+    pub actions: Vec<Action>,
+    /// All obstacles that the actions remove, beginning with the node's own.
+    pub removes: Vec<Obstacle>,
 }
 
 /// What one node contributes to an answer.

@@ -39,7 +39,7 @@ mod repair;
 mod tally;
 mod text;
 
-pub use answer::{Answer, Claim, Mark, NodeReason, Outlook, Part, Status};
+pub use answer::{Answer, Claim, Mark, NodeReason, Outlook, Part, Repair, Status};
 pub use commit_need::{CommitNeed, commit_need};
 pub use electability::is_outdated;
 pub use goals::request::is_timeout;
@@ -50,5 +50,4 @@ pub use obstacle::Obstacle;
 pub use question::{Moment, Question, UnknownSubject};
 pub use reason::{Candidacy, Reason, Unknown};
 pub use refusal::{Refusal, refusal};
-pub use repair::Repair;
 pub use tally::Tally;

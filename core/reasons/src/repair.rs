@@ -4,19 +4,9 @@ use glassraft_base::NodeId;
 use glassraft_run::Frame;
 use glassraft_world::Action;
 
-use crate::answer::{NodeReason, Outlook};
+use crate::answer::{NodeReason, Outlook, Repair};
 use crate::obstacle::{Faults, Obstacle};
 use crate::question::Moment;
-
-/// The ordinary actions that remove the obstacles of one node.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Repair {
-    pub node: NodeId,
-    /// The actions, in the order in which to take them.
-    pub actions: Vec<Action>,
-    /// All obstacles that the actions remove, beginning with the node's own.
-    pub removes: Vec<Obstacle>,
-}
 
 /// The repairs for the obstacles of these nodes. A partition is healed as a whole, and only one node offers that.
 pub(crate) fn repairs(moment: Moment<'_>, nodes: &[NodeReason]) -> Vec<Repair> {

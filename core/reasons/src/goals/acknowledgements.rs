@@ -49,9 +49,8 @@ impl<'a> Acknowledgements<'a> {
             let found = Analysis::new(status, reason)
                 .with_nodes(nodes)
                 .with_repairs(moment, |left| self.are_enough(left));
-            let takes_one = matches!(found.outlook, Some(Outlook::OneRepair | Outlook::AnyRepair));
-            return if takes_one && leadership::will_be_replaced(moment, self.leader) {
-                found.then(Outlook::RepairOrSuccessor)
+            return if leadership::will_be_replaced(moment, self.leader) {
+                found.or_successor()
             } else {
                 found
             };

@@ -106,6 +106,7 @@ fn committed(moment: Moment<'_>, entry: EntryId) -> Analysis {
                 _ if has_it && own.commit >= entry.index => Part::KnowsCommit,
                 Some(_) if has_it => Part::HasEntry,
                 None if has_it => Part::AwaitsCommitIndex,
+                Some(absent) => Part::Obstructed(absent),
                 _ if own.entry(entry.index).is_some() => Part::OtherEntry,
                 _ => Part::LacksEntry,
             };

@@ -23,10 +23,16 @@ pub(super) fn missing(moment: Moment<'_>) -> Analysis {
     if moment.system() == SystemKind::Redis {
         return missing_primary(moment);
     }
-    if let Some(leader) = stranded(moment)
-        && !will_be_replaced(moment, leader)
-    {
-        return without_quorum(moment, leader);
+    if let Some(leader) = stranded(moment) {
+        if !will_be_replaced(moment, leader) {
+            return without_quorum(moment, leader);
+        }
+        // Until the election of a successor begins, what matters is why this leader does not work.
+        let is_standing =
+            |own: &NodeFrame| matches!(own.role(), Some(Role::Candidate | Role::PreCandidate));
+        if !moment.running().any(is_standing) {
+            return without_quorum(moment, leader).or_successor();
+        }
     }
     let Some(candidate) = best_candidate(moment) else {
         return Analysis::unknown(Unknown::Membership);
@@ -53,7 +59,7 @@ fn missing_primary(moment: Moment<'_>) -> Analysis {
         .with_repairs(moment, |_| false)
 }
 
-/// A leader that is paused or has no quorum, and that no other node is going to replace.
+/// A leader that is paused or has no quorum.
 fn without_quorum(moment: Moment<'_>, leader: &NodeFrame) -> Analysis {
     let faults = Faults::of(moment);
     let reached = shortfall(&leader.configuration, |voter| {

@@ -3,8 +3,8 @@
 use glassraft_base::{NodeId, Wording, wording};
 use glassraft_world::Action;
 
+use crate::answer::Repair;
 use crate::obstacle::Obstacle;
-use crate::repair::Repair;
 
 /// An obstacle as it stands below a node.
 pub(super) fn label(obstacle: Obstacle, node: NodeId) -> Wording {

@@ -4,7 +4,7 @@ use glassraft_base::{Configuration, NodeId, Role};
 use glassraft_explanation::narration::{Subject, Tally};
 use glassraft_raft::has_majority;
 use glassraft_reasons::Question;
-use glassraft_run::{NodeFrame, NodeState};
+use glassraft_run::{Frame, NodeFrame, NodeState};
 
 use crate::session::{View, WhyCommand};
 use crate::texts::{self, phrase};

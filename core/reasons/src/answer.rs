@@ -46,6 +46,7 @@ pub enum Status {
     Impossible,
     /// The goal needs only time.
     UnderWay,
+    /// The goal holds.
     Reached,
     /// There is no reason to give.
     Unknown,
@@ -54,27 +55,29 @@ pub enum Status {
 /// The fact that an answer explains.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Claim {
+    /// This node is the working leader.
     Leads(NodeId),
+    /// No node takes itself for the leader.
     NoLeader,
     /// Some node takes itself for the leader, but it is paused or has no quorum.
     NoWorkingLeader,
     /// This server of Redis is the primary.
     IsPrimary(NodeId),
+    /// Redis has no working primary.
     NoPrimary,
 
-    Voted {
-        voter: NodeId,
-        candidate: NodeId,
-    },
-    Refused {
-        voter: NodeId,
-        candidate: NodeId,
-    },
+    /// A node has given its vote to a candidate, which may be itself.
+    Voted { voter: NodeId, candidate: NodeId },
+    /// A node has refused a candidate its vote.
+    Refused { voter: NodeId, candidate: NodeId },
+    /// A node has neither voted nor refused in the latest election.
     NotVoted(NodeId),
     /// The node is a candidate, or asks for pre-votes.
     NotElected(NodeId),
 
+    /// The entry at this index is committed.
     Committed(u64),
+    /// The entry at this index is not committed, but still may be.
     NotCommitted(u64),
     /// The entry is still in a log, but can never be committed.
     Lost(u64),
@@ -82,20 +85,23 @@ pub enum Claim {
     Deleted(u64, Option<(Bytes, Bytes)>),
 
     /// A node has the newest committed value of a key, or no value.
-    HasValue {
-        key: Bytes,
-        value: Option<Bytes>,
-    },
+    HasValue { key: Bytes, value: Option<Bytes> },
     /// A node has the newest committed value of a key, and a write of that key is not committed.
     Unchanged(Bytes),
+    /// This node's catalog lacks a committed change of the key.
     Behind(NodeId),
 
+    /// A client has no response yet.
     Waits,
+    /// A write has been acknowledged to its client.
     GotOk,
     /// A client has read this value, or found no such key.
     GotValue(Option<Bytes>),
+    /// A client has had any other successful response.
     GotResponse,
+    /// A request has failed with an error.
     GotError,
+    /// A client has given up, or its connection has broken.
     GotNoAnswer,
 }
 
@@ -104,7 +110,9 @@ pub enum Claim {
 pub enum Outlook {
     /// The only repair that is offered is enough.
     OneRepair,
+    /// Each of the repairs is enough by itself.
     AnyRepair,
+    /// Any two of the repairs are enough.
     AnyTwoRepairs,
     /// The repairs are enough together.
     AllRepairs,
@@ -118,10 +126,7 @@ pub enum Outlook {
     Manual,
 
     /// This node's election timer is the next to expire.
-    NextTimeout {
-        node: NodeId,
-        in_us: Micros,
-    },
+    NextTimeout { node: NodeId, in_us: Micros },
     /// The next timeout starts this term.
     NextTerm(u64),
     /// The leader's heartbeats restart the election timers of all running voters.
@@ -158,6 +163,7 @@ pub enum Outlook {
     WriteCommitted,
     /// The client has given up, but its write may still be committed.
     WriteUndecided,
+    /// The client has given up, and its write can never be committed.
     WriteLost,
 }
 
@@ -252,36 +258,53 @@ impl NodeReason {
 /// How a node's part is drawn.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Mark {
+    /// The node counts for the goal.
     For,
+    /// The node has yet to do its part.
     Pending,
+    /// The node will not do its part as things are.
     Against,
+    /// The node neither helps nor hinders.
     Neutral,
 }
 
 /// The part that a node has in a goal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
+    /// An obstacle keeps the node from doing its part.
     Obstructed(Obstacle),
     /// The node runs, and reaches the node that the answer is about.
     Running,
+    /// The node has no vote, and counts towards no quorum.
     Learner,
+    /// The node is not in the leader's configuration.
     NoMember,
+    /// The node is the leader that the answer is about.
     Leads,
     /// The node still takes itself for the leader of this earlier term.
     OldLeader(u64),
+    /// The node follows the leader, without having voted for it.
     Follows,
+    /// The node does not follow the working leader yet.
     NoLeader,
 
+    /// The node is the candidate, and has its own vote.
     VotedForItself,
+    /// The node has voted for the candidate or leader that the answer is about.
     VotedFor(NodeId),
+    /// The candidate has the node's pre-vote.
     GrantedPreVote,
+    /// The node has voted for the candidate, which does not know it yet.
     VoteUnderWay,
+    /// The node can still vote for the candidate.
     NotAskedYet,
     /// The candidate's request to the node, or the node's vote, has been lost.
     MessageLost,
+    /// The node has given its vote to this other candidate.
     VotedForRival(NodeId),
     /// The node is a rival of the candidate, and has voted for itself.
     StandsItself,
+    /// The node has refused its vote.
     Refused,
     /// The node's log is more up-to-date than the candidate's.
     LogAhead,
@@ -289,25 +312,40 @@ pub enum Part {
     LogBehind,
     /// The node ignores candidates, because it has recently heard from this leader.
     TrustsLeader(NodeId),
+    /// The node has moved on to this later term.
     LaterTerm(u64),
 
+    /// The node has synced the entry, which is all that a leader's own share of a quorum takes.
     OnItsDisk,
+    /// The leader knows that the node has stored the entry.
     Acknowledged,
     /// The node has the entry in its log, but not on its disk yet.
     Writing,
+    /// The node's acknowledgement is in flight.
     AcknowledgementUnderWay,
+    /// The entry has not reached the node yet.
     AwaitsEntry,
+    /// The node needs the leader's snapshot first.
     AwaitsSnapshot,
     /// The leader is still looking for the place where the node's log matches its own.
     LogDiffers,
+    /// The entry is in the node's log.
     HasEntry,
+    /// The node's log ends before the entry.
     LacksEntry,
+    /// The node has an entry of another term at that index.
     OtherEntry,
+    /// The node had the entry, and no longer has it.
     DeletedEntry,
+    /// The node knows that the entry is committed.
     KnowsCommit,
+    /// The node has the entry, but does not know that it is committed.
     AwaitsCommitIndex,
+    /// The node has applied the entry at this index.
     Applied(u64),
 
+    /// The client's request waits at the node.
     HasRequest,
+    /// The node has answered the client.
     Answered,
 }

@@ -21,7 +21,9 @@ const NARROW_BYTES_PER_S: u32 = 100_000;
 pub enum Obstacle {
     /// The node has been removed from the cluster, which cannot be repaired.
     Removed(NodeId),
+    /// The node has crashed or halted.
     Down(NodeId),
+    /// The node's process is paused.
     Paused(NodeId),
     /// This direction of a link is cut. `both_ways` says whether the other one is, too.
     Cut {
@@ -29,6 +31,7 @@ pub enum Obstacle {
         to: NodeId,
         both_ways: bool,
     },
+    /// The node halts as soon as it has to write.
     FullDisk(NodeId),
     /// This direction of a link loses some of its messages, or all of them.
     Lossy {
@@ -42,17 +45,19 @@ pub enum Obstacle {
         to: NodeId,
         sent: EventId,
     },
-    SlowLink {
-        from: NodeId,
-        to: NodeId,
-    },
+    /// This direction of a link has a high latency or little bandwidth.
+    SlowLink { from: NodeId, to: NodeId },
+    /// The node's syncs take longer than usual.
     SlowDisk(NodeId),
+    /// The node's clock runs fast, so it times out early.
     FastClock(NodeId),
+    /// The node's clock runs slow, so it times out late.
     SlowClock(NodeId),
     /// The user has given the node other election timeouts.
     ChangedTimeout(NodeId),
     /// This leader of the paper's Raft has no entry of its own term, and appends none unless a client writes.
     NoOwnEntry(NodeId),
+    /// The process of this client program is paused.
     PausedClient(RequestId),
 }
 

@@ -23,9 +23,13 @@ pub enum Question {
 /// The thing that a question is about does not exist.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum UnknownSubject {
+    /// The cluster has no such node.
     Node(NodeId),
+    /// No log has an entry at this index, or has recently had one.
     Entry(u64),
+    /// No recent request has this number.
     Request(RequestId),
+    /// No catalog has this key, and no recent entry writes it.
     Key(Bytes),
 }
 

@@ -10,7 +10,9 @@ use crate::tally::Tally;
 /// Why the claim of an answer holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Reason {
+    /// There is no reason to give.
     Unknown(Unknown),
+    /// A single obstacle is the reason.
     Obstacle(Obstacle),
 
     // Why a node leads.
@@ -23,9 +25,11 @@ pub enum Reason {
     NewestHistory,
     /// The server of Redis has been the primary from the start.
     FirstPrimary,
+    /// The sentinels of Redis have made the server the primary.
     Promoted,
 
     // Why none does.
+    /// No node reaches a majority.
     NoQuorum(NoQuorum),
     /// Only these nodes reach a quorum, and their logs are too far behind to win its votes.
     OutdatedLogs(Vec<NodeId>),
@@ -35,12 +39,15 @@ pub enum Reason {
     Deposed(NodeId, NodeId),
     /// The last leader has stepped down, because it had not heard from a quorum.
     Resigned(NodeId),
+    /// No election is under way, because no timer has expired.
     NoTimeoutYet,
     /// The candidate has so many of the votes of its voters.
     TooFewVotes(NodeId, Tally),
+    /// The node has so many of the pre-votes of its voters.
     TooFewPreVotes(NodeId, Tally),
     /// During joint consensus, the candidate lacks the votes of a majority of the old voters or of the new ones.
     JointVotes(NodeId),
+    /// These candidates have divided the votes of this term among themselves.
     SplitVote(u64, Vec<NodeId>),
     /// Nobody can win a term, because these voters have given their votes to a candidate that is absent.
     SpentVotes {
@@ -60,12 +67,15 @@ pub enum Reason {
     VotesTooLate,
     /// This node cannot win, and keeps starting elections.
     Disruptor(NodeId),
+    /// All nodes time out together, because their timeouts have no spread.
     SameTimeouts,
     /// The servers of ZooKeeper, or the sentinels of Redis, have yet to agree on a successor.
     SuccessorPending,
+    /// No sentinel of Redis reaches a majority of the others.
     TooFewSentinels,
 
     // Why a node has voted, or has not.
+    /// No node has asked the voter for its vote.
     NoElectionYet,
     /// The voter has been a candidate in this term.
     OwnCandidacy,
@@ -73,6 +83,7 @@ pub enum Reason {
     AskedFirst(u64),
     /// The voter has granted a pre-vote, which binds it to nothing.
     OnlyPreVote(NodeId),
+    /// One of Raft's rules for voters has made the node refuse.
     Refusal(Refusal),
     /// The voter's log was more up-to-date when it was asked.
     LogWasAhead,
@@ -80,9 +91,11 @@ pub enum Reason {
     LaterTerm(u64),
     /// A voter of the paper's Raft has disregarded this candidate, because it had recently heard from a leader (§6).
     Disregarded(NodeId),
+    /// The node is not a voter in the candidate's configuration.
     NotAVoter,
     /// The RequestVote of this candidate has not arrived yet.
     RequestUnderWay(NodeId),
+    /// The RequestVote of this candidate was lost.
     RequestLost(NodeId),
     /// The voter was down when the RequestVote of this candidate arrived.
     WasDown(NodeId),
@@ -110,6 +123,7 @@ pub enum Reason {
     AwaitsQuorum(NodeId),
     /// The entry is from an earlier term. The leader's first own entry, if it has one, is at this index (Figure 8).
     EarlierTerm(NodeId, Option<u64>),
+    /// This leader does not have the entry in its log.
     LeaderLacksEntry(NodeId),
     /// An entry of this term is committed in a log that lacks the entry.
     Overruled(u64),
@@ -123,7 +137,9 @@ pub enum Reason {
     LastWrite(u64),
     /// The last write of the key, at this index, reached the leader after another.
     ArrivedLast(u64),
+    /// The entry at this index has deleted the key.
     DeletedBy(u64),
+    /// No committed entry writes the key.
     NeverWritten,
     /// The entry at this index is not committed, for the inner reason.
     Uncommitted(u64, Box<Reason>),
@@ -131,9 +147,11 @@ pub enum Reason {
     EntryUnderWay(NodeId, u64),
     /// The node has the entry at this index, but does not know that it is committed.
     CommitUnknown(NodeId, u64),
+    /// The node knows that the entry at this index is committed, but has not applied it.
     NotApplied(NodeId, u64),
     /// The node needs entries that this leader has replaced with a snapshot.
     NeedsSnapshot(NodeId),
+    /// The node is not in the leader's configuration.
     NoMember(NodeId),
     /// The links between a node and this leader are cut.
     CutOff(NodeId, NodeId),
@@ -161,6 +179,7 @@ pub enum Reason {
     Unconfirmable(NodeId, Tally),
     /// The node waits for this leader to confirm with a quorum that it still leads.
     Confirming(NodeId),
+    /// The node has applied the request's entry, and the client has yet to hear of it.
     ResponseUnderWay,
 
     // Why it got its answer.
@@ -183,6 +202,7 @@ pub enum Reason {
 /// Why no reason is given.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Unknown {
+    /// A rule of Raft or etcd has been changed.
     ChangedRules,
     /// The nodes run a student's program.
     Program,

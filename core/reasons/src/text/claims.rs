@@ -2,7 +2,7 @@
 
 use glassraft_base::{Wording, wording};
 
-use super::shown;
+use super::arguments::shown;
 use crate::answer::Claim;
 
 pub(super) fn question(claim: &Claim) -> Wording {

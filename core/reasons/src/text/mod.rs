@@ -3,21 +3,18 @@
 //! The first sentence joins a claim and a reason with "because", so each reason is a clause that can follow that word. The second
 //! sentence is the outlook.
 
+mod arguments;
 mod claims;
 mod nodes;
 mod obstacles;
 mod outlooks;
 mod reasons;
 
-use glassraft_base::text::{shorten, tenths};
-use glassraft_base::{Micros, Wording, wording};
+use glassraft_base::{Wording, wording};
 
 use crate::answer::Answer;
 use crate::question::UnknownSubject;
 use crate::reason::Reason;
-
-/// The maximum length of a key or a value in a sentence.
-const MAX_CHARS: usize = 24;
 
 impl Answer {
     /// The question, as a class would ask it.
@@ -50,21 +47,7 @@ impl UnknownSubject {
             Self::Node(node) => wording!("there is no node {node}", node = *node),
             Self::Entry(index) => wording!("no log has an entry {index}", index = *index),
             Self::Request(id) => wording!("there is no recent request {number}", number = id.0),
-            Self::Key(key) => wording!("no node has the key {key}", key = shown(key)),
+            Self::Key(key) => wording!("no node has the key {key}", key = arguments::shown(key)),
         }
     }
-}
-
-/// A key or a value on one line.
-fn shown(bytes: &[u8]) -> Wording {
-    let text = String::from_utf8_lossy(bytes).replace(char::is_control, " ");
-    if text.trim().is_empty() {
-        return Wording::Literal(format!("\"{text}\""));
-    }
-    Wording::Literal(shorten(&text, MAX_CHARS))
-}
-
-/// A time that has yet to pass, rounded up to a tenth of a second.
-fn time_left(us: Micros) -> Wording {
-    Wording::Amount(tenths(us.max(1).next_multiple_of(100_000)))
 }

@@ -2,7 +2,8 @@
 
 use glassraft_base::{Wording, wording};
 
-use super::{obstacles, time_left};
+use super::arguments::time_left;
+use super::obstacles;
 use crate::answer::{NodeReason, Part};
 
 impl NodeReason {

@@ -2,7 +2,7 @@
 
 use glassraft_base::{Wording, wording};
 
-use super::time_left;
+use super::arguments::time_left;
 use crate::answer::Outlook;
 
 pub(super) fn outlook(outlook: &Outlook) -> Wording {

@@ -42,7 +42,7 @@ fn the_experiment_fails_if_a_kind_of_obstacle_is_left_out() {
     let blind_spots: [(&str, Blindness); 4] = [
         ("cut links", |frame| frame.links = Rc::default()),
         ("full disks", |frame| {
-            change_nodes(frame, |own| own.machine.disk_full = false)
+            change_nodes(frame, |own| own.machine.disk_full = false);
         }),
         ("pauses", |frame| {
             change_nodes(frame, |own| {

@@ -52,8 +52,9 @@ pub(super) fn ongoing(moment: Moment<'_>, electable: &NodeFrame) -> Analysis {
     };
     let nodes = nodes.into_iter().map(|own| with_timer(moment, own));
     let (reason, cause) = match step_down(moment) {
-        Some((event, why)) => (why, Some(event)),
-        None => (reason, None),
+        // A split vote says more than the loss of the leader that led to it.
+        Some((event, why)) if !matches!(reason, Reason::SplitVote(..)) => (why, Some(event)),
+        _ => (reason, None),
     };
     let found = Analysis::new(Status::UnderWay, reason)
         .with_nodes(nodes)

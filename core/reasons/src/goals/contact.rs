@@ -13,7 +13,7 @@ use crate::entry_id::EntryId;
 use crate::leadership;
 use crate::obstacle::{Faults, Obstacle, absence, held_between};
 use crate::question::Moment;
-use crate::quorum::{has_quorum, is_up};
+use crate::quorum::{has_quorum, is_up, shortfall};
 use crate::reason::Reason;
 
 /// The working leader, if a node can exchange messages with it, or else why it cannot.
@@ -40,8 +40,23 @@ pub(super) fn leader_of<'a>(
     if !is_member && hub.node != node.node && moment.system().has_raft_log() {
         return Err(Box::new(outside(moment, node, hub)));
     }
-    let obstacles = faults.round_trip(hub.node, node.node);
+    let mut obstacles = faults.round_trip(hub.node, node.node);
     let lasting = obstacles.first().copied().filter(|it| it.is_lasting());
+    // If cuts keep a node from the whole majority, its link to one leader or candidate is only a part of the reason.
+    let in_minority = match lasting {
+        Some(Obstacle::Cut { both_ways, .. }) if !both_ways || working.is_none() => {
+            shortfall(&hub.configuration, |voter| {
+                !is_cut_between(moment, node.node, voter)
+            })
+        }
+        _ => None,
+    };
+    if in_minority.is_some() {
+        let others = moment.nodes().filter(|other| other.node != hub.node);
+        let to_others = others.flat_map(|other| faults.round_trip(other.node, node.node));
+        obstacles.extend(to_others.filter(|it| matches!(it, Obstacle::Cut { .. })));
+    }
+    let of_side = in_minority.map(|tally| Reason::WithoutQuorum(node.node, tally));
     let own = NodeReason::unless(obstacles, node.node, Part::Running);
     let status = if absence(node).is_some() || is_isolated(moment, node) {
         Status::Blocked
@@ -50,16 +65,18 @@ pub(super) fn leader_of<'a>(
     };
     let found = match (working, lasting) {
         (Some(leader), None) => return Ok(leader),
-        (Some(leader), Some(obstacle)) => Analysis::new(status, apart(node, leader, obstacle))
-            .with_nodes([own])
-            .with_others([NodeReason::new(leader.node, Part::Leads)])
-            .with_repairs(moment, |_| true),
+        (Some(leader), Some(obstacle)) => {
+            Analysis::new(status, of_side.unwrap_or(apart(node, leader, obstacle)))
+                .with_nodes([own])
+                .with_others([NodeReason::new(leader.node, Part::Leads)])
+                .with_repairs(moment, |_| true)
+        }
         (None, None) => commit::without_leader(moment),
         (None, Some(obstacle)) => {
             let others = commit::without_leader(moment);
             let is_own = absence(node).is_some() || others.status >= Status::UnderWay;
             let reason = if is_own {
-                Reason::Obstacle(obstacle)
+                of_side.unwrap_or(Reason::Obstacle(obstacle))
             } else {
                 others.reason
             };
@@ -74,6 +91,11 @@ pub(super) fn leader_of<'a>(
         }
     };
     Err(Box::new(found))
+}
+
+fn is_cut_between(moment: Moment<'_>, one: NodeId, other: NodeId) -> bool {
+    let links = &moment.frame.links;
+    links.get(one, other).cut || links.get(other, one).cut
 }
 
 /// The reason for an obstacle between a node and the working leader.

@@ -14,7 +14,7 @@ pub trait Simulation {
     fn now(&self) -> Micros;
 
     /// A copy that behaves exactly as a replay up to this moment would, at a cost that does not grow with the run's length.
-    /// Only the worlds of etcd and the paper's Raft can be copied.
+    /// A world with students' programs cannot be copied, because they run outside of it.
     fn fork(&self) -> Option<Box<dyn Simulation>>;
 
     /// The number of steps taken.

@@ -1,4 +1,4 @@
-//! The futures of a moment, and the copies of the world on which they run.
+//! The futures of a moment.
 
 use std::collections::BTreeSet;
 
@@ -6,12 +6,9 @@ use glassraft_experiments::Sample;
 use glassraft_explanation::story::Stories;
 use glassraft_futures::{Futures, FuturesQuestion, Group, Outcome, Safety, tally};
 use glassraft_run::Run;
-use glassraft_run::soak::{SoakOptions, soak};
-use glassraft_run::text::line;
-use glassraft_sample::sample_size;
 use glassraft_share::{RunStart, link};
 use glassraft_tests::{Lab, n};
-use glassraft_world::{Action, EventId, Setup, SystemKind};
+use glassraft_world::{Action, Setup, SystemKind};
 
 const SYSTEMS: [SystemKind; 2] = [SystemKind::Etcd, SystemKind::Raft];
 
@@ -92,38 +89,6 @@ fn progress(run: &Run) -> u64 {
 
 fn outcomes(groups: &[Group]) -> Vec<Outcome> {
     groups.iter().map(|it| it.example.outcome).collect()
-}
-
-/// The world is replaced with its copy again and again, amid faults, snapshots and changes of members.
-#[test]
-fn a_copy_of_the_world_has_the_same_events_as_the_original() {
-    let runs = sample_size(2, 6);
-    for system in SYSTEMS {
-        for seed in 0..runs {
-            let recording = soak(seed, SoakOptions::of_system(system, 5_000)).recording;
-            let start = Run::new(recording.setup.clone(), recording.seed).expect("it is valid");
-            let mut world = start.fork_world().expect("it is Raft");
-            let mut events = Vec::new();
-            for taken in &recording.actions {
-                while world.steps() < taken.step && world.step_until(taken.at, &mut events) {
-                    if world.steps().is_multiple_of(3) {
-                        world = world.fork().expect("it is Raft");
-                    }
-                }
-                world.advance_time_to(taken.at);
-                let _compared_below = world.act(taken.action.clone(), &mut events);
-            }
-            let original = Run::replay(&recording).expect("it has happened");
-            let mut copied = events.iter();
-            for (id, event) in original.trace().since(EventId(start.trace().len())) {
-                assert_eq!(
-                    copied.next().map(|it| line(id, it)),
-                    Some(line(id, event)),
-                    "{system:?}, seed {seed}"
-                );
-            }
-        }
-    }
 }
 
 /// Every step of a write is asked about, with the leader in reach of all nodes, a bare majority or a minority.

@@ -11,6 +11,7 @@ pub(crate) use raft_steps::{is_hand_made, is_notable, is_of_raft};
 pub use timeline::{MarkKind, MarkedAction, Timeline, TimelineCut, TimelineMark, TimelineSpan};
 
 use std::collections::VecDeque;
+use std::rc::Rc;
 
 use glassraft_base::{Micros, invariant};
 use glassraft_world::{Event, EventId, SystemKind};
@@ -45,11 +46,12 @@ const PAGE_CAPACITY: usize = PAGE_EVENTS + PAGE_EVENTS / 4;
 const CHUNK_PAGES: usize = 8;
 
 /// A run of consecutive events.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Page {
     /// The id of the first event.
     first: u64,
-    events: Vec<Event>,
+    /// The events, which a run shares with its forks.
+    events: Rc<Vec<Event>>,
 }
 
 impl Page {
@@ -86,7 +88,7 @@ impl Trace {
     pub fn of_system(system: SystemKind, limits: TraceLimits) -> Self {
         let page = Page {
             first: 0,
-            events: Vec::with_capacity(PAGE_CAPACITY),
+            events: Rc::new(Vec::with_capacity(PAGE_CAPACITY)),
         };
         Self {
             system,
@@ -94,6 +96,15 @@ impl Trace {
             pages_in_newest_chunk: 1,
             spare: Vec::new(),
             limits,
+        }
+    }
+
+    /// A trace with the same events, to which others can be added. The two share their full pages.
+    pub(super) fn fork(&self) -> Self {
+        Self {
+            pages: self.pages.clone(),
+            spare: Vec::new(),
+            ..*self
         }
     }
 
@@ -196,7 +207,7 @@ impl Trace {
     /// The newest page, to which the world appends events.
     pub(super) fn tail_mut(&mut self) -> &mut Vec<Event> {
         let newest = self.pages.len() - 1;
-        &mut self.pages[newest].events
+        Rc::make_mut(&mut self.pages[newest].events)
     }
 
     /// Starts a new page if the newest one is full. Returns whether this also started a chunk;
@@ -214,6 +225,7 @@ impl Trace {
         let mut events = self.spare.pop().unwrap_or_default();
         events.clear();
         events.reserve(PAGE_CAPACITY);
+        let events = Rc::new(events);
         self.pages.push_back(Page { first, events });
         self.pages_in_newest_chunk += 1;
         starts_chunk
@@ -226,7 +238,8 @@ impl Trace {
             && count_from(second_chunk.first) >= self.limits.max_events
         {
             let oldest_chunk = self.pages.drain(..CHUNK_PAGES);
-            self.spare.extend(oldest_chunk.map(|page| page.events));
+            let unshared = oldest_chunk.filter_map(|page| Rc::into_inner(page.events));
+            self.spare.extend(unshared);
         }
         invariant!(self.pages.len() >= CHUNK_PAGES, "the newest chunk stays");
     }

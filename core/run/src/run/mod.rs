@@ -370,6 +370,34 @@ impl Run {
         self.world.fork()
     }
 
+    /// A disposable copy that continues exactly as the run would without further actions; `None` if the world cannot be copied.
+    ///
+    /// The copy has the trace and the frame. It lacks the earlier actions, the timeline and the frames of the past, so it is cheap
+    /// to make, but it can neither be saved nor go back in time.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn fork(&self) -> Option<Self> {
+        let setup = self.setup().clone();
+        let mut key_frames = KeyFrames::new(&Frame::new(setup.nodes));
+        key_frames.stop();
+        Some(Self {
+            world: self.world.fork()?,
+            trace: self.trace.fork(),
+            frame: self.frame.clone(),
+            timeline: Timeline::new(setup.nodes),
+            key_frames,
+            inbox: Inbox::default(),
+            memos: Memos::new(),
+            receipts: Vec::new(),
+            action_count: self.action_count,
+            recording: Recording {
+                setup,
+                seed: self.recording.seed,
+                actions: Vec::new(),
+            },
+        })
+    }
+
     /// Returns what the world has measured since the last call. The first call only starts the measuring.
     pub fn take_measurements(&mut self) -> Measurements {
         self.world.take_measurements()

@@ -10,7 +10,7 @@ use glassraft_base::{Configuration, NodeId};
 use glassraft_world::raft_log::LogEntry;
 
 /// The configuration of the snapshot or of the first start, and those of the entries after it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Configurations {
     base: Rc<Configuration>,
     /// The configurations of the entries, by ascending index.

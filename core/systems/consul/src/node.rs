@@ -33,6 +33,7 @@ impl Parts for Consul {
 }
 
 /// A node with its agent, which is a server.
+#[derive(Clone)]
 pub(crate) struct ConsulNode {
     node: NodeId,
     nodes: u8,
@@ -44,6 +45,7 @@ pub(crate) struct ConsulNode {
     shown: ShownContents,
 }
 
+#[derive(Clone)]
 enum Program {
     // Boxed: a server is much larger than its files.
     Running(Box<Server>),
@@ -51,6 +53,7 @@ enum Program {
 }
 
 /// What a node has on its disk.
+#[derive(Clone)]
 struct Files {
     log: LogStorage<Snapshot>,
     agent: Agent,
@@ -277,6 +280,10 @@ impl Node<Consul> for ConsulNode {
 
 impl System for Consul {
     fn new_clients(_: u64) {}
+
+    fn fork(world: &World<Self>) -> Option<World<Self>> {
+        Some(world.clone())
+    }
 
     fn start_node(
         node: NodeId,

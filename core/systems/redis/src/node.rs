@@ -42,6 +42,7 @@ impl Parts for Redis {
 }
 
 /// A node with its two programs.
+#[derive(Clone)]
 pub(crate) struct RedisNode {
     node: NodeId,
     nodes: u8,
@@ -389,6 +390,10 @@ impl Node<Redis> for RedisNode {
 impl System for Redis {
     fn new_clients(_: u64) -> Clients {
         Clients::default()
+    }
+
+    fn fork(world: &World<Self>) -> Option<World<Self>> {
+        Some(world.clone())
     }
 
     fn start_node(

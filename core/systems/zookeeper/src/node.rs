@@ -29,6 +29,7 @@ impl Parts for ZooKeeper {
 }
 
 /// A node with its server.
+#[derive(Clone)]
 pub(crate) struct ZooKeeperNode {
     node: NodeId,
     nodes: u8,
@@ -207,6 +208,10 @@ impl Node<ZooKeeper> for ZooKeeperNode {
 impl System for ZooKeeper {
     fn new_clients(seed: u64) -> Clients {
         Clients::new(seed)
+    }
+
+    fn fork(world: &World<Self>) -> Option<World<Self>> {
+        Some(world.clone())
     }
 
     fn start_node(

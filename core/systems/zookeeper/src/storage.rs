@@ -120,7 +120,7 @@ pub(super) enum Written {
     Change(u64, Zxid),
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Pending {
     /// All files after this write.
     files: Files,
@@ -130,7 +130,7 @@ struct Pending {
 }
 
 /// The files of a running server, with the writes that are not durable.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Storage {
     /// What the server reads.
     pub(super) files: Files,

@@ -11,7 +11,7 @@ use glassraft_base::{Clock, Configuration, Contents, LocalTime, Micros, NodeCont
 use super::NodeHost;
 
 /// The clock of a node, with the next call for which it has asked.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct NodeClock {
     pub time: LocalTime,
     /// When the node will be woken, in ms of its clock.
@@ -61,7 +61,7 @@ impl NodeClock {
 }
 
 /// What frames show of a node.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct ShownContents(Option<Contents>);
 
 impl ShownContents {

@@ -13,6 +13,7 @@
 mod copy;
 mod election;
 mod entry;
+mod pending;
 mod snapshot;
 mod state;
 mod subject;
@@ -30,6 +31,7 @@ use smallvec::SmallVec;
 pub use copy::{blank_of, copy_raft};
 pub use election::campaign_as_only_voter;
 pub use entry::{Entries, EntryPool, LogEntry};
+pub use pending::PendingWrites;
 pub use snapshot::{LogSnapshot, configuration, sorted_conf_state};
 pub use state::OwnSnapshot;
 pub use subject::Subject;

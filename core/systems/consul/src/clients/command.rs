@@ -1,6 +1,7 @@
 //! Commands that make one request and print its response.
 
 use std::fmt;
+use std::rc::Rc;
 
 use crate::http::{Request, Response};
 use glassraft_base::NodeId;
@@ -12,9 +13,10 @@ use super::task::{CallResult, Purpose, Steps, Task, outcome};
 pub(super) type Printed = Result<String, String>;
 
 /// Makes the output from the response.
-type Print = Box<dyn Fn(&Request, CallResult) -> Printed>;
+type Print = Rc<dyn Fn(&Request, CallResult) -> Printed>;
 
 /// A command with one request.
+#[derive(Clone)]
 pub(super) struct Command {
     pub(super) node: NodeId,
     request: Request,
@@ -34,7 +36,7 @@ impl Command {
         Self {
             node,
             request,
-            print: Box::new(print),
+            print: Rc::new(print),
             status: |_| 1,
             hides_errors: false,
         }

@@ -24,7 +24,7 @@ struct Entry {
 }
 
 /// A running `consul kv import`, which writes one key after the other.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Import {
     pub(super) node: NodeId,
     /// The keys that are left, with their requests.

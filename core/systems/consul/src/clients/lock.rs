@@ -42,7 +42,7 @@ enum Phase {
 }
 
 /// A running `consul lock`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Lock {
     pub(super) node: NodeId,
     key: String,

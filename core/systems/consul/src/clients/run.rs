@@ -177,7 +177,7 @@ pub(super) fn continue_program(world: &mut World<Consul>, id: RequestId) {
 }
 
 /// A program that ends at once, because its command line is wrong.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Nothing;
 
 impl Task for Nothing {

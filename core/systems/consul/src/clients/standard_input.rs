@@ -11,7 +11,7 @@ use super::task::{CallResult, Purpose, Steps, Task};
 const MAX_INPUT_BYTES: usize = 1 << 20;
 
 /// A program that reads its input, and then does what its command line says.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Reader {
     words: Vec<String>,
     beside: NodeId,

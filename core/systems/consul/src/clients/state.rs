@@ -10,7 +10,7 @@ use glassraft_world::EventId;
 use super::task::{CallResult, Purpose, Task};
 
 /// A running program.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Process {
     /// The number of the workload's client that runs the program.
     pub(super) client: Option<u32>,
@@ -32,7 +32,7 @@ pub(crate) enum ClientTimer {
 }
 
 /// A request of a client to its agent.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct AgentRequest {
     /// Identifies the response.
     pub call: CallId,

@@ -4,10 +4,11 @@ use std::fmt;
 
 use crate::address;
 use crate::http::{Request, Response};
+use dyn_clone::DynClone;
 use glassraft_base::{Micros, NodeId};
 use glassraft_world::Outcome;
 
-pub(super) trait Task: fmt::Debug {
+pub(super) trait Task: fmt::Debug + DynClone {
     fn start(&mut self, steps: &mut Steps);
 
     /// Handles the response to a request.
@@ -24,6 +25,8 @@ pub(super) trait Task: fmt::Debug {
         steps.exit(130);
     }
 }
+
+dyn_clone::clone_trait_object!(Task);
 
 /// Why a program has made a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

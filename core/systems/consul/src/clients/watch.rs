@@ -42,7 +42,7 @@ impl From<KeyPair> for WatchedKey {
 }
 
 /// A running `consul watch`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Watch {
     pub(super) node: NodeId,
     request: Request,

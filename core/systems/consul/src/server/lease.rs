@@ -15,12 +15,12 @@ const LEASE_MS: u64 = 2_500;
 const MAX_ANSWER_GAP_MS: u64 = 1_100;
 
 /// When a leader last had contact with each other server.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Lease {
     contacts: BTreeMap<NodeId, Contact>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Contact {
     /// When the server's last message arrived.
     answered_ms: u64,

@@ -1,6 +1,6 @@
 //! How a server drives the Raft library: messages, log and snapshots.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use raft::eraftpb::{Message, MessageType};
@@ -96,8 +96,6 @@ impl Server {
             first_commit: reported.commit,
             election_at_ms: 0,
             last_contact_ms: None,
-            writes: VecDeque::new(),
-            last_update: 0,
             received: None,
             lock_delays: BTreeMap::new(),
             leadership: None,
@@ -199,16 +197,7 @@ impl Server {
             own_vote = own.last().or(own_vote);
             self.send_all(messages, effects);
         }
-        let count = writes.min(self.writes.len());
-        let newest = self.writes.drain(..count).next_back();
-        let newest = if self.writes.is_empty() {
-            Some(self.last_update)
-        } else {
-            newest
-        };
-        if let Some(number) = newest {
-            self.raft.on_persist_ready(number);
-        }
+        self.raft.on_persisted(writes);
         if let Some(vote) = own_vote {
             // The library ignores the vote of an earlier term.
             self.raft.step(vote);
@@ -238,17 +227,15 @@ impl Server {
     /// Handles an update of the Raft library: messages to send, entries to write and to apply.
     fn handle_update(&mut self, effects: &mut Effects<'_>) {
         let mut ready = self.raft.ready();
-        let number = ready.number();
-        self.last_update = number;
         self.send_all(ready.take_messages(), effects);
         let mut waiting = ready.take_persisted_messages();
         let must_wait = ready.must_sync() || self.raft.log().is_writing();
         self.note_messages(&mut waiting, must_wait, effects);
-        let log = self.raft.log_mut();
         if let Some(hard_state) = ready.hs() {
-            log.set_hard_state(hard_state.clone());
+            self.raft.log_mut().set_hard_state(hard_state.clone());
         }
-        let has_snapshot = ready.snapshot().get_metadata().index > 0;
+        let snapshot_index = ready.snapshot().get_metadata().index;
+        let has_snapshot = snapshot_index > 0;
         let installed = self.received.take_if(|_| has_snapshot);
         let previous = Rc::clone(self.configurations.latest());
         if let Some(snapshot) = &installed {
@@ -256,23 +243,22 @@ impl Server {
         }
         if ready.must_sync() {
             let mut entries = ready.take_entries();
+            self.raft
+                .begin_write(has_snapshot.then_some(snapshot_index), &entries);
+            let log = self.raft.log_mut();
             let entries = log.write(installed.clone(), &mut entries, waiting, effects.pool);
-            self.writes.push_back(number);
             self.configurations.append(&entries);
             if !entries.is_empty() {
                 let entries: Entries = entries.iter().map(shown).collect();
                 effects.event(NodeEvent::Appended { entries });
             }
             effects.write();
-        } else if let Some(messages) = log.wait_for_write(waiting) {
+        } else if let Some(messages) = self.raft.log_mut().wait_for_write(waiting) {
             self.send_all(messages, effects);
         }
         let committed = ready.take_committed_entries();
         let reads = ready.take_read_states();
-        self.raft.advance_append_async(ready);
-        if self.writes.is_empty() {
-            self.raft.on_persist_ready(number);
-        }
+        self.raft.advance(ready);
         if let Some(snapshot) = installed {
             self.install(&snapshot, effects);
         }
@@ -369,7 +355,7 @@ impl Server {
             state: Rc::new(snapshot),
             first_kept,
         });
-        self.writes.push_back(self.last_update);
+        self.raft.begin_write(None, &[]);
         effects.write();
         effects.log(format!(
             "agent.server.raft: snapshot complete up to: index={index}"

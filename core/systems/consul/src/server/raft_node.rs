@@ -1,18 +1,27 @@
 //! The raft crate's node, with access to its log.
 //!
 //! No other file of this crate touches the fields of the raft crate, so this is the one to check when that
-//! crate is updated, along with the helper [`campaign_as_only_voter`] that etcd and Consul share.
+//! crate is updated, along with [`campaign_as_only_voter`] and [`PendingWrites`], which etcd and Consul share.
 
-use raft::eraftpb::{ConfChange, ConfChangeType, Message, MessageType};
+use raft::eraftpb::{ConfChange, ConfChangeType, Entry, Message, MessageType};
 use raft::{Config, INVALID_ID, RawNode, Ready, StateRole};
 
 use crate::snapshot::Snapshot;
 use glassraft_base::{Configuration, NodeId, Role};
-use glassraft_world::raft_log::{LogStorage, campaign_as_only_voter, configuration};
+use glassraft_world::raft_log::{LogStorage, PendingWrites, campaign_as_only_voter, configuration};
 use glassraft_world::{PeerProgress, ProgressState};
 
 pub(crate) struct RaftNode {
     raw: RawNode<LogStorage<Snapshot>>,
+    writes: PendingWrites,
+}
+
+/// A node is only copied between two inputs, when it has nothing ready.
+impl Clone for RaftNode {
+    fn clone(&self) -> Self {
+        let (writes, raw) = self.writes.copy_with(&self.raw);
+        Self { raw, writes }
+    }
 }
 
 impl RaftNode {
@@ -28,7 +37,10 @@ impl RaftNode {
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let raw = RawNode::new(&config, log, &logger)
             .expect("a constant configuration and a log written by the library itself");
-        Self { raw }
+        Self {
+            raw,
+            writes: PendingWrites::default(),
+        }
     }
 
     pub(super) fn log(&self) -> &LogStorage<Snapshot> {
@@ -202,15 +214,26 @@ impl RaftNode {
     }
 
     pub(super) fn ready(&mut self) -> Ready {
-        self.raw.ready()
+        let ready = self.raw.ready();
+        self.writes.note_ready(&ready);
+        ready
     }
 
-    pub(super) fn advance_append_async(&mut self, ready: Ready) {
+    /// Notes that the disk begins to write these entries, and the leader's snapshot that ends at this index.
+    pub(super) fn begin_write(&mut self, snapshot: Option<u64>, entries: &[Entry]) {
+        self.writes.push(snapshot, entries);
+    }
+
+    /// Tells the library that the log has the contents of a [`Ready`], although the disk may not have them yet.
+    pub(super) fn advance(&mut self, ready: Ready) {
         self.raw.advance_append_async(ready);
+        self.writes.persist_if_idle(&mut self.raw);
     }
 
-    pub(super) fn on_persist_ready(&mut self, number: u64) {
-        self.raw.on_persist_ready(number);
+    /// Tells the library that the oldest `writes` are durable.
+    pub(super) fn on_persisted(&mut self, writes: usize) {
+        self.writes.persist(writes, &mut self.raw);
+        self.writes.persist_if_idle(&mut self.raw);
     }
 
     pub(super) fn advance_apply_to(&mut self, index: u64) {

@@ -16,6 +16,7 @@ use glassraft_world::Deadlines;
 use super::lease::Lease;
 use super::raft_node::RaftNode;
 
+#[derive(Clone)]
 pub(crate) struct Server {
     pub(crate) node: NodeId,
     pub(crate) nodes: u8,
@@ -34,9 +35,6 @@ pub(crate) struct Server {
     pub(crate) election_at_ms: u64,
     /// When the server last heard from a leader; `None` before that.
     pub(crate) last_contact_ms: Option<u64>,
-    /// The numbers of the library's updates that are being written, oldest first.
-    pub(crate) writes: VecDeque<u64>,
-    pub(crate) last_update: u64,
     /// The snapshot that came with the message that is being handled.
     pub(crate) received: Option<Rc<Snapshot>>,
     /// The last index of the newest snapshot, durable or not.
@@ -68,7 +66,7 @@ pub(crate) struct Reported {
 }
 
 /// The calls that have no response yet. Those that a leader executes are in [`Leadership`].
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Calls {
     /// The calls that wait for a leader.
     pub(crate) held: Vec<HeldCall>,
@@ -84,7 +82,7 @@ pub(crate) struct Calls {
 }
 
 /// What only a leader knows.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Leadership {
     /// Whether the leader has applied the first entry of its term.
     pub(crate) is_ready: bool,
@@ -133,7 +131,7 @@ pub(crate) enum Caller {
 }
 
 /// A call that waits for a leader.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct HeldCall {
     pub(crate) caller: Caller,
     pub(crate) call: Call,
@@ -141,7 +139,7 @@ pub(crate) struct HeldCall {
 }
 
 /// A call that another server has.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct ForwardedCall {
     pub(crate) to: NodeId,
     pub(crate) caller: Caller,

@@ -11,7 +11,7 @@ use glassraft_base::{Micros, NodeId, RequestId};
 use super::options::Options;
 
 /// The clients of the workload, by the number of their connection.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Clients {
     pub(super) workers: BTreeMap<RequestId, Worker>,
 }
@@ -30,7 +30,7 @@ pub(crate) enum ClientTimer {
 }
 
 /// A running `redis-cli`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Cli {
     pub(super) options: Options,
     /// The command that has no reply yet, and when it was sent.
@@ -42,7 +42,7 @@ pub(crate) struct Cli {
 }
 
 /// What a `redis-cli` hears on its connection.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Heard {
     /// The reply to the client's command.
     Reply(Reply),
@@ -53,7 +53,7 @@ pub(crate) enum Heard {
 }
 
 /// A client of the workload.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Worker {
     pub(super) number: u32,
     /// The number of the client's commands.
@@ -65,7 +65,7 @@ pub(super) struct Worker {
 }
 
 /// What a client sends to its node.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum ToNode {
     /// A command for one of the programs.
     Command(RequestId, Process, Vec<Bytes>),

@@ -61,7 +61,7 @@ pub(crate) fn id(node: NodeId) -> LongId {
     LongId(0x5e47_1e00 + u64::from(node.number()))
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Sentinel {
     pub(crate) node: NodeId,
     pub(super) behaviour: Behaviour,

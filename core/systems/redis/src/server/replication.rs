@@ -21,7 +21,7 @@ pub(super) const OWN_PARAMETERS: &str = "Before turning into a replica, using my
      partial transfer.";
 
 /// The stream as one server knows it.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Replication {
     pub(crate) history: LongId,
     /// The history before the last promotion, valid up to this offset.
@@ -43,7 +43,7 @@ pub(crate) struct Replication {
 }
 
 /// The primary of a replica.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Primary {
     pub(crate) node: NodeId,
     pub(crate) link: Link,
@@ -52,7 +52,7 @@ pub(crate) struct Primary {
 }
 
 /// The connection of a replica to its primary.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Link {
     /// There is no connection. The replica tries again later.
     Down { since_ms: u64, retry_at_ms: u64 },

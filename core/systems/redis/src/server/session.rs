@@ -5,7 +5,7 @@ use bytes::Bytes;
 use crate::message::CommandLine;
 
 /// What a server knows about a client.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Session {
     /// The queued commands after `MULTI`.
     pub(super) transaction: Option<Transaction>,
@@ -24,7 +24,7 @@ pub(super) struct Session {
     pub(super) name: Option<Bytes>,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Transaction {
     pub(super) queue: Vec<CommandLine>,
     /// Whether a command could not be queued.

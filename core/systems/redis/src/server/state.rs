@@ -17,7 +17,7 @@ use super::replication::{Link, OWN_PARAMETERS, Replication};
 use super::saved_files::Saved;
 use super::session::Session;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Server {
     pub(crate) node: NodeId,
     /// The number of nodes. Each runs a sentinel.

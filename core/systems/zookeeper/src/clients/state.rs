@@ -20,7 +20,7 @@ use super::print::Print;
 pub(super) const MAX_HISTORY: usize = 10_000;
 
 /// What all clients have in common.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Clients {
     /// Draws the pauses between attempts to connect.
     pub(super) random: RandomStream,
@@ -44,7 +44,7 @@ pub(crate) enum ClientTimer {
 }
 
 /// What a client sends to its server.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Sent(pub(crate) Socket, pub(crate) FromClient);
 
 impl Clients {
@@ -57,14 +57,14 @@ impl Clients {
 }
 
 /// A client of an ensemble.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Client {
     pub(super) session: Session,
     pub(super) user: User,
 }
 
 /// Who uses a session.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) enum User {
     /// `zkCli.sh`.
     Cli(Cli),
@@ -78,7 +78,7 @@ pub(super) enum User {
 pub(crate) type Heard = (Socket, ToClient);
 
 /// A running `zkCli.sh`.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Cli {
     pub(super) addresses: String,
     /// Whether the program was started for one command.
@@ -93,7 +93,7 @@ pub(super) struct Cli {
 }
 
 /// A client of the workload.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Worker {
     pub(super) number: u32,
     /// The number of the client's operations.
@@ -122,7 +122,7 @@ pub(super) enum Link {
 }
 
 /// A request without a response.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Pending {
     pub(super) xid: u64,
     pub(super) request: Request,
@@ -131,7 +131,7 @@ pub(super) struct Pending {
 }
 
 /// What a client remembers of its session.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Session {
     /// The servers that the client may use.
     pub(super) servers: Vec<NodeId>,

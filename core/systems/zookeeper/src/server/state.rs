@@ -37,7 +37,7 @@ pub(super) fn server_list(leader: NodeId, followers: &[NodeId]) -> String {
     format!("{numbers:?}")
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) enum Phase {
     /// The program starts, and refuses all connections.
     Starting {
@@ -50,7 +50,7 @@ pub(crate) enum Phase {
 }
 
 /// A server that looks for a leader.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Looking {
     pub(super) since_ms: u64,
     /// The server's vote for itself, with which it would begin a new round.
@@ -89,7 +89,7 @@ impl Stage {
 }
 
 /// The state of a server while it follows.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Following {
     pub(super) leader: NodeId,
     pub(super) stage: Stage,
@@ -110,7 +110,7 @@ pub(crate) struct Following {
 }
 
 /// The state of a server while it leads.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Leading {
     /// Distinguishes this leadership from earlier ones of the same node.
     pub(super) number: u32,
@@ -162,7 +162,7 @@ pub(super) struct Learner {
 }
 
 /// A proposal without a majority.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Outstanding {
     pub(super) change: Rc<Change>,
     pub(super) acks: BTreeSet<NodeId>,
@@ -200,7 +200,7 @@ pub(super) struct Statistics {
     pub(super) proposal_sizes: Option<(u64, u64, u64)>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Server {
     pub(crate) node: NodeId,
     /// The number of servers in the ensemble.

@@ -11,21 +11,20 @@
 //!
 //! Outside this crate, an update also concerns `core/systems/consul/src/server/raft_node.rs`,
 //! `core/systems/raft/src/adjusted/`, `core/systems/raft/src/changes/raft_crate.rs`, and
-//! `election.rs` and `copy.rs` in `core/world/src/raft_log/`.
+//! `election.rs`, `copy.rs` and `pending.rs` in `core/world/src/raft_log/`.
 
 mod reads;
 
-use std::collections::VecDeque;
 use std::rc::Rc;
 
-use raft::eraftpb::{ConfChange, ConfChangeV2, ConfState, Entry, Message, MessageType, Snapshot};
+use raft::eraftpb::{ConfChange, ConfChangeV2, ConfState, Entry, Message, MessageType};
 use raft::{Config, RawNode, ReadOnlyOption, Ready, SnapshotStatus, StateRole};
 
 use crate::member::identity::Identity;
 use crate::member::snapshot::{Log, SnapshotState};
 use glassraft_base::{Behaviour, BrokenRule, Change, NodeId, Role, TimerKind};
 use glassraft_world::raft_log::{
-    Entries, EntryPool, OwnSnapshot, blank_of, campaign_as_only_voter, copy_raft,
+    Entries, EntryPool, OwnSnapshot, PendingWrites, campaign_as_only_voter,
 };
 use glassraft_world::{PeerProgress, ProgressState};
 
@@ -34,10 +33,7 @@ pub(super) use reads::batch_of;
 /// The raft crate's state machine, and the bookkeeping that connects it to the simulated disk and the run's seed.
 pub(crate) struct RaftNode {
     raw: RawNode<Log>,
-    /// The number of the latest [`Ready`].
-    last_ready: u64,
-    /// The pending writes of the log, oldest first.
-    writes: VecDeque<PendingWrite>,
+    writes: PendingWrites,
     /// The last term whose election timeout the user has chosen.
     timeout_chosen_in: Option<u64>,
     election_timeout: ElectionTimeout,
@@ -53,17 +49,6 @@ pub(crate) struct RaftNode {
 struct ElectionTimeout {
     term: u64,
     ticks: usize,
-}
-
-/// What becomes durable with a write of the log.
-#[derive(Clone, Copy, Default)]
-struct PendingWrite {
-    /// The number of the latest [`Ready`].
-    ready: u64,
-    /// The index of a leader's snapshot.
-    snapshot: Option<u64>,
-    /// The index and the term of the last entry.
-    last: Option<(u64, u64)>,
 }
 
 /// What the node's loop calls, in the order in which a write needs it.
@@ -93,9 +78,8 @@ impl RaftNode {
         let term = raw.raft.term;
         let ticks = identity.election_timeout_ticks(term);
         Self {
-            last_ready: 0,
             timeout_chosen_in: None,
-            writes: VecDeque::new(),
+            writes: PendingWrites::default(),
             election_timeout: ElectionTimeout { term, ticks },
             behaviour: identity.behaviour,
             read_rounds: 0,
@@ -136,7 +120,7 @@ impl RaftNode {
     /// What the node has to do next. The crate must not be called again before [`Self::advance`].
     pub(super) fn ready(&mut self) -> Ready {
         let ready = self.raw.ready();
-        self.last_ready = ready.number();
+        self.writes.note_ready(&ready);
         ready
     }
 
@@ -148,11 +132,8 @@ impl RaftNode {
         messages: Vec<Message>,
         pool: &mut EntryPool,
     ) -> Entries {
-        self.writes.push_back(PendingWrite {
-            ready: self.last_ready,
-            snapshot: self.raw.snap().map(|it| it.get_metadata().index),
-            last: entries.last().map(|entry| (entry.index, entry.term)),
-        });
+        let snapshot_index = self.raw.snap().map(|it| it.get_metadata().index);
+        self.writes.push(snapshot_index, entries);
         self.log_mut().write(snapshot, entries, messages, pool)
     }
 
@@ -165,29 +146,12 @@ impl RaftNode {
             // looks for entries that are not applied, and would count those of the snapshot.
             self.raw.raft.raft_log.applied = snapshot_index;
         }
-        if self.writes.is_empty() {
-            self.raw.on_persist_ready(self.last_ready);
-        }
+        self.writes.persist_if_idle(&mut self.raw);
     }
 
     /// Tells the crate that the oldest `writes` are durable.
     pub(super) fn on_persisted(&mut self, writes: usize) {
-        let count = writes.min(self.writes.len());
-        let mut all = PendingWrite::default();
-        for write in self.writes.drain(..count) {
-            if write.snapshot.is_some() {
-                all = write;
-            }
-            (all.ready, all.last) = (write.ready, write.last.or(all.last));
-        }
-        // `on_persist_ready` would do this, but a copy lacks the crate's records of the writes that it has inherited.
-        if let Some(index) = all.snapshot {
-            self.raw.raft.on_persist_snap(index);
-        }
-        if let Some((index, term)) = all.last {
-            self.raw.raft.on_persist_entries(index, term);
-        }
-        self.raw.on_persist_ready(all.ready);
+        self.writes.persist(writes, &mut self.raw);
     }
 
     /// Tells the crate that the entries up to `index` are applied.
@@ -384,10 +348,7 @@ impl RaftNode {
 
     /// Adds a snapshot of the node's own state to the pending writes.
     pub(super) fn save_snapshot(&mut self, snapshot: OwnSnapshot<SnapshotState>) {
-        self.writes.push_back(PendingWrite {
-            ready: self.last_ready,
-            ..PendingWrite::default()
-        });
+        self.writes.push(None, &[]);
         self.log_mut().save_snapshot(snapshot);
     }
 
@@ -498,35 +459,10 @@ pub(super) fn has_only_messages(ready: &Ready) -> bool {
 /// A node is only copied between two inputs, when it has nothing ready.
 impl Clone for RaftNode {
     fn clone(&self) -> Self {
-        let original = &self.raw.raft;
-        let (config, members) = blank_of(original);
-        let logger = slog::Logger::root(slog::Discard, slog::o!());
-        let mut raw = RawNode::new(&config, Log::new(members), &logger)
-            .expect("the options of an existing node, and an empty log");
-
-        // The crate privately remembers which state and entries it has handed out. One `Ready` with a snapshot sets both.
-        let raft = &mut raw.raft;
-        (raft.term, raft.vote) = (original.term, original.vote);
-        (raft.state, raft.leader_id) = (original.state, original.leader_id);
-        raft.raft_log.committed = original.raft_log.committed;
-        raft.raft_log.persisted = original.raft_log.applied;
-        let mut applied = Snapshot::default();
-        applied.mut_metadata().index = original.raft_log.applied;
-        raft.raft_log.unstable.snapshot = Some(applied);
-        let handed_out = raw.ready();
-        let ready = handed_out.number();
-        raw.advance_append_async(handed_out);
-        raw.on_persist_ready(ready);
-
-        copy_raft(original, &mut raw.raft);
-        let writes = self
-            .writes
-            .iter()
-            .map(|write| PendingWrite { ready, ..*write });
+        let (writes, raw) = self.writes.copy_with(&self.raw);
         Self {
             raw,
-            last_ready: ready,
-            writes: writes.collect(),
+            writes,
             early_reads: self.early_reads.clone(),
             ..*self
         }

@@ -236,7 +236,8 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
     let is_cut = |from, to| frame.links.get(from, to).cut;
     let is_reached = !is_cut(leader.node, node.node) && !is_cut(node.node, leader.node);
     let term = |of: &NodeFrame, at| of.entry(at).map(LogEntry::term);
-    let differs = ((node.commit + 1).max(node.first_index)..=index).any(|at| {
+    // The history of a Redis server can differ even in entries that it has executed.
+    let differs = (node.first_index..=index).any(|at| {
         let newer = term(leader, at);
         newer.is_some() && newer != term(node, at)
     });
@@ -253,8 +254,9 @@ fn will_be_overwritten(frame: &Frame, node: &NodeFrame, index: u64) -> bool {
         && !are_two_clusters
         && is_reached
         && node.role().is_some()
-        && leader.term > 0
+        && Some(leader.term) >= term(node, index)
         && leader.node != node.node
+        && index > node.commit
         && differs
 }
 

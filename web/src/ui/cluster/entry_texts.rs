@@ -159,5 +159,9 @@ pub(crate) fn is_doomed(
         && matches!(leader.state, NodeState::Up(_))
         && reaches
         && entry.index() > node.commit
-        && term(leader).is_some_and(|other| Some(other) != term(node))
+        // A leader of an earlier term overwrites nothing, such as a Redis server that has restarted as the first primary.
+        && leader.term >= entry.term()
+        && term(leader)
+            .zip(term(node))
+            .is_some_and(|(leaders, own)| leaders != own)
 }

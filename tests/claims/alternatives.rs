@@ -1,6 +1,6 @@
 //! Redis, ZooKeeper and Consul tell their stories to the end, and the nodes confirm each outcome.
 //!
-//! `--nocapture` prints the captions with their times, to be read aloud.
+//! `transcripts/demo.txt` has the captions of the five-minute demo with their times, to be read aloud.
 
 use std::collections::BTreeMap;
 
@@ -18,9 +18,11 @@ use crate::ui::cluster::views::static_html::{self, SCREENS};
 
 use super::endings::{caption, whole_caption};
 use super::played::{Findings, check_shown};
+use super::transcript::Transcript;
 use super::{conclude, sampled_seeds};
 
-const SYSTEMS: [SystemKind; 3] = [SystemKind::Redis, SystemKind::ZooKeeper, SystemKind::Consul];
+pub(super) const SYSTEMS: [SystemKind; 3] =
+    [SystemKind::Redis, SystemKind::ZooKeeper, SystemKind::Consul];
 const FRAME_MS: u32 = 100;
 const STORIES_PER_RUN: usize = 5;
 
@@ -47,19 +49,35 @@ fn leader(store: &Store) -> NodeId {
 
 /// Plays up to the last outcome, checks each caption, and returns them all with the time that this has taken, in ms.
 fn play(store: &Store, at: &str, findings: &mut Findings) -> (String, u32) {
-    let (mut told, mut last, mut total_ms) = (String::new(), String::new(), 0);
+    record(store, at, findings, &mut Transcript::default())
+}
+
+/// Plays as [`play`] does, and adds the captions to a transcript.
+fn record(
+    store: &Store,
+    at: &str,
+    findings: &mut Findings,
+    transcript: &mut Transcript,
+) -> (String, u32) {
+    let (mut told, mut last) = (String::new(), String::new());
+    let (mut total_ms, mut since_ms) = (0, 0);
     store.play_still(0.0);
     loop {
         let text = caption(store);
+        let has_ended =
+            store.view().outcome().is_some() && !store.view().can_skip() || total_ms > 240_000;
+        if (text != last || has_ended) && total_ms > 0 {
+            transcript.caption(&last, total_ms - since_ms);
+            since_ms = total_ms;
+        }
         if text != last {
-            println!("{total_ms:6} {text}");
             check_shown(store, &[], at, findings);
             told += &text;
             last = text;
         }
-        if store.view().outcome().is_some() && !store.view().can_skip() || total_ms > 240_000 {
+        if has_ended {
             store.pause_still();
-            println!("{total_ms:6} = {}", whole_caption(store));
+            transcript.outcome(&whole_caption(store));
             return (told + &whole_caption(store), total_ms);
         }
         store.play_still(FRAME_MS.into());
@@ -127,7 +145,9 @@ fn redis_is_only_said_to_give_the_answer_that_it_gives() {
 #[test]
 fn the_demo_is_told_in_the_terms_of_each_system() {
     let mut findings = Findings::default();
+    let mut transcript = Transcript::default();
     for system in SYSTEMS {
+        transcript.heading(system.id());
         let (store, key) = (at_rest(system, 3, 7), first_key(system));
         let (write, read) = (
             write_line(system, key, "ubik", false),
@@ -143,9 +163,9 @@ fn the_demo_is_told_in_the_terms_of_each_system() {
         ];
         for (line, points) in lines.into_iter().zip(points_of_demo(system)) {
             let at = format!("{system:?}: {line}");
-            println!("# {at}");
+            transcript.action(line);
             store.type_still(leader(&store), line);
-            let (told, total_ms) = play(&store, &at, &mut findings);
+            let (told, total_ms) = record(&store, &at, &mut findings, &mut transcript);
             check_shown(&store, &SCREENS[..1], &at, &mut findings);
             if !says_in_order(&told, points)
                 || told.contains("session")
@@ -159,6 +179,7 @@ fn the_demo_is_told_in_the_terms_of_each_system() {
             }
         }
     }
+    transcript.check("demo");
     conclude("The demo", findings);
 }
 

@@ -1,28 +1,73 @@
-//! Words with a condition, and how a text is read.
-
-use std::sync::OnceLock;
+//! A message with a condition.
 
 use glassraft_base::NodeId;
-use regex::{Captures, Regex};
 
+use super::message::Message;
 use super::moment::Moment;
 
-/// A sentence, and what must hold when it appears.
+/// What must hold when a caption has one of some messages.
 pub(super) struct Claim {
-    /// The words in each voice. `{node}`, `{number}`, `{nodes}` (“n1, n2 and n3”), `{entry}` and `{text}` stand for what
-    /// differs, and `{line}` for the rest of a text. An entry's name depends on its content (`named.rs`).
+    /// The messages, each as `file/id(arguments)`, such as `phases/copies(leader, entry)`. `message.from` is an argument of the message
+    /// that is itself the argument `message`. Conditions such as `led=yes` or `count!=0` may follow, to choose among the variants.
+    ///
+    /// An id stands for both voices, unless a claim names the one of the library: `library/log/applied`.
     pub(super) says: &'static [&'static str],
-    /// The arguments are in the order of the words, which is the same in each voice.
+    /// The arguments are in the order in which `says` lists them.
     pub(super) holds: fn(&Moment<'_>, &Args<'_>) -> bool,
 }
 
-/// What stood for the braces of a claim.
-pub(super) struct Args<'t>(pub(super) Captures<'t>);
+/// One item of [`Claim::says`].
+pub(super) struct Signature {
+    pub(super) id: &'static str,
+    arguments: Vec<&'static str>,
+    conditions: Vec<&'static str>,
+}
+
+impl Signature {
+    pub(super) fn parse(text: &'static str) -> Self {
+        let (id, rest) = text.split_once('(').expect(text);
+        let (arguments, conditions) = rest.split_once(')').expect(text);
+        Self {
+            id,
+            arguments: arguments.split_terminator(", ").collect(),
+            conditions: conditions.split_whitespace().collect(),
+        }
+    }
+
+    /// The listed arguments of a message with this id, if it meets the conditions.
+    pub(super) fn arguments_of<'t>(&self, message: &'t Message) -> Option<Args<'t>> {
+        let value = |name| {
+            message
+                .argument(name)
+                .unwrap_or_else(|| panic!("{} has no argument {name}", self.id))
+        };
+        let is_met = |condition: &&'static str| match condition.split_once("!=") {
+            Some((name, other)) => value(name) != other,
+            None => condition
+                .split_once('=')
+                .is_some_and(|(name, wanted)| value(name) == wanted),
+        };
+        let is_variant = self.conditions.iter().all(is_met);
+        is_variant.then(|| Args(self.arguments.iter().map(|name| value(name)).collect()))
+    }
+}
+
+/// The arguments of a claim, as the reader sees them.
+pub(super) struct Args<'t>(pub(super) Vec<&'t str>);
 
 impl<'t> Args<'t> {
-    /// The text of an argument, from 0.
+    /// The text of an argument, from 0. It is empty if this message of the claim has fewer arguments than another.
     pub(super) fn text(&self, place: usize) -> &'t str {
-        self.0.get(place + 1).map_or("", |found| found.as_str())
+        self.0.get(place).copied().unwrap_or_default()
+    }
+
+    /// A duration in whole milliseconds or seconds.
+    pub(super) fn milliseconds(&self, place: usize) -> u64 {
+        let (number, unit) = self
+            .text(place)
+            .split_once(' ')
+            .expect("a duration has a unit");
+        number.parse::<u64>().expect("the duration is whole") * if unit == "s" { 1_000 } else { 1 }
     }
 
     pub(super) fn node(&self, place: usize) -> NodeId {
@@ -32,7 +77,7 @@ impl<'t> Args<'t> {
             .parse()
             .ok()
             .and_then(NodeId::new);
-        number.expect("the words of the claim have a node there")
+        number.expect("the claim has a node there")
     }
 
     /// Nodes that are separated by commas and “and”.
@@ -47,56 +92,13 @@ impl<'t> Args<'t> {
         let word = NUMBERS.iter().position(|word| *word == text);
         match word {
             Some(word) => word as u64,
-            None => text
-                .parse()
-                .expect("the words of the claim have a number there"),
+            None => text.parse().expect("the claim has a number there"),
         }
     }
 }
 
 /// Numbers as words.
-const NUMBERS: [&str; 16] = [
+pub(super) const NUMBERS: [&str; 16] = [
     "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven",
     "twelve", "thirteen", "fourteen", "fifteen",
 ];
-
-/// Finds the words of a claim at the beginning of a text.
-pub(super) struct Pattern {
-    words: &'static str,
-    /// The longest part outside of braces. Looking for it is much faster than compiling and matching the expression.
-    literal: &'static str,
-    expression: OnceLock<Regex>,
-}
-
-impl Pattern {
-    pub(super) fn new(words: &'static str) -> Self {
-        let literals = words.split(['{', '}']).step_by(2);
-        Self {
-            words,
-            literal: literals.max_by_key(|part| part.len()).unwrap_or_default(),
-            expression: OnceLock::new(),
-        }
-    }
-
-    pub(super) fn captures<'t>(&self, text: &'t str) -> Option<Captures<'t>> {
-        if !text.contains(self.literal) {
-            return None;
-        }
-        let compiled = self.expression.get_or_init(|| expression(self.words));
-        compiled.captures(text)
-    }
-}
-
-/// The words of a claim as a regular expression, which matches at the beginning of a text.
-fn expression(words: &str) -> Regex {
-    let escaped = regex::escape(words);
-    let numbers = format!(r"(\d+|(?i:{}))", NUMBERS.join("|"));
-    let pattern = escaped
-        .replace(r"\{node\}", r"(n\d+)")
-        .replace(r"\{nodes\}", r"(n\d+(?:(?:, | and )n\d+)*)")
-        .replace(r"\{number\}", &numbers)
-        .replace(r"\{entry\}", "(.+?)")
-        .replace(r"\{text\}", "(.+?)")
-        .replace(r"\{line\}", "(.+)");
-    Regex::new(&format!("^{pattern}(?: |$)")).expect("words are a valid expression")
-}

@@ -1,12 +1,13 @@
 //! What the view says is so.
 //!
-//! Each sentence has a [`Claim`](claim::Claim): its words, and a condition on what the nodes hold when it appears. The
+//! Each sentence has a [`Claim`](claim::Claim): the id of its message, and a condition on what the nodes hold when it appears. The
 //! picture has such conditions, too. They are written apart from the code that chooses the words and draws the marks, as
 //! the checks of the promises are. Random runs with all faults, all scenes and the solutions of all tasks hold the view
 //! to them. A text without a condition fails, too.
 //!
 //! # Modules
-//! - `claim`: words and conditions, and how a text is read;
+//! - `claim`: a message with a condition;
+//! - `message`: the ids and arguments of the messages in a caption;
 //! - `moment`: what the nodes hold when a sentence appears;
 //! - `named`: how sentences name an entry or a request;
 //! - `sentences`: the claims of the caption, by topic;
@@ -25,7 +26,9 @@
 //! - `standing`: where things stand, at each stop and in the past;
 //! - `alternatives`: the phases and outcomes of Redis, ZooKeeper and Consul;
 //! - `requests`: what a class asks for, played at the pace of a lecture;
-//! - `phases`: that the captions keep step with the picture while a run plays;
+//! - `transcript`: the recorded captions of those requests and of the demo;
+//! - `phases`: the phases of a story, and how long they take;
+//! - `in_step`: that the captions keep step with the picture while a run plays;
 //! - `what_if`: the answers about a table of logs, its storyboards and its lessons;
 //! - `changes`: the stories, lessons and tasks of changed rules, and the view in their runs;
 //! - `logs_view`: the runs and the moments in which the Logs view is checked;
@@ -51,6 +54,7 @@ mod clean;
 mod endings;
 mod first_chapter;
 mod improvised;
+mod in_step;
 mod key_labels;
 mod keys;
 mod knowledge;
@@ -58,6 +62,7 @@ mod kubernetes;
 mod lectures;
 mod logs_view;
 mod marks;
+mod message;
 mod moment;
 mod named;
 mod outcome_captions;
@@ -75,6 +80,7 @@ mod squeezed;
 mod standing;
 mod stepping;
 mod tables;
+mod transcript;
 mod visible_data;
 mod what_if;
 mod whole_paper;
@@ -148,6 +154,12 @@ fn sentences_and_pictures_of_etcd_are_true() {
 #[test]
 fn sentences_and_pictures_of_redis_are_true() {
     check(SystemKind::Redis, 12);
+    // In these runs, a replica's history differs from its primary's in entries that it has executed.
+    let diverged = [19, 104];
+    conclude(
+        "Diverged replicas",
+        check_runs(SystemKind::Redis, diverged.into_iter(), &diverged),
+    );
 }
 
 #[test]
@@ -246,7 +258,7 @@ fn sentences_about_a_duplicated_message_are_true() {
     let (end, mut findings) = (console.run().now(), Findings::default());
     run.advance(end);
     check_run(run, &[end], Scope::Caption, "seed 7", &mut findings);
-    let is_said = findings.claims.iter().any(|it| it.contains("both copies"));
+    let is_said = findings.claims.contains("actions/duplicate()");
     conclude("Duplicates", findings);
     assert!(is_said);
 }

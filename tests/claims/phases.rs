@@ -1,11 +1,11 @@
-//! While a run plays, its captions depend on the run alone, are true, and never fall behind the picture.
+//! Which phases a story has while it plays, and how long they take.
 
-use glassraft_base::{NodeId, Role};
-use glassraft_explanation::quorum::has_quorum;
-use glassraft_explanation::story::{Phase, Rank, Stage};
-use glassraft_run::{Frame, NodeFrame, Run};
+use glassraft_base::NodeId;
+use glassraft_explanation::story::{Line, Rank, Stage, StoryEvent};
+use glassraft_run::{Run, systems};
+use glassraft_share::{RunStart, link};
 use glassraft_world::{Setup, SystemKind};
-use rand::{Rng, SeedableRng};
+use rand::SeedableRng;
 use rand_pcg::Pcg64;
 
 use crate::model::Speed;
@@ -14,7 +14,6 @@ use crate::texts::Voice;
 use crate::words::systems::{first_key, write_line};
 
 use super::endings::{SYSTEMS, action, caption};
-use super::moment::named_entry;
 use super::played::{Findings, check_shown};
 use super::{conclude, sampled_seeds};
 
@@ -32,7 +31,7 @@ struct Seen {
 }
 
 /// Plays until a condition holds.
-fn watch(store: &Store, frame_ms: f64, is_done: impl Fn() -> bool) -> Vec<Seen> {
+fn watch(store: &Store, frame_ms: f64, mut is_done: impl FnMut() -> bool) -> Vec<Seen> {
     let mut seen: Vec<Seen> = Vec::new();
     store.play_still(0.0);
     loop {
@@ -247,96 +246,194 @@ fn a_run_has_the_same_captions_at_5_and_at_60_frames_a_second() {
     }
 }
 
-/// Whether the picture shows what a caption has yet to come to. `then` is the state in which that caption appeared.
-fn is_ahead(text: &str, then: &Frame, now: &Frame) -> bool {
-    let any = |has_moved: &dyn Fn(&NodeFrame, &NodeFrame) -> bool| {
-        then.nodes
+#[test]
+fn twelve_pasted_writes_take_at_most_30_s_and_only_the_first_is_told_in_full() {
+    let mut findings = Findings::default();
+    for system in systems::all() {
+        let root = if system == SystemKind::ZooKeeper {
+            "/"
+        } else {
+            ""
+        };
+        let writes = Vec::from_iter(
+            (1..=12).map(|n| write_line(system, &format!("{root}k{n}"), &format!("v{n}"), true)),
+        );
+        let has_shell = matches!(system, SystemKind::Etcd | SystemKind::Consul);
+        let texts = [
+            Some(writes.join("\n")),
+            has_shell.then(|| writes.join("; ")),
+        ];
+        for (text, is_at_leader) in texts
             .iter()
-            .zip(&now.nodes)
-            .any(|(was, is)| has_moved(was, is))
-    };
-    let becomes = |role| {
-        any(&|was, is| is.role() == Some(role) && (was.role(), was.term) != (is.role(), is.term))
-    };
-    let value = text
-        .split(' ')
-        .find(|word| word.ends_with(char::is_numeric) && word.contains('v'));
-    let has_value = |node: &NodeFrame, first: u64, last: u64| {
-        value.is_some_and(|name| named_entry(name, node, first + 1..=last).is_some())
-    };
-    let commits = any(&|was, is| has_value(is, was.commit, is.commit));
-    becomes(Role::Leader)
-        || (text.contains("Each follower waits") || text.contains("timers on that side"))
-            && any(&|was, is| {
-                is.term > was.term && is.vote == Some(is.node) && has_quorum(now, is.node)
-            })
-        || (text.contains("from a client and") || text.contains("sends copies")) && commits
-        || text.contains("needs a majority")
-            && any(&|was, is| {
-                is.role() == Some(Role::Leader)
-                    && was.commit < was.last_index()
-                    && is.commit >= was.last_index()
-            })
+            .flatten()
+            .flat_map(|text| [(text, true), (text, false)])
+        {
+            let store = at_rest(system, 5, 7);
+            let mut nodes = NodeId::first(5);
+            let follower = nodes
+                .find(|node| *node != leader(&store))
+                .expect("there are five");
+            if system == SystemKind::Redis && !is_at_leader {
+                continue;
+            }
+            store.type_still(
+                if is_at_leader {
+                    leader(&store)
+                } else {
+                    follower
+                },
+                text,
+            );
+            let mut last = String::new();
+            let seen = watch(&store, FRAME_MS, || {
+                if std::mem::replace(&mut last, caption(&store)) != last {
+                    check_shown(&store, &[], text, &mut findings);
+                    store.show_in(Voice::Technical);
+                }
+                store.view().outcome().is_some()
+            });
+            let case = format!(
+                "{system:?}, at the leader: {is_at_leader}, {:.0} ms: {seen:.0?}",
+                total_ms(&seen)
+            );
+            println!("{case}");
+            let phases = &seen[..seen.len() - 1];
+            let view = store.view();
+            assert!(
+                view.frame
+                    .leader()
+                    .is_some_and(|own| own.held(format!("{root}k12").as_bytes()).is_some()),
+                "{case}"
+            );
+            assert!(total_ms(&seen) <= 30_000.0, "{case}");
+            let series = phases
+                .iter()
+                .filter(|it| it.text.starts_with("Each further write"));
+            assert!(
+                phases[0].text.contains("k1") && series.count() == 1,
+                "{case}"
+            );
+            assert!(phases.iter().all(|it| !it.text.contains("v2")), "{case}");
+        }
+    }
+    conclude("Series", findings);
 }
 
 #[test]
-fn no_frame_is_ahead_of_its_caption_and_no_caption_repeats_the_one_before() {
-    let mut findings = Findings::default();
-    // In runs 241 and 738, a voter moves on before its vote is told. In the others, two phases have the same words,
-    // or a duplicated rejection is ignored.
-    for seed in [241, 738, 143, 342, 502, 503, 541, 543, 925]
+fn a_series_ends_at_a_read_and_at_a_write_that_fails() {
+    let store = at_rest(SystemKind::Etcd, 5, 7);
+    let line = "etcdctl put a 1; etcdctl put a 2; etcdctl put a 3; etcdctl get a; etcdctl put a 4; etcdctl put '' 5";
+    let told =
+        Vec::from_iter(story(&store, line, FRAME_MS).into_iter().map(|it| it.text)).join(" ");
+    let points = [
+        "Each further write",
+        "reads a=3",
+        "sends copies of a←4",
+        "key is not provided",
+    ];
+    let rest = points
+        .iter()
+        .try_fold(told.as_str(), |left, point| Some(left.split_once(point)?.1));
+    assert!(rest.is_some(), "{told}");
+}
+
+/// A run in which elections fail for eight seconds, until n2 wins. Its last action is a restart.
+fn many_elections() -> Store {
+    let link =
+        "run=1.HRpcyuJhZ2RkYWVjrGA0ZDQCSGcdAxg4eksBSZ9vjECyjwUwViZGRmYmZiDNxMgEpBlAwsyMDDBxAA";
+    let store = Store::still(
+        Run::replay(&link::decode_with(link, RunStart::default()).expect("it is released"))
+            .expect("it has happened"),
+    );
+    store.show_still(u64::MAX);
+    store
+}
+
+#[test]
+fn failed_elections_are_one_phase_and_their_outcome_goes_before_a_leader_wins() {
+    let store = many_elections();
+    let has_ended = || {
+        store
+            .view()
+            .outcome()
+            .is_some_and(|it| !it.is_provisional())
+    };
+    let seen = watch(&store, FRAME_MS, || {
+        let has_leader = store.view().frame.leader().is_some();
+        assert!(!has_leader || !caption(&store).contains("no lasting leader"));
+        has_ended()
+    });
+    println!("{seen:#.0?}");
+    let count = |words| seen.iter().filter(|it| it.text.contains(words)).count();
+    assert_eq!(
+        (count("the elections go on"), count("no lasting leader")),
+        (1, 1),
+        "{seen:#?}"
+    );
+    let candidacies = stages(&seen)
         .into_iter()
-        .chain(sampled_seeds(10, 0..1_000))
-    {
-        let (store, mut random) = (random_start(seed), Pcg64::seed_from_u64(seed));
-        let mut at = format!("seed {seed}");
-        let mut last: Option<(Phase, String, Frame)> = None;
-        store.play_still(0.0);
-        for _ in 0..8 {
-            let ((node, line), before) = (
-                action(&store.view(), &mut random),
-                store.view().throttled.actions,
-            );
-            store.type_still(node, &line);
-            at = format!("{at}; {node}$ {line}");
-            if store.view().throttled.actions > before
-                && store
-                    .view()
-                    .phase()
-                    .is_none_or(|phase| phase.at != store.view().now)
-            {
-                findings.add(
-                    "untold",
-                    format!("{at}: the action is not told, but “{}”", caption(&store)),
-                );
-            }
-            for _ in 0..random.gen_range(1..150) {
-                let (view, text) = (store.view(), caption(&store));
-                let previous = last.take();
-                if let Some(phase) = view.phase() {
-                    if previous.as_ref().is_none_or(|(known, ..)| known != phase) {
-                        if phase.rank != Rank::Action
-                            && previous.is_some_and(|(_, said, _)| said == text)
-                        {
-                            findings.add(&text, format!("{at}: “{text}” is repeated"));
-                        }
-                        check_shown(&store, &[], &at, &mut findings);
-                        store.show_in(Voice::Technical);
-                        let then = store.query(|session| session.run().frame_after(phase.events));
-                        last = Some((phase.clone(), text.clone(), then.expect("it is recorded")));
-                    } else {
-                        last = previous;
-                    }
-                }
-                if last
-                    .as_ref()
-                    .is_some_and(|(.., then)| is_ahead(&text, then, &view.frame))
-                {
-                    findings.add(&text, format!("{at}: the picture is ahead of “{text}”"));
-                }
-                store.play_still(SLOW_FRAME_MS);
-            }
+        .filter(|it| *it == Stage::Candidate);
+    assert_eq!(
+        candidacies.count(),
+        3,
+        "the first, the repeated ones and the last: {seen:#?}"
+    );
+
+    let skipped = many_elections();
+    skipped.skip_still();
+    assert!(caption(&skipped).contains("no lasting leader") && skipped.view().can_skip());
+    skipped.skip_still();
+    assert_eq!(skipped.view().outcome(), store.view().outcome());
+}
+
+#[test]
+fn a_rival_without_a_vote_and_an_ignored_request_are_only_lines_in_the_panel() {
+    let (mut rivals, mut ignored) = (0, 0);
+    for seed in 0..40 {
+        let store = at_rest(SystemKind::Etcd, 5, seed);
+        let term = store.view().frame.leader().expect("there is one").term;
+        let seen = story(&store, "kill leader", SLOW_FRAME_MS);
+        let view = store.view();
+        let lines = &view
+            .throttled
+            .insight
+            .story
+            .as_ref()
+            .expect("there was an election")
+            .lines;
+        let winner = view.frame.leader().expect("one has won");
+        let is_for_winner = |line: &Line| !matches!(line.story_event, StoryEvent::Voted(node) if node != winner.node);
+        let Some(stood) = lines
+            .iter()
+            .find(|line| matches!(line.story_event, StoryEvent::Stood(_)))
+        else {
+            continue;
+        };
+        if winner.term > term + 1
+            || stood.nodes[0] != winner.node
+            || !lines.iter().all(is_for_winner)
+        {
+            continue;
         }
+        let count = |is_wanted: fn(&StoryEvent) -> bool| {
+            lines
+                .iter()
+                .filter(|line| is_wanted(&line.story_event))
+                .count()
+        };
+        rivals += count(|event| matches!(event, StoryEvent::Stood(_))) - 1;
+        ignored += count(|event| matches!(event, StoryEvent::Ignored(_)));
+        let plain = [
+            Stage::Crash,
+            Stage::Timers,
+            Stage::Candidate,
+            Stage::Votes,
+            Stage::Winner,
+        ];
+        assert_eq!(stages(&seen), plain, "seed {seed}: {seen:#?}");
     }
-    conclude("Phases", findings);
+    assert!(
+        rivals > 0 && ignored > 0,
+        "{rivals} rivals, {ignored} ignored requests"
+    );
 }

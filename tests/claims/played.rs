@@ -22,6 +22,7 @@ use crate::words;
 
 use super::lectures::lecture;
 use super::marks;
+use super::message::{plain, with_marks};
 use super::moment::Moment;
 use super::sentences::check;
 
@@ -49,7 +50,7 @@ pub(super) enum Scope {
 pub(super) struct Findings {
     pub(super) texts: usize,
     pub(super) pictures: usize,
-    /// The claims that were checked, by their first words.
+    /// The claims that were checked, by their first signatures.
     pub(super) claims: BTreeSet<&'static str>,
     /// Wrong texts with their moments, one for each kind of error.
     pub(super) wrong: BTreeMap<String, String>,
@@ -170,7 +171,7 @@ pub(super) fn check_shown(
     for voice in voices(store.view().setup.system_kind()) {
         store.show_in(*voice);
         let at = format!("{moment}, {}", voice.name());
-        check_caption(store, &at, findings);
+        with_marks(|| check_caption(store, &at, findings));
         for screen in screens {
             check_picture(store, *screen, &at, findings);
         }
@@ -202,8 +203,9 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             .findings
             .iter()
             .filter(|found| has_second_sentence(found));
-        if text.matches(". ").count() > 1 + reasons.count() {
-            findings.add(&text, format!("{at}: “{text}” has more than two facts"));
+        let whole = plain(&text);
+        if whole.matches(". ").count() > 1 + reasons.count() {
+            findings.add(&whole, format!("{at}: “{whole}” has more than two facts"));
         }
         for finding in &outcome.findings {
             let part = words::outcome::finding(
@@ -242,8 +244,9 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
             // The claims in `rules` judge the sentence of every step.
             Highlight::Decision => {
                 assert!(stop.own_step().is_some(), "{at}");
-                if view.frame.changed_rules().is_empty() && part.split(' ').any(is_variable) {
-                    findings.add(&part, format!("{at}: “{part}” names a variable"));
+                let said = plain(&part);
+                if view.frame.changed_rules().is_empty() && said.split(' ').any(is_variable) {
+                    findings.add(&said, format!("{at}: “{said}” names a variable"));
                 }
             }
             Highlight::Narrated(_, id) if place == 0 => {
@@ -287,7 +290,7 @@ fn is_variable(word: &str) -> bool {
     word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase)
 }
 
-/// Checks a text about the last of the first `events` events.
+/// Checks a marked text about the last of the first `events` events.
 fn check_text(store: &Store, text: &str, events: u64, at: &str, findings: &mut Findings) {
     let result = store.query(|session| {
         let run = session.run();
@@ -306,7 +309,7 @@ fn check_text(store: &Store, text: &str, events: u64, at: &str, findings: &mut F
     findings.texts += 1;
     match result {
         Ok(claims) => findings.claims.extend(claims),
-        Err(error) => findings.add(&error, format!("{at}: {error}\n    in “{text}”")),
+        Err(error) => findings.add(&error, format!("{at}: {error}\n    in “{}”", plain(text))),
     }
 }
 

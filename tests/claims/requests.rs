@@ -1,4 +1,4 @@
-//! What a class asks for, played at the default speed. `--nocapture` prints the captions with their times, to be read aloud.
+//! What a class asks for, played at the default speed. `transcripts/requests.txt` has the captions with their times, to be read aloud.
 
 use glassraft_base::NodeId;
 use glassraft_lessons::questions::WhatIf;
@@ -8,6 +8,7 @@ use crate::session::Store;
 
 use super::answers::step;
 use super::endings::{caption, whole_caption};
+use super::transcript::Transcript;
 
 const FRAME_MS: u32 = 25;
 
@@ -65,7 +66,7 @@ const REQUESTS: &[(u8, &str, &str)] = &[
     (5, "cut followers > n1", "no longer hears from n2, n3, n4 and n5 | steps down | now leads"),
     (3, "n2$ get", "check that it still leads | reads emma"),
     (3, "kill n1; restart n1", "heartbeats have stopped | survived"),
-    (7, "kill n1 n2 n3", "n1, n2 and n3 are now down | vote for | survived"),
+    (7, "kill n1 n2 n3", "n1, n2 and n3 are now down | collects votes | survived"),
     (3, "put a; to commits; kill n1", "has crashed | now leads | survived"),
     (5, "kill n1; skip; restart n1; campaign n1", "too late | up to date"),
     (5, "kill n1; skip; restart n1", "n1 now follows | up to date"),
@@ -153,15 +154,17 @@ pub(super) fn act(store: &Store, line: &str) {
 #[test]
 fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
     let mut faults = Vec::new();
+    let mut transcript = Transcript::default();
     for (nodes, lines, points) in REQUESTS {
         let (store, mut told) = (
             Store::stepping_through(SystemKind::Etcd, *nodes, 7),
             String::new(),
         );
         store.skip_still();
-        println!("# {lines}");
+        transcript.heading(&format!("{nodes} nodes"));
         for line in lines.split("; ").chain(["play"]) {
             if line != "play" {
+                transcript.action(line);
                 act(&store, line);
                 continue;
             }
@@ -169,9 +172,13 @@ fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
             faults
                 .extend(hurried(&seen).map(|(text, ms)| format!("{lines}: {ms} ms for “{text}”")));
             for (text, ms) in seen {
-                println!("{ms:5} {text}");
+                // The caption of the paused run gives way with the first frame.
+                if ms > FRAME_MS {
+                    transcript.caption(&text, ms);
+                }
                 told += &text;
             }
+            transcript.outcome(&whole_caption(&store));
             told += &whole_caption(&store);
             store.pause_still();
         }
@@ -187,6 +194,7 @@ fn the_captions_of_each_request_make_its_point_and_can_be_read_aloud() {
             faults.push(format!("{lines}: the captions miss “{points}”"));
         }
     }
+    transcript.check("requests");
     assert!(faults.is_empty(), "{faults:#?}");
 }
 

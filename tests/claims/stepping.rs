@@ -142,11 +142,7 @@ fn the_captions_of_stops_are_true_in_runs_with_faults() {
             check_stops(&recording, 0, &format!("{system:?} {seed}"), &mut findings);
         }
     }
-    assert!(
-        findings
-            .claims
-            .contains("{node}'s acknowledgement arrives.")
-    );
+    assert!(findings.claims.contains("stops/arrives(node)"));
     conclude("Stops", findings);
 }
 

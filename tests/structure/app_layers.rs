@@ -23,6 +23,18 @@ pub(crate) fn browser_dependencies(sources: &Sources) -> Vec<String> {
         .collect()
 }
 
+/// Complaints about files of the session's `cluster/` that name a part of another destination. They learn of lessons and tasks through
+/// `Guidance` alone.
+pub(crate) fn uses_of_other_destinations(sources: &Sources) -> Vec<String> {
+    const OTHERS: [&str; 5] = ["learn", "exam", "teach", "coursework", "scripted"];
+    let files =
+        app(sources).filter(|(file, _)| file.starts_with("web/session/src/session/cluster/"));
+    files
+        .filter_map(|(file, text)| Some((file, names(text).find(|name| OTHERS.contains(name))?)))
+        .map(|(file, name)| format!("{file} must not use {name}"))
+        .collect()
+}
+
 /// Complaints about English messages that no file of the app names together with their module.
 pub(crate) fn unused_messages(sources: &Sources) -> Vec<String> {
     // The message `got-vote` is either the function `got_vote` or the struct `GotVote`.
@@ -96,11 +108,19 @@ fn each_rule_finds_its_violation() {
             "pub fn used() { votes::GotVote }\npub fn idle() {}",
         ),
         ("web/src/lib.rs", "// idle\nfn f() { used(); logs::lost() }"),
+        (
+            "web/session/src/session/cluster/a.rs",
+            "self.coursework.arrive()",
+        ),
         ("web/texts/en/votes.ftl", "got-vote = Yes\nlost =\n    No"),
     ]);
     assert_eq!(
         browser_dependencies(&sources),
         ["web/layers/a/Cargo.toml must not have yew.workspace = true"]
+    );
+    assert_eq!(
+        uses_of_other_destinations(&sources),
+        ["web/session/src/session/cluster/a.rs must not use coursework"]
     );
     assert_eq!(
         unused_messages(&sources),

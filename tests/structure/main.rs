@@ -73,6 +73,11 @@ fn a_layer_of_the_page_uses_only_lower_ones() {
 }
 
 #[test]
+fn the_cluster_does_not_reach_into_the_other_destinations() {
+    expect_none(&app_layers::uses_of_other_destinations(&Sources::tracked()));
+}
+
+#[test]
 fn the_lower_layers_of_the_page_need_no_browser_and_have_nothing_unused() {
     let sources = Sources::tracked();
     expect_none(&app_layers::browser_dependencies(&sources));

@@ -92,7 +92,7 @@ pub struct Transition {
 }
 
 /// The transitions of one run.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub struct Transitions {
     all: VecDeque<Transition>,
     /// The reason to record if the present input changes the node's role.

@@ -6,11 +6,12 @@ use glassraft_base::Role;
 use glassraft_raft::RuleChange;
 use glassraft_world::MessageKind as Kind;
 
-use crate::claims::claim::{Args, Pattern};
+use crate::claims::claim::Args;
 use crate::words::paper::configuration;
 use crate::words::rules::{Note, Reasoning, Rule};
 
 use super::facts::Facts;
+use super::pattern::Pattern;
 use super::sentences::{names, with_parts};
 use super::{notes, values};
 
@@ -148,8 +149,8 @@ pub(super) fn judge(reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
         let untrue = text.split_inclusive(". ").filter(|sentence| {
             !PATTERNS.iter().zip(CLAIMS).any(|(pattern, (_, holds))| {
                 pattern
-                    .captures(sentence)
-                    .is_some_and(|it| holds(facts, &Args(it)))
+                    .arguments(sentence)
+                    .is_some_and(|it| holds(facts, &it))
             })
         });
         errors.extend(untrue.map(|sentence| format!("untrue under a change: {sentence}")));

@@ -19,6 +19,7 @@ mod facts;
 mod fields;
 mod held;
 mod notes;
+mod pattern;
 mod runs;
 mod sentences;
 mod values;

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_run::NodeState;
+use glassraft_run::{LinkOverride, NodeState};
 use glassraft_world::{
     Action, ClockChange, DiskChange, EventId, EventKind, LossReason, MessageFault, MessageKind,
     NewCluster, NodeEvent, ProgramEvent, TimeoutRange,
@@ -14,24 +14,18 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node} is paused, so its messages and clients must wait.",
-            "{node} falls asleep at the desk.",
-        ],
+        says: &["actions/pause(node)"],
         holds: |moment, args| matches!(moment.node(args.node(0)).state, NodeState::Paused(_)),
     },
     Claim {
-        says: &[
-            "{node} resumes.",
-            "{node} wakes up and reads the notes that have piled up.",
-        ],
+        says: &["actions/resume(node)"],
         holds: |moment, args| {
             let [was, is] = [moment.was(args.node(0)), moment.node(args.node(0))];
             matches!(was.state, NodeState::Paused(_)) && matches!(is.state, NodeState::Up(_))
         },
     },
     Claim {
-        says: &["{node} now takes {text} to sync its disk."],
+        says: &["actions/disk-sync(node, time)"],
         holds: |moment, args| match moment.action() {
             Some(Action::Disk {
                 node,
@@ -41,28 +35,18 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node}'s disk is full, so the node will stop the next time it has to write.",
-            "{node}'s disk is full.",
-            "{node}'s drawer is full.",
-        ],
+        says: &["actions/disk-full(node)", "systems/disk-full(node)"],
         holds: |moment, args| moment.node(args.node(0)).machine.disk_full,
     },
     Claim {
-        says: &[
-            "{node}'s disk has been erased.",
-            "{node}'s drawer has been emptied.",
-        ],
+        says: &["actions/wipe(node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             node.has_empty_disk() && !node.has_database
         },
     },
     Claim {
-        says: &[
-            "{node}'s disk is restored from a snapshot to form a new cluster of {nodes}.",
-            "{node} takes a saved copy as its catalog, to open a new library staffed by {nodes}.",
-        ],
+        says: &["actions/restore(node, members)"],
         holds: |moment, args| {
             let Some(Action::Restore { node, config }) = moment.action() else {
                 return false;
@@ -71,9 +55,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} is forced to form a new cluster of its own, and keeps the committed data on its disk.",
-        ],
+        says: &["actions/force-new-cluster(node)"],
         holds: |moment, args| {
             moment.action().is_some_and(|action| {
                 action.node() == args.node(0)
@@ -82,7 +64,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is given an empty data directory to form a new cluster of {nodes}."],
+        says: &["actions/new-cluster(node, members)"],
         holds: |moment, args| {
             let order = moment.action().and_then(NewCluster::of);
             moment.node(args.node(0)).revision == 1
@@ -90,7 +72,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["For this term, {node}'s election timeout is set to {number} ticks."],
+        says: &["actions/election-timeout(node, heartbeats)"],
         holds: |moment, args| {
             let node = moment.shown.node(args.node(0));
             let timer = node.and_then(|node| node.election_timer);
@@ -105,7 +87,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["All election timeouts are back to normal."],
+        says: &["timing/all-default()"],
         holds: |moment, _| {
             moment
                 .action()
@@ -114,7 +96,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["From now on, {node} picks its election timeout between {text} and {text}."],
+        says: &["timing/one-random(node, min, max)"],
         holds: |moment, args| {
             let order = moment.action().and_then(TimeoutRange::of);
             order
@@ -127,41 +109,41 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} will use the new settings the next time it starts."],
+        says: &["actions/options(node)"],
         holds: |moment, args| moment.node(args.node(0)).next_options.is_some(),
     },
     Claim {
-        says: &["A client at {node} is paused."],
+        says: &["systems/client-pauses(node)"],
         holds: |moment, args| matches!(moment.event.kind, EventKind::Program { node, event: ProgramEvent::Paused, .. } if node == args.node(0)),
     },
     Claim {
-        says: &["The client at {node} resumes."],
+        says: &["systems/client-continues(node)"],
         holds: |moment, args| matches!(moment.event.kind, EventKind::Program { node, event: ProgramEvent::Resumed, .. } if node == args.node(0)),
     },
     Claim {
-        says: &["{node} has free disk space again."],
+        says: &["actions/disk-free(node)"],
         holds: |moment, args| !moment.node(args.node(0)).machine.disk_full,
     },
     Claim {
-        says: &["{node}'s clock now runs at the correct speed."],
+        says: &["actions/clock-correct(node)"],
         holds: |moment, args| moment.node(args.node(0)).machine.clock_ppm == 0,
     },
     Claim {
-        says: &["{node}'s clock now runs {text} too fast, so its timeouts expire early."],
+        says: &["actions/clock-fast(node, share)"],
         holds: |moment, args| {
             let ppm = moment.node(args.node(0)).machine.clock_ppm;
             ppm > 0 && is_share(args.text(1), ppm.unsigned_abs())
         },
     },
     Claim {
-        says: &["{node}'s clock now runs {text} too slow, so its timeouts expire late."],
+        says: &["actions/clock-slow(node, share)"],
         holds: |moment, args| {
             let ppm = moment.node(args.node(0)).machine.clock_ppm;
             ppm < 0 && is_share(args.text(1), ppm.unsigned_abs())
         },
     },
     Claim {
-        says: &["{node}'s clock jumps forward by {text}."],
+        says: &["actions/clock-jump(node, time)"],
         holds: |moment, args| match moment.action() {
             Some(Action::Clock {
                 node,
@@ -171,44 +153,66 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The link from {node} to {node} is cut."],
+        says: &["actions/link-cut(from, to)"],
         holds: |moment, args| moment.after.links.get(args.node(0), args.node(1)).cut,
     },
     Claim {
-        says: &["The link from {node} to {node} is restored."],
+        says: &["actions/link-healed(from, to)"],
         holds: |moment, args| !moment.after.links.get(args.node(0), args.node(1)).cut,
     },
     Claim {
-        says: &[
-            "Messages from {node} to {node} now take {text}.",
-            "Messages from {node} to {node} now take {text}, usually near the minimum.",
-        ],
+        says: &["actions/latency(from, to, time)"],
         holds: |moment, args| {
             let link = moment.after.links.get(args.node(0), args.node(1));
-            let time = args.text(2).trim_end_matches(", usually near the minimum");
             link.latency
-                .is_some_and(|latency| is_span(time, latency.min_us, latency.max_us))
+                .is_some_and(|latency| is_span(args.text(2), latency.min_us, latency.max_us))
         },
     },
     Claim {
-        says: &["On the link from {node} to {node}, no messages are {text} at random."],
-        holds: |moment, args| share_on_link(moment, args, 2) == Some(0),
+        says: &["actions/no-loss(from, to)"],
+        holds: |moment, args| link(moment, args).loss_ppm == Some(0),
     },
     Claim {
-        says: &["On the link from {node} to {node}, {text} of messages are {text}."],
+        says: &["actions/loss(from, to, share)"],
         holds: |moment, args| {
-            share_on_link(moment, args, 3).is_some_and(|ppm| is_share(args.text(2), ppm))
+            link(moment, args)
+                .loss_ppm
+                .is_some_and(|ppm| is_share(args.text(2), ppm))
         },
     },
     Claim {
-        says: &["The link from {node} to {node} has unlimited bandwidth."],
+        says: &["actions/no-duplicates(from, to)"],
+        holds: |moment, args| link(moment, args).duplicate_ppm == Some(0),
+    },
+    Claim {
+        says: &["actions/duplicates(from, to, share)"],
+        holds: |moment, args| {
+            link(moment, args)
+                .duplicate_ppm
+                .is_some_and(|ppm| is_share(args.text(2), ppm))
+        },
+    },
+    Claim {
+        says: &["actions/no-reordering(from, to)"],
+        holds: |moment, args| link(moment, args).reorder_ppm == Some(0),
+    },
+    Claim {
+        says: &["actions/reordering(from, to, share)"],
+        holds: |moment, args| {
+            link(moment, args)
+                .reorder_ppm
+                .is_some_and(|ppm| is_share(args.text(2), ppm))
+        },
+    },
+    Claim {
+        says: &["actions/unlimited-bandwidth(from, to)"],
         holds: |moment, args| {
             let link = moment.after.links.get(args.node(0), args.node(1));
             link.bandwidth_bytes_per_s.is_none_or(|bytes| bytes == 0)
         },
     },
     Claim {
-        says: &["The link from {node} to {node} is limited to {number} kB/s."],
+        says: &["actions/bandwidth(from, to, kilobytes)"],
         holds: |moment, args| {
             let link = moment.after.links.get(args.node(0), args.node(1));
             let bytes = u64::from(link.bandwidth_bytes_per_s.unwrap_or(0));
@@ -216,36 +220,30 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Only {nodes} can reach each other."],
+        says: &["actions/one-side(nodes)"],
         holds: |moment, args| are_sides(moment, &[args.nodes(0)]),
     },
     Claim {
-        says: &["The network is partitioned: {text}."],
+        says: &["actions/split(sides)"],
         holds: |moment, args| {
             let sides: Vec<Vec<NodeId>> = args.text(0).split(" | ").map(nodes).collect();
             sides.len() > 1 && are_sides(moment, &sides)
         },
     },
     Claim {
-        says: &["The network has healed."],
+        says: &["actions/heal()"],
         holds: |moment, _| !moment.after.links.iter().any(|(_, _, link)| link.cut),
     },
     Claim {
-        says: &[
-            "A message is delivered immediately.",
-            "A note is delivered immediately.",
-        ],
+        says: &["actions/deliver()"],
         holds: |moment, _| has_fault(moment, |fault| fault == MessageFault::Deliver),
     },
     Claim {
-        says: &["A message is dropped.", "A note is dropped."],
+        says: &["actions/drop()"],
         holds: |moment, _| has_fault(moment, |fault| fault == MessageFault::Drop),
     },
     Claim {
-        says: &[
-            "A message is duplicated, and both copies arrive together.",
-            "A note is duplicated, and both copies arrive together.",
-        ],
+        says: &["actions/duplicate()"],
         holds: |moment, _| {
             let Some(Action::Message {
                 sent,
@@ -262,10 +260,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A message is delayed by {text}.",
-            "A note is delayed by {text}.",
-        ],
+        says: &["actions/delay(time)"],
         holds: |moment, args| {
             has_fault(moment, |fault| match fault {
                 MessageFault::Delay(us) => is_time(args.text(0), us),
@@ -274,10 +269,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A message is held until it is released.",
-            "A note is held until it is released.",
-        ],
+        says: &["actions/hold()"],
         holds: |moment, _| {
             let Some(Action::Message {
                 sent,
@@ -296,34 +288,22 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A message is released and delivered.",
-            "A note is released and delivered.",
-        ],
+        says: &["actions/release()"],
         holds: |moment, _| has_fault(moment, |fault| fault == MessageFault::Release),
     },
     Claim {
-        says: &[
-            "{node} is asked to start an election.",
-            "{node} is asked to apply for the post of head librarian.",
-        ],
+        says: &["actions/campaign(node)"],
         holds: |moment, args| moment.action() == Some(&Action::Campaign { node: args.node(0) }),
     },
     Claim {
-        says: &[
-            "{node} is asked to transfer leadership to {node}.",
-            "{node} is asked to hand the keys over to {node}.",
-        ],
+        says: &["actions/transfer-leader(node, to)"],
         holds: |moment, args| {
             let [node, to] = [0, 1].map(|place| args.node(place));
             moment.action() == Some(&Action::TransferLeader { node, to })
         },
     },
     Claim {
-        says: &[
-            "{node} starts with an empty disk and waits for the leader to contact it.",
-            "{node} is new here and waits to hear from the head librarian.",
-        ],
+        says: &["actions/join(node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             moment.action() == Some(&Action::Join { node: node.node })
@@ -332,7 +312,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is asked to propose a new configuration (voters: {nodes})."],
+        says: &["actions/reconfigure(node, voters)"],
         holds: |moment, args| {
             let action = Action::Reconfigure {
                 node: args.node(0),
@@ -343,9 +323,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} is asked to propose a new configuration (voters: {nodes}; learners: {nodes}).",
-        ],
+        says: &["actions/reconfigure-with-learners(node, voters, learners)"],
         holds: |moment, args| {
             let action = Action::Reconfigure {
                 node: args.node(0),
@@ -356,30 +334,22 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{number} simulated client starts.",
-            "{number} simulated clients start.",
-            "{number} simulated reader starts.",
-            "{number} simulated readers start.",
-        ],
+        says: &["actions/workload(clients) clients!=0"],
         holds: |moment, args| u64::from(moment.after.workload.clients) == args.number(0),
     },
     Claim {
-        says: &["The simulated clients stop.", "The simulated readers stop."],
+        says: &["actions/workload() clients=0"],
         holds: |moment, _| moment.after.workload.clients == 0,
     },
     Claim {
-        says: &[
-            "The {text} from {node} to {node} is {text}.",
-            "A note ({text}) from {node} to {node} is {text}.",
-        ],
+        says: &["sentences/message-lost(kind, from, to, reason)"],
         holds: |moment, args| {
             lost(moment, [args.node(1), args.node(2)], args.text(3))
                 .is_some_and(|kind| message_names(kind).contains(&args.text(0)))
         },
     },
     Claim {
-        says: &["A message from {node} to {node} is {text}."],
+        says: &["program/message-lost(from, to, reason)"],
         holds: |moment, args| lost(moment, [args.node(0), args.node(1)], args.text(2)).is_some(),
     },
 ];
@@ -389,50 +359,26 @@ fn lost(moment: &Moment<'_>, ends: [NodeId; 2], said: &str) -> Option<MessageKin
     let EventKind::Lost { packet, reason, .. } = &moment.event.kind else {
         return None;
     };
-    let (why, is_so): (&[&str], bool) = match reason {
-        LossReason::Cut => (
-            &["lost because the link is cut"],
-            moment.after.links.get(packet.from, packet.to).cut,
-        ),
-        LossReason::NoReceiver => (
-            &[
-                "lost because the receiver is not in the cluster",
-                "lost because the recipient is not on the staff",
-            ],
-            moment.node(packet.to).role().is_none(),
-        ),
+    let (why, is_so) = match reason {
+        LossReason::Cut => ("cut", moment.after.links.get(packet.from, packet.to).cut),
+        LossReason::NoReceiver => ("no-receiver", moment.node(packet.to).role().is_none()),
         LossReason::OtherMember => {
             let join = Action::Join { node: packet.to };
             let is_new = moment.earlier().any(|(_, event)| {
                 matches!(&event.kind, EventKind::Acted { action, .. } if **action == join)
             });
-            (
-                &[
-                    "rejected because it was meant for a member that has been removed",
-                    "rejected because it was meant for someone who has left",
-                ],
-                is_new,
-            )
+            ("other-member", is_new)
         }
         LossReason::ReceiverDown => (
-            &[
-                "lost because the receiver is down",
-                "lost because the recipient's desk is closed",
-            ],
+            "receiver-down",
             moment.shown.nodes[packet.to.index()].role().is_none(),
         ),
-        LossReason::Chance => (&["lost in transit"], true),
-        LossReason::Dropped => (&["dropped"], true),
-        LossReason::NetworkFull => (
-            &[
-                "lost because the network is overloaded",
-                "lost because too many notes are in transit",
-            ],
-            true,
-        ),
+        LossReason::Chance => ("chance", true),
+        LossReason::Dropped => ("dropped", true),
+        LossReason::NetworkFull => ("network-full", true),
         _ => return None,
     };
-    (is_so && [packet.from, packet.to] == ends && why.contains(&said)).then_some(packet.kind)
+    (is_so && [packet.from, packet.to] == ends && why == said).then_some(packet.kind)
 }
 
 /// The names of a message in each voice.
@@ -478,15 +424,9 @@ fn are_sides(moment: &Moment<'_>, sides: &[Vec<NodeId>]) -> bool {
     })
 }
 
-/// The share of the messages on a link that something happens to.
-fn share_on_link(moment: &Moment<'_>, args: &Args<'_>, what: usize) -> Option<u32> {
-    let link = moment.after.links.get(args.node(0), args.node(1));
-    match args.text(what) {
-        "lost" => link.loss_ppm,
-        "duplicated" => link.duplicate_ppm,
-        "reordered" => link.reorder_ppm,
-        _ => None,
-    }
+/// The settings of the link between the first two arguments.
+fn link(moment: &Moment<'_>, args: &Args<'_>) -> LinkOverride {
+    moment.after.links.get(args.node(0), args.node(1))
 }
 
 /// Whether a fault of a message has just happened.

@@ -10,7 +10,7 @@ use crate::claims::moment::Moment;
 
 pub(in crate::claims) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["A client could not reach {node}."],
+        says: &["clients/left-unreachable(node)"],
         holds: |moment, args| {
             has_left(moment, args.node(0), |own| {
                 !matches!(own.state, NodeState::Up(_)) || own.is_starting
@@ -18,7 +18,7 @@ pub(in crate::claims) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has refused a client, because it is only a learner."],
+        says: &["clients/left-learner(node)"],
         holds: |moment, args| {
             has_left(moment, args.node(0), |own| {
                 own.configuration.learners.contains(&own.node)
@@ -26,7 +26,7 @@ pub(in crate::claims) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} could not serve a client."],
+        says: &["clients/left-after-error(node)"],
         holds: |moment, args| {
             let error = moment.earlier().find_map(|(_, event)| match &event.kind {
                 EventKind::Stream {
@@ -41,20 +41,20 @@ pub(in crate::claims) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client moves to {node} and sends its request there."],
+        says: &["clients/moves-request(node)"],
         holds: |moment, args| {
             arrived(moment, args.node(0)).is_some_and(|id| moment.after.requests.contains_key(&id))
         },
     },
     Claim {
-        says: &["The client moves to {node}, where its watch continues."],
+        says: &["clients/moves-watch(node)"],
         holds: |moment, args| {
             let stream = arrived(moment, args.node(0)).and_then(|id| moment.after.streams.get(&id));
             stream.is_some_and(|own| !own.is_broken && own.leases.iter().next().is_none())
         },
     },
     Claim {
-        says: &["The client moves to {node} to renew its lease there."],
+        says: &["clients/moves-lease(node)"],
         holds: |moment, args| {
             let stream = arrived(moment, args.node(0)).and_then(|id| moment.after.streams.get(&id));
             stream.is_some_and(|own| !own.is_broken && own.leases.iter().next().is_some())

@@ -11,24 +11,15 @@ use crate::claims::named::held_value;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "A client asks {node} to write {entry}.",
-            "A reader asks {node} to add a card for {entry}.",
-        ],
+        says: &["clients/writes(node, value) down=no"],
         holds: |moment, args| asks(moment, args.node(0), args.text(1)) && is_up(moment),
     },
     Claim {
-        says: &[
-            "A client asks {node} to write {entry}, but {node} is down.",
-            "A reader asks {node} to add a card for {entry}, but {node}'s desk is closed.",
-        ],
+        says: &["clients/writes(node, value, node) down=yes"],
         holds: |moment, args| asks(moment, args.node(0), args.text(1)) && !is_up(moment),
     },
     Claim {
-        says: &[
-            "A client asks {node} to delete {text}.",
-            "A reader asks {node} to remove {text}.",
-        ],
+        says: &["clients/deletes(node, key) down=no"],
         holds: |moment, args| {
             asks(
                 moment,
@@ -38,10 +29,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client asks {node} to delete {text}, but {node} is down.",
-            "A reader asks {node} to remove {text}, but {node}'s desk is closed.",
-        ],
+        says: &["clients/deletes(node, key, node) down=yes"],
         holds: |moment, args| {
             asks(
                 moment,
@@ -51,42 +39,33 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client asks {node} to read {text}.",
-            "A reader asks {node} to look up {text}.",
-        ],
+        says: &["clients/reads(node, key) down=no"],
         holds: |moment, args| {
             asks(moment, args.node(0), &format!("get {}", args.text(1))) && is_up(moment)
         },
     },
     Claim {
-        says: &[
-            "A client asks {node} to read {text}, but {node} is down.",
-            "A reader asks {node} to look up {text}, but {node}'s desk is closed.",
-        ],
+        says: &["clients/reads(node, key, node) down=yes"],
         holds: |moment, args| {
             asks(moment, args.node(0), &format!("get {}", args.text(1))) && !is_up(moment)
         },
     },
     Claim {
         says: &[
-            "A client sends {node} a request ({entry}).",
-            "A reader asks {node} for {entry}.",
+            "clients/asks(node, command) down=no",
+            "library/clients/asks(node, entry) down=no",
         ],
         holds: |moment, args| asks(moment, args.node(0), args.text(1)) && is_up(moment),
     },
     Claim {
         says: &[
-            "A client sends {node} a request ({entry}), but {node} is down.",
-            "A reader asks {node} for {entry}, but {node}'s desk is closed.",
+            "clients/asks(node, command, node) down=yes",
+            "library/clients/asks(node, entry, node) down=yes",
         ],
         holds: |moment, args| asks(moment, args.node(0), args.text(1)) && !is_up(moment),
     },
     Claim {
-        says: &[
-            "The client at {node} reads {text}.",
-            "The reader at {node} finds {text}.",
-        ],
+        says: &["clients/finds(node, value)"],
         holds: |moment, args| {
             let Some(Response::Range(range)) = heard(moment, args.node(0)) else {
                 return false;
@@ -100,10 +79,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The client at {node} is told that the key does not exist.",
-            "The reader at {node} is told that there is no such card.",
-        ],
+        says: &["clients/finds-nothing(node)"],
         holds: |moment, args| {
             let Some(Response::Range(read)) = heard(moment, args.node(0)) else {
                 return false;
@@ -112,47 +88,36 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The client at {node} receives OK.",
-            "The reader at {node} is told OK.",
-        ],
+        says: &["clients/hears(node)"],
         holds: |moment, args| heard(moment, args.node(0)).is_some(),
     },
     Claim {
-        says: &[
-            "The client at {node} receives SUCCESS: the transaction's condition held.",
-            "The reader at {node} is told SUCCESS: the request's condition held.",
-        ],
+        says: &["clients/hears-success(node)"],
         holds: |moment, args| {
             let heard = heard(moment, args.node(0));
             matches!(heard, Some(Response::Txn(txn)) if txn.succeeded)
         },
     },
     Claim {
-        says: &[
-            "The client at {node} receives FAILURE: the transaction's condition did not hold.",
-            "The reader at {node} is told FAILURE: the request's condition did not hold.",
-        ],
+        says: &["clients/hears-failure(node)"],
         holds: |moment, args| {
             let heard = heard(moment, args.node(0));
             matches!(heard, Some(Response::Txn(txn)) if !txn.succeeded)
         },
     },
     Claim {
-        says: &["{node} gives up: {text}. The request may take effect anyway."],
+        says: &["clients/node-gives-up(node, error)"],
         holds: |moment, args| {
             let failure = failure(moment, args.node(0));
             failure.is_some_and(|(error, unknown)| unknown && error.message() == args.text(1))
         },
     },
     Claim {
-        says: &[
-            "The client at {node} gives up, so the outcome is unknown: the request may take effect anyway.",
-        ],
+        says: &["clients/gives-up(node)"],
         holds: |moment, args| failure(moment, args.node(0)).is_some_and(|(_, unknown)| unknown),
     },
     Claim {
-        says: &["The client at {node} cannot write {entry}: {text}."],
+        says: &["stops/refused(node, entry, error)"],
         holds: |moment, args| {
             let asked_for_it = |client| {
                 moment.earlier().any(|(_, event)| {
@@ -176,7 +141,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The request to {node} failed: {text}."],
+        says: &["clients/failed(node, error)"],
         holds: |moment, args| {
             let failure = failure(moment, args.node(0));
             let is_said =
@@ -185,7 +150,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client at {node} resumes."],
+        says: &["systems/client-continues(node)"],
         holds: |moment, args| {
             let EventKind::Program {
                 id: of,

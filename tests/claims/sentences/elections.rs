@@ -11,27 +11,18 @@ use crate::claims::moment::{Moment, is_majority};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node} has not heard from a leader within its election timeout, so it starts an election for term {number}.",
-            "{node} has not heard from a head librarian for too long, so it applies for the post for tenure {number}.",
-        ],
+        says: &["elections/started(node, term) timed-out=yes"],
         holds: |moment, args| {
             let (node, term) = (args.node(0), args.number(1));
             stands(moment, node, term) && has_heard_no_leader(moment, node)
         },
     },
     Claim {
-        says: &[
-            "{node} starts an election for term {number}.",
-            "{node} applies to be head librarian for tenure {number}.",
-        ],
+        says: &["elections/started(node, term) timed-out=no"],
         holds: |moment, args| stands(moment, args.node(0), args.number(1)),
     },
     Claim {
-        says: &[
-            "{node} starts a PreVote round, asking who would vote for it in term {number}.",
-            "{node} asks around to see who would back it as head librarian for tenure {number}.",
-        ],
+        says: &["elections/started-pre-vote(node, term)"],
         holds: |moment, args| {
             let (node, next) = (args.node(0), args.number(1));
             moment.has_role(node, Role::PreCandidate)
@@ -41,8 +32,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} votes for {node} in term {number}.",
-            "{node} raises a hand for {node} in tenure {number}.",
+            "elections/voted(node, candidate, term)",
+            "events/voted(node, candidate, term)",
+            "systems/voted-in-term(node, candidate, term) system!=zookeeper system!=redis",
         ],
         holds: |moment, args| {
             let (voter, candidate, term) = (args.node(0), args.node(1), args.number(2));
@@ -53,39 +45,25 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has {number} of the {number} votes it needs for a majority.",
-            "{node} counts {number} of the {number} raised hands it needs.",
-        ],
+        says: &["elections/got-some(node, votes, needed)"],
         holds: |moment, args| {
             let node = args.node(0);
             has_votes(moment, node, args.number(1)) && needs(moment, node, args.number(2))
         },
     },
     Claim {
-        says: &[
-            "{node} has the {number} votes it needs for a majority.",
-            "{node} counts the {number} raised hands it needs.",
-        ],
+        says: &["elections/got-majority(node, needed) needed!=1"],
         holds: |moment, args| {
             let node = args.node(0);
             has_votes(moment, node, args.number(1)) && needs(moment, node, args.number(1))
         },
     },
     Claim {
-        says: &[
-            "{node} has the only vote it needs.",
-            "{node} counts the only raised hand it needs.",
-        ],
+        says: &["elections/got-majority(node) needed=1"],
         holds: |moment, args| has_votes(moment, args.node(0), 1) && needs(moment, args.node(0), 1),
     },
     Claim {
-        says: &[
-            "The {text} is on its way.",
-            "Two more are on their way.",
-            "Three more are on their way.",
-            "Four more are on their way.",
-        ],
+        says: &["elections/under-way(next, missing)"],
         holds: |moment, args| {
             let EventKind::Delivered { packet, .. } = &moment.event.kind else {
                 return false;
@@ -93,8 +71,8 @@ pub(super) const CLAIMS: &[Claim] = &[
             let candidate = moment.node(packet.to);
             let majority = candidate.configuration.voters.len() / 2 + 1;
             let missing = majority - candidate.votes.len();
-            let ordinals = ["first", "second", "third", "fourth", "fifth"];
-            let is_next = args.text(0).is_empty() || ordinals[majority - 1] == args.text(0);
+            let is_next = args.number(1) == missing as u64
+                && (missing > 1 || args.number(0) == majority as u64);
             let coming = moment.after.in_flight.iter().filter(|flight| {
                 let Packet {
                     from,
@@ -110,11 +88,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} receives {node}'s vote.",
-            // The order of the nodes is the same in each voice.
-            "{node} counts {node}'s raised hand.",
-        ],
+        says: &["elections/got-vote(node, voter)"],
         holds: |moment, args| {
             let (candidate, voter) = (moment.node(args.node(0)), args.node(1));
             let arrives = matches!(&moment.event.kind, EventKind::Delivered { packet, .. }
@@ -123,10 +97,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} refuses to vote for {node} in term {number}.",
-            "{node} refuses to back {node} for tenure {number}.",
-        ],
+        says: &["elections/refused(node, candidate, term)"],
         holds: |moment, args| {
             let [voter, candidate] = [0, 1].map(|place| args.node(place));
             was_asked(moment, voter, candidate)
@@ -134,10 +105,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} rejects {node}'s RequestVote, having already voted for itself in term {number}.",
-            "{node} turns {node} down, having already backed itself for tenure {number}.",
-        ],
+        says: &["elections/refused-for-itself(node, candidate, term)"],
         holds: |moment, args| {
             let [voter, candidate] = [0, 1].map(|place| args.node(place));
             was_asked(moment, voter, candidate).is_some_and(|(request, frame)| {
@@ -148,10 +116,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} rejects {node}'s RequestVote, having already voted for {node} in term {number}.",
-            "{node} turns {node} down, having already backed {node} for tenure {number}.",
-        ],
+        says: &["elections/refused-for-other(node, candidate, other, term)"],
         holds: |moment, args| {
             let [voter, candidate, other] = [0, 1, 2].map(|place| args.node(place));
             was_asked(moment, voter, candidate).is_some_and(|(request, frame)| {
@@ -163,10 +128,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} rejects {node}'s RequestVote because {node} has already been elected in term {number}.",
-            "{node} turns {node} down because {node} has already been elected for tenure {number}.",
-        ],
+        says: &["elections/refused-for-leader(node, candidate, leader, term)"],
         holds: |moment, args| {
             let [voter, candidate, leader] = [0, 1, 2].map(|place| args.node(place));
             let was_elected = moment.earlier().any(|(_, event)| {
@@ -183,10 +145,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} rejects {node}'s RequestVote: its own log is more up-to-date, ending in term {number} rather than term {number}.",
-            "{node} turns {node} down: its own cards are more up-to-date, ending in tenure {number} rather than tenure {number}.",
-        ],
+        says: &["elections/refused-for-term(node, candidate, own, last)"],
         holds: |moment, args| {
             let [voter, candidate] = [0, 1].map(|place| args.node(place));
             was_asked(moment, voter, candidate).is_some_and(|(request, frame)| {
@@ -198,30 +157,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} rejects {node}'s RequestVote: its own log is more up-to-date, with the same last term but {text}.",
-            "{node} turns {node} down: its own cards are more up-to-date, with the same last tenure but {text}.",
-        ],
+        says: &["elections/refused-for-entries(node, candidate, more)"],
         holds: |moment, args| {
             let [voter, candidate] = [0, 1].map(|place| args.node(place));
             was_asked(moment, voter, candidate).is_some_and(|(request, frame)| {
                 let voter = frame.node(voter).expect("it exists");
                 let more = voter.last_index().saturating_sub(request.index.into());
-                let counts = match more {
-                    1 => ["one more entry".to_owned(), "one more card".to_owned()],
-                    more => [format!("{more} more entries"), format!("{more} more cards")],
-                };
                 last_term(voter) == Some(request.log_term.into())
                     && more > 0
-                    && counts.iter().any(|count| count == args.text(2))
+                    && more == args.number(2)
             })
         },
     },
     Claim {
-        says: &[
-            "{node} wins a majority of the votes and becomes the leader for term {number}.",
-            "{node} wins the show of hands and becomes head librarian for tenure {number}.",
-        ],
+        says: &["elections/elected(node, term)"],
         holds: |moment, args| {
             let (leader, term) = (moment.node(args.node(0)), args.number(1));
             let has_voted = |voter| {

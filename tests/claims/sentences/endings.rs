@@ -18,24 +18,15 @@ use crate::texts::duration;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node} now leads the cluster.",
-            "{node} is now the head librarian.",
-        ],
+        says: &["outcomes/leads-now(leader)"],
         holds: |moment, args| leads(moment, args.node(0)),
     },
     Claim {
-        says: &[
-            "The cluster was without a working leader for {text}.",
-            "The library was without a working head librarian for {text}.",
-        ],
+        says: &["outcomes/gap(time)"],
         holds: |moment, args| duration(gap_us(moment)) == args.text(0),
     },
     Claim {
-        says: &[
-            "{node} returned with a higher term and deposed {node}, which PreVote would have prevented.",
-            "{node} returned with a later tenure and made {node} hand back the keys, which asking around first would have prevented.",
-        ],
+        says: &["outcomes/deposed(node, leader)"],
         holds: |moment, args| {
             let mut actions = moment
                 .earlier()
@@ -54,22 +45,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} leads, but it cannot store another write, because its disk is full."],
+        says: &["outcomes/full-disk(leader)"],
         holds: |moment, args| {
             leads(moment, args.node(0)) && moment.node(args.node(0)).machine.disk_full
         },
     },
     Claim {
-        says: &[
-            "{node} cannot commit another write, because only {number} of {number} voters can store it.",
-        ],
+        says: &["outcomes/too-few-disks(leader, count, of)"],
         holds: |moment, args| {
             storing(moment, args.node(0)) == (args.number(1), args.number(2))
                 && 2 * args.number(1) <= args.number(2)
         },
     },
     Claim {
-        says: &["The votes were split in {number} of them."],
+        says: &["outcomes/split-votes(count)"],
         holds: |moment, args| {
             let terms = Vec::from_iter(past(moment).filter_map(|event| match report(event)? {
                 NodeEvent::Became {
@@ -87,7 +76,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["With an outdated log, {nodes} could not win."],
+        says: &["outcomes/outdated-logs(nodes)"],
         holds: |moment, args| {
             args.nodes(0).into_iter().all(|node| {
                 let end = |own: &NodeFrame| (own.term_at(own.last_index()), own.last_index());
@@ -104,46 +93,29 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} still leads, and reaches every voter.",
-            "{node} is still in charge, and reaches every librarian.",
-        ],
+        says: &["outcomes/leads-all(leader)"],
         holds: |moment, args| leads(moment, args.node(0)) && reached(moment).0 == reached(moment).1,
     },
     Claim {
-        says: &[
-            "{node} still leads and can commit, because {number} of {number} voters are a quorum.",
-            "{node} is still in charge and can make cards final, because {number} of {number} librarians are a majority.",
-        ],
+        says: &["outcomes/leads-most(leader, count, of)"],
         holds: |moment, args| {
             leads(moment, args.node(0))
                 && storing(moment, args.node(0)) == (args.number(1), args.number(2))
         },
     },
     Claim {
-        says: &[
-            "The committed write, {entry}, survived.",
-            "The final card, {entry}, survived.",
-        ],
+        says: &["outcomes/survived-one(entry)"],
         holds: |moment, args| {
             is_complete(moment)
                 && entries(moment, args.text(0)).any(|entry| is_committed(moment, entry))
         },
     },
     Claim {
-        says: &[
-            "Both committed writes survived.",
-            "Both final cards survived.",
-            "Every committed write survived.",
-            "Every final card survived.",
-        ],
+        says: &["outcomes/survived-two()", "outcomes/survived-all()"],
         holds: |moment, _| is_complete(moment),
     },
     Claim {
-        says: &[
-            "All {number} committed writes survived.",
-            "All {number} final cards survived.",
-        ],
+        says: &["outcomes/survived-many(count)"],
         holds: |moment, args| {
             let writes = committed(moment)
                 .into_iter()
@@ -152,7 +124,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Everything that was committed survived, including {entry}."],
+        says: &["outcomes/survived-deletion(entry)"],
         holds: |moment, args| {
             is_complete(moment)
                 && entries(moment, args.text(0)).any(|entry| {
@@ -166,9 +138,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Its fast clock gave {node} a head start, but the election was safe, because {node} still needed the votes of a majority.",
-        ],
+        says: &["outcomes/head-start(leader, leader)"],
         holds: |moment, args| {
             let node = args.node(0);
             let has_timed_out = |event: &Event| {
@@ -180,7 +150,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} wins over {entry}, because it reached the leader later."],
+        says: &["outcomes/wins(later, earlier)"],
         holds: |moment, args| {
             let log = committed(moment);
             let Some(place) = log.iter().rposition(|entry| is_entry(args.text(0), entry)) else {
@@ -200,9 +170,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The cluster has committed {number} of the last {number} writes, and has acknowledged {number}.",
-        ],
+        says: &["outcomes/recent-writes(committed, count, acknowledged)"],
         holds: |moment, args| {
             let log = Vec::from_iter(committed(moment).iter().map(Subject::of_entry));
             let mut writes = 0;
@@ -226,10 +194,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Only the side with {nodes} can commit.",
-            "Only the side with {nodes} can make cards final.",
-        ],
+        says: &["outcomes/majority(nodes)"],
         holds: |moment, args| {
             let frame = &moment.shown;
             leader(frame).is_some_and(|own| {
@@ -241,10 +206,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Without a quorum, {nodes} can win no election, although every election raises the term.",
-            "Without a majority, {nodes} can win no election, although every election begins a new tenure.",
-        ],
+        says: &["outcomes/minority(nodes)"],
         holds: |moment, args| {
             !args
                 .nodes(0)
@@ -253,7 +215,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That took {number} elections."],
+        says: &["outcomes/elections(count)"],
         holds: |moment, args| {
             let mut won = past(moment).filter_map(|event| match report(event)? {
                 NodeEvent::Became {
@@ -267,16 +229,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} still believes that it leads.",
-            "{node} still believes that it is the head librarian.",
-        ],
+        says: &["outcomes/unaware(node)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Leader) && !leads(moment, args.node(0))
         },
     },
     Claim {
-        says: &["It sent a snapshot in place of the entries that it had discarded."],
+        says: &["outcomes/snapshot()"],
         holds: |moment, _| {
             moment
                 .arrived()
@@ -284,10 +243,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} cannot reach {nodes}, but it still has a quorum and can commit.",
-            "{node} cannot reach {nodes}, but it still has a majority and can make cards final.",
-        ],
+        says: &["outcomes/unreached(leader, nodes)"],
         holds: |moment, args| {
             leads(moment, args.node(0))
                 && !args
@@ -297,22 +253,19 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has brought {nodes} up to date."],
+        says: &["outcomes/caught-up(leader, nodes)"],
         holds: are_level,
     },
     Claim {
-        says: &["{node} sent {nodes} again what had been dropped."],
+        says: &["outcomes/resent(leader, nodes)"],
         holds: |moment, args| are_level(moment, args) && has_dropped(moment),
     },
     Claim {
-        says: &["The cluster has carried on without what was dropped."],
+        says: &["outcomes/dropped()"],
         holds: |moment, _| leader(&moment.shown).is_some() && has_dropped(moment),
     },
     Claim {
-        says: &[
-            "No entry had to be discarded.",
-            "No card had to be thrown away.",
-        ],
+        says: &["outcomes/nothing-discarded()"],
         holds: |moment, _| {
             let heals = |action: &Action| {
                 matches!(
@@ -339,10 +292,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "With {number} of {number} voters running, nothing can be committed, because a quorum needs {number} more.",
-            "With {number} of {number} librarians at work, no card can become final, because a majority needs {number} more.",
-        ],
+        says: &["outcomes/too-few(count, of, missing)"],
         holds: |moment, args| {
             let mut groups = moment
                 .shown
@@ -363,14 +313,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "No side has a quorum, so no write can be committed until a majority is connected again.",
-            "No side has a majority, so no card can become final until a majority is connected again.",
-        ],
+        says: &["outcomes/divided()"],
         holds: |moment, _| is_stuck(moment),
     },
     Claim {
-        says: &["In {text}, {number} elections brought no lasting leader."],
+        says: &["outcomes/unstable(time, terms)"],
         holds: |moment, args| {
             let start = past(moment)
                 .map(|event| event.at)
@@ -390,25 +337,19 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Nodes that cannot reach each other keep competing, so healing the network would help.",
-        ],
+        says: &["outcomes/needs-links()"],
         holds: |moment, _| moment.shown.links.iter().any(|(.., link)| link.cut),
     },
     Claim {
-        says: &[
-            "Raft needs random timeouts that are long enough for heartbeats and votes to get through.",
-        ],
+        says: &["outcomes/needs-timing()"],
         holds: |moment, _| !is_stuck(moment),
     },
     Claim {
-        says: &[
-            "After {text}, the cluster had not come to rest. Restoring its nodes, links and timing may help.",
-        ],
+        says: &["outcomes/unsettled(time)"],
         holds: |moment, _| moment.event.at >= 20_000_000,
     },
     Claim {
-        says: &["The membership change is committed, so a quorum is now {number} of {number}."],
+        says: &["outcomes/members(needed, of)"],
         holds: |moment, args| {
             leader(&moment.shown).is_some_and(|own| own.configuration.outgoing.is_empty())
                 && reached(moment).1 == args.number(1)
@@ -416,15 +357,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It does not count {nodes}, because learners have no vote."],
+        says: &["outcomes/learners(nodes)"],
         holds: |moment, args| {
             leader(&moment.shown).is_some_and(|own| own.configuration.learners == args.nodes(0))
         },
     },
     Claim {
-        says: &[
-            "etcd refuses the membership change, because too few voters have been connected to keep a quorum.",
-        ],
+        says: &["outcomes/unhealthy()"],
         holds: |moment, _| {
             past(moment).any(|event| match &event.kind {
                 EventKind::Responded { result, .. } => {
@@ -436,18 +375,13 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{entry} is committed, because a majority has stored it.",
-            "{entry} is final, because a majority has stored it.",
-            "{entry} are committed, because a majority has stored them.",
-            "{entry} are final, because a majority has stored them.",
+            "outcomes/committed(entry)",
+            "outcomes/all-committed(entries)",
         ],
         holds: |moment, args| each(moment, args, |entry| is_committed(moment, entry)),
     },
     Claim {
-        says: &[
-            "{entry} is committed, because it was requested again.",
-            "{entry} is final, because it was requested again.",
-        ],
+        says: &["outcomes/repeated(entry)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_committed(moment, entry)
@@ -458,10 +392,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is committed, because {node} had it when it was elected and then committed an entry of its own term.",
-            "{entry} is final, because {node} had it when it was elected and then made a card of its own tenure final.",
-        ],
+        says: &["outcomes/inherited(entry, leader)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_committed(moment, entry)
@@ -474,10 +405,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{entry} is lost, because a conflicting entry was committed instead.",
-            "{entry} is lost, because a conflicting card became final instead.",
-            "{entry} is lost: it was never committed, and {nodes} discarded it.",
-            "{entry} is lost: it never became final, and {nodes} threw it away.",
+            "outcomes/overruled(entry)",
+            "outcomes/discarded(entry, nodes)",
         ],
         holds: |moment, args| {
             each(moment, args, |entry| {
@@ -491,26 +420,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is lost, because no log has it.",
-            "{entry} is lost, because no librarian has its card.",
-        ],
+        says: &["outcomes/vanished(entry)"],
         holds: is_in_no_log,
     },
     Claim {
-        says: &[
-            "{entry} is lost: it was sent to {node}, which is down, and no log has it.",
-            "{entry} is lost: it was sent to {node}, who is away, and no librarian has its card.",
-        ],
+        says: &["outcomes/sent-to-crashed(entry, node)"],
         holds: |moment, args| {
             moment.node(args.node(1)).role().is_none() && is_in_no_log(moment, args)
         },
     },
     Claim {
-        says: &[
-            "{entry} is undecided until {node} commits an entry of its own term.",
-            "{entry} is undecided until {node} makes a card of its own tenure final.",
-        ],
+        says: &["outcomes/awaits-entry(entry, leader)"],
         holds: |moment, args| {
             leads(moment, args.node(1))
                 && each(moment, args, |entry| {
@@ -519,10 +439,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is undecided, but {node} lacks it, so its next commit would rule it out.",
-            "{entry} is undecided, but {node} lacks it, so its next final card would rule it out.",
-        ],
+        says: &["outcomes/doomed(entry, leader)"],
         holds: |moment, args| {
             leads(moment, args.node(1))
                 && each(moment, args, |entry| {
@@ -531,10 +448,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is undecided: it is on {nodes}, and survives if the next leader to commit has it.",
-            "{entry} is undecided: it is with {nodes}, and survives if the next head librarian to make a card final has it.",
-        ],
+        says: &["outcomes/awaits-quorum(entry, nodes)"],
         holds: |moment, args| {
             args.nodes(1).iter().all(|node| {
                 each(moment, args, |entry| {
@@ -544,10 +458,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is undecided, because it may still reach a leader.",
-            "{entry} is undecided, because it may still reach a head librarian.",
-        ],
+        says: &["outcomes/under-way(entry)"],
         holds: |moment, _| {
             let frame = &moment.after;
             let may_be_held = moment.run.setup().system_kind() == SystemKind::Consul
@@ -566,60 +477,42 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Its client never got OK, so no promise was broken.",
-            "Its reader was never told OK, so no promise was broken.",
-            "Its client cannot know that it succeeded.",
-            "Its reader cannot know that it succeeded.",
-        ],
+        says: &["outcomes/no-promise()", "outcomes/untold()"],
         holds: |moment, _| past(moment).any(is_failure),
     },
     Claim {
         says: &[
-            "The read at {node} failed rather than risk a stale value.",
-            "The read failed because {node} was unavailable, so its client has to ask another node.",
+            "outcomes/unanswered(node)",
+            "outcomes/unanswered-down(node)",
         ],
         holds: |moment, args| {
             past(moment).any(|event| is_failure(event) && event.node() == args.node(0))
         },
     },
     Claim {
-        says: &[
-            "That is the latest committed value.",
-            "That is the latest final value.",
-        ],
+        says: &["outcomes/current()"],
         holds: |moment, _| {
             leader(&moment.shown)
                 .is_some_and(|own| own.applied_index() >= moment.shown.max_commit())
         },
     },
     Claim {
-        says: &[
-            "The duplicate of {node}'s {text} never reached {node}.",
-            "{node}'s delayed {text} never reached {node}.",
-        ],
+        says: &["outcomes/message-lost(message.from, message.kind, to)"],
         holds: |moment, args| has_ended(moment, [args.node(0), args.node(2)], false),
     },
     Claim {
         says: &[
-            "The duplicate of {node}'s {text} has reached {node}, and changed nothing.",
-            "The duplicate of {node}'s {text} has reached {node}, which counts each node only once.",
-            "{node}'s delayed {text} has reached {node}, and changed nothing.",
-            "{node}'s delayed {text} has reached {node}, which counts each node only once.",
+            "outcomes/message-idle(message.from, message.kind, to)",
+            "outcomes/message-counted(message.from, message.kind, to)",
         ],
         holds: |moment, args| has_ended(moment, [args.node(0), args.node(2)], true),
     },
     Claim {
-        says: &[
-            "{node} handled the duplicate of {node}'s {text} like any other.",
-            "{node} handled {node}'s delayed {text} like any other.",
-        ],
+        says: &["outcomes/message-handled(to, message.from)"],
         holds: |moment, args| has_ended(moment, [args.node(1), args.node(0)], true),
     },
     Claim {
-        says: &[
-            "TCP discarded the duplicate of {node}'s {text} before Raft could see it, so {node} received the request only once.",
-        ],
+        says: &["outcomes/message-discarded(message.from, message.kind, to)"],
         holds: |moment, args| {
             [(moment.id, moment.event)]
                 .into_iter()
@@ -634,10 +527,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The duplicate of {node}'s {text} has reached {node}, and changed nothing, because its term is outdated.",
-            "{node}'s delayed {text} has reached {node}, and changed nothing, because its term is outdated.",
-        ],
+        says: &["outcomes/message-outdated(message.from, message.kind, to)"],
         holds: |moment, args| {
             has_ended(moment, [args.node(0), args.node(2)], true)
                 && moment
@@ -651,7 +541,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node}'s {text} to {node} is still being held."],
+        says: &["outcomes/held(from, kind, to)"],
         holds: |moment, args| {
             moment.shown.in_flight.iter().any(|it| {
                 (it.packet.from, it.packet.to, it.arrives_at) == (args.node(0), args.node(2), None)
@@ -659,7 +549,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} sent the message before it went down."],
+        says: &["stops/sender-down(node)"],
         holds: |moment, args| {
             moment.node(args.node(0)).role().is_none()
                 && (arrival(moment).is_some_and(|packet| packet.from == args.node(0))
@@ -667,7 +557,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has told it to, in order to hand over the leadership."],
+        says: &["stops/handed-over(node)"],
         holds: |moment, args| {
             arrival(moment).is_some_and(|order| {
                 (order.kind, order.from) == (MessageKind::TimeoutNow, args.node(0))
@@ -675,7 +565,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{nodes} now have a quorum."],
+        says: &["stops/reunited(nodes)"],
         holds: |moment, args| {
             args.nodes(0)
                 .iter()
@@ -749,7 +639,7 @@ fn entries<'m>(moment: &'m Moment<'_>, name: &'m str) -> impl Iterator<Item = &'
 fn names<'t>(args: &Args<'t>) -> impl Iterator<Item = &'t str> {
     let all = args
         .text(0)
-        .trim_start_matches("Each of ")
+        .trim_start_matches("each of ")
         .split(", ")
         .flat_map(|part| part.split(" and "));
     all.filter(|name| !name.ends_with(" writes") && *name != "deletions")

@@ -12,27 +12,23 @@ use super::clients::is_up;
 
 pub(crate) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["Kubernetes asks {node} to create the {text} {text}."],
+        says: &["kubernetes/asks-to-create(node, kind, object) is-down=no"],
         holds: |moment, args| asks_to_create(moment, args) && is_up(moment),
     },
     Claim {
-        says: &["Kubernetes asks {node} to create the {text} {text}, but {node} is down."],
+        says: &["kubernetes/asks-to-create(node, kind, object, node) is-down=yes"],
         holds: |moment, args| asks_to_create(moment, args) && !is_up(moment),
     },
     Claim {
-        says: &[
-            "Kubernetes asks {node} to update the {text} {text} if it is still at revision {number}.",
-        ],
+        says: &["kubernetes/asks-to-write(node, kind, object, revision) is-down=no"],
         holds: |moment, args| asks_to_write(moment, args) && is_up(moment),
     },
     Claim {
-        says: &[
-            "Kubernetes asks {node} to update the {text} {text} if it is still at revision {number}, but {node} is down.",
-        ],
+        says: &["kubernetes/asks-to-write(node, kind, object, revision, node) is-down=yes"],
         holds: |moment, args| asks_to_write(moment, args) && !is_up(moment),
     },
     Claim {
-        says: &["{node} applies the write, so its catalog now holds the {text} {text}."],
+        says: &["kubernetes/applied(node, kind, object)"],
         holds: |moment, args| {
             has_applied(moment).is_some_and(|(write, is_written)| {
                 is_written
@@ -42,7 +38,7 @@ pub(crate) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} applies the write, so its catalog now holds the {text} {text} ({text})."],
+        says: &["kubernetes/applied-fact(node, kind, object, fact)"],
         holds: |moment, args| {
             has_applied(moment).is_some_and(|(write, is_written)| {
                 is_written
@@ -53,7 +49,7 @@ pub(crate) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Conflict: {text} already exists, so {node} writes nothing."],
+        says: &["kubernetes/exists(object, node)"],
         holds: |moment, args| {
             has_applied(moment).is_some_and(|(write, is_written)| {
                 !is_written
@@ -63,7 +59,7 @@ pub(crate) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Conflict: {text} has changed since revision {number}, so {node} writes nothing."],
+        says: &["kubernetes/has-changed(object, revision, node)"],
         holds: |moment, args| {
             has_applied(moment).is_some_and(|(write, is_written)| {
                 let found = moment.node(args.node(2)).keyspace.get(&write.key);

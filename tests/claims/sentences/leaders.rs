@@ -9,10 +9,7 @@ use crate::claims::moment::{Moment, is_majority};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node}'s higher term ({number}) forces {node}, a healthy leader, to step down.",
-            "{node}'s later tenure ({number}) forces {node} to hand back the keys for no good reason.",
-        ],
+        says: &["elections/healthy-leader-stepped-down(other, term, node)"],
         holds: |moment, args| {
             let (other, term, leader) = (args.node(0), args.number(1), args.node(2));
             let was = moment.was(leader);
@@ -27,7 +24,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["PreVote, which is off here, prevents this."],
+        says: &["elections/pre-vote-prevents()"],
         holds: |moment, _| {
             // Without a leader's wish, a node begins a term because it hears no leader. With PreVote it would have asked.
             let term = moment.node(moment.event.node()).term;
@@ -41,20 +38,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} steps down because a message from {node} carries a higher term ({number}).",
-            "{node} hands back the keys because a note from {node} mentions a later tenure ({number}).",
-        ],
+        says: &["elections/stepped-down-for(node, other, term) led=yes"],
         holds: |moment, args| {
             let (leader, other, term) = (args.node(0), args.node(1), args.number(2));
             moment.was(leader).role() == Some(Role::Leader) && has_told(moment, other, leader, term)
         },
     },
     Claim {
-        says: &[
-            "{node} abandons its election because a message from {node} carries a higher term ({number}).",
-            "{node} withdraws its application because a note from {node} mentions a later tenure ({number}).",
-        ],
+        says: &["elections/stepped-down-for(node, other, term) led=no"],
         holds: |moment, args| {
             let (candidate, other, term) = (args.node(0), args.node(1), args.number(2));
             moment.was(candidate).role() == Some(Role::Candidate)
@@ -62,30 +53,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} steps down and becomes a follower in term {number}.",
-            "{node} hands back the keys and becomes an assistant in tenure {number}.",
-        ],
+        says: &["elections/stepped-down(node, term) led=yes"],
         holds: |moment, args| {
             let (node, term) = (args.node(0), args.number(1));
             moment.was(node).role() == Some(Role::Leader) && follows_in(moment, node, term)
         },
     },
     Claim {
-        says: &[
-            "{node} abandons its election and becomes a follower in term {number}.",
-            "{node} withdraws its application and remains an assistant in tenure {number}.",
-        ],
+        says: &["elections/stepped-down(node, term) led=no"],
         holds: |moment, args| {
             let (node, term) = (args.node(0), args.number(1));
             moment.was(node).role() == Some(Role::Candidate) && follows_in(moment, node, term)
         },
     },
     Claim {
-        says: &[
-            "{node} has gone too long without hearing from a quorum, so it steps down.",
-            "{node} has heard from too few assistants to remain head librarian.",
-        ],
+        says: &["elections/lost-quorum(node)"],
         holds: |moment, args| {
             let leader = moment.was(args.node(0));
             let options = &moment.run.setup().options;

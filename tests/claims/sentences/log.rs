@@ -13,9 +13,7 @@ use crate::claims::named;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node} begins its term by appending a no-op entry, to be replicated to the followers.",
-        ],
+        says: &["log/began-term(node)"],
         holds: |moment, args| {
             let leader = moment.node(args.node(0));
             let entry = proposed(moment, leader.node);
@@ -26,10 +24,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} appends {entry} to its log, to be replicated to the followers.",
-            "{node} writes {entry} for the assistants to copy.",
-        ],
+        says: &["log/added(node, entry)"],
         holds: |moment, args| {
             let entry = proposed(moment, args.node(0));
             entry.is_some_and(|entry| named::is_entry(args.text(1), entry))
@@ -37,20 +32,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} appends {entry} to its log.",
-            "{node} writes {entry}.",
-        ],
+        says: &["log/added-alone(node, entry)", "program/adds(node, entry)"],
         holds: |moment, args| {
             let entry = proposed(moment, args.node(0));
             entry.is_some_and(|entry| named::is_entry(args.text(1), entry))
         },
     },
     Claim {
-        says: &[
-            "{node} has stored {entry}, which is now on {number} of {number} disks.",
-            "{node} has put away {entry}, which is now in {number} of {number} drawers.",
-        ],
+        says: &["log/stored-by(node, entry, copies, voters)"],
         holds: |moment, args| {
             let node = args.node(0);
             let voters = &moment.node(node).configuration.voters;
@@ -60,17 +49,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has stored {entry} on disk.",
-            "{node} has put {entry} in its drawer.",
-        ],
+        says: &["log/stored(node, entry)"],
         holds: |moment, args| is_newly_on_disk(moment, args.node(0), args.text(1)),
     },
     Claim {
-        says: &[
-            "{number} of {number} disks hold {entry}, but {node} is still waiting for a quorum to acknowledge it.",
-            "{number} of {number} drawers hold {entry}, but {node} is still waiting for enough receipts.",
-        ],
+        says: &["log/stored-by-majority(copies, voters, entry, leader)"],
         holds: |moment, args| {
             let (node, leader) = (moment.event.node(), moment.node(args.node(3)));
             // Earlier entries of the same disk write may have the same name.
@@ -86,8 +69,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} deletes {entry} from its log because the entry is not in the leader's log.",
-            "{node} throws away {entry} because the head librarian does not have it.",
+            "log/truncated(node, entry)",
+            "systems/truncated(node, entry) system!=redis",
         ],
         holds: |moment, args| {
             // What is committed is never deleted.
@@ -104,10 +87,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is committed: {node} knows that a majority has stored it.",
-            "{entry} is final: {node} knows that a majority of the drawers hold it.",
-        ],
+        says: &["log/committed(entry, node)"],
         holds: |moment, args| {
             let node = args.node(1);
             // A client's retry has the same name as its first attempt.
@@ -124,8 +104,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "The no-op entry of term {number} is committed, which also commits {entry}.",
-            "The opening card of tenure {number} is final, which makes {entry} final too.",
+            "log/committed-with(term, entry)",
+            "library/log/committed-with-by(term, entry)",
         ],
         holds: |moment, args| {
             let (node, term) = (moment.event.node(), args.number(0));
@@ -144,11 +124,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} applies {entry} to its catalog."],
+        says: &["log/applied(node, entry)"],
         holds: |moment, args| changes_catalog(moment, args.node(0), args.text(1)),
     },
     Claim {
-        says: &["{node} learns that {entry} is committed and applies it to its catalog."],
+        says: &["log/heard-and-applied(node, entry)"],
         holds: |moment, args| {
             let node = args.node(0);
             // The message that says so is the last one that has arrived.
@@ -164,7 +144,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} files {entry} in its catalog."],
+        says: &[
+            "library/log/applied(node, entry)",
+            "library/log/heard-and-applied(node, entry)",
+        ],
         holds: |moment, args| changes_catalog(moment, args.node(0), args.text(1)),
     },
 ];

@@ -7,10 +7,7 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "The set of voters grows to include {nodes}.",
-            "The staff grows to include {nodes}.",
-        ],
+        says: &["sentences/new-voters(nodes)"],
         holds: |moment, args| {
             let (was, is) = configurations(moment);
             let is_new = |node: &NodeId| !was.voters.contains(node);
@@ -20,31 +17,18 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "During joint consensus, decisions need both a majority of {nodes} and a majority of {nodes}.",
-            "While the staff changes, decisions need both a majority of {nodes} and a majority of {nodes}.",
-        ],
+        says: &["sentences/joint-consensus(old, new)"],
         holds: |moment, args| {
             let (_, is) = configurations(moment);
             (is.outgoing.clone(), is.voters.clone()) == (args.nodes(0), args.nodes(1))
         },
     },
     Claim {
-        says: &[
-            "{node} applies the new configuration: the voters are {nodes}.",
-            "{node} applies the new configuration: the only voter is {nodes}.",
-            "{node} files the new staff list: {nodes}.",
-        ],
+        says: &["sentences/members(node, voters)"],
         holds: |moment, args| are_members(moment, args, Vec::new()),
     },
     Claim {
-        says: &[
-            "{node} applies the new configuration: the voters are {nodes}, while {nodes} is a learner.",
-            "{node} applies the new configuration: the voters are {nodes}, while {nodes} are learners.",
-            "{node} applies the new configuration: the only voter is {nodes}, while {nodes} is a learner.",
-            "{node} applies the new configuration: the only voter is {nodes}, while {nodes} are learners.",
-            "{node} files the new staff list: {nodes}, with {nodes} in training.",
-        ],
+        says: &["sentences/members-and-learners(node, voters, learners)"],
         holds: |moment, args| are_members(moment, args, args.nodes(2)),
     },
 ];

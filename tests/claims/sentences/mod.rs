@@ -24,11 +24,10 @@ mod systems;
 pub(super) use client_moves::CLAIMS as ABOUT_CLIENT_MOVES;
 pub(super) use kubernetes::CLAIMS as ABOUT_KUBERNETES;
 
-use std::sync::LazyLock;
-
 use glassraft_world::SystemKind;
 
-use super::claim::{Args, Claim, Pattern};
+use super::claim::{Args, Claim, Signature};
+use super::message::{Message, messages, without_marks};
 use super::moment::Moment;
 
 /// The claims about etcd, by topic.
@@ -65,16 +64,9 @@ const OTHERS: &[&[Claim]] = &[
     reads::CLAIMS,
 ];
 
-/// Claims with the patterns of their words.
-type Patterns = Vec<(Pattern, &'static Claim)>;
-
-static PATTERNS: LazyLock<Vec<(SystemKind, Patterns)>> = LazyLock::new(|| {
-    let all = glassraft_run::systems::all().chain([SystemKind::Maelstrom]);
-    all.map(|system| (system, patterns(system))).collect()
-});
-
-fn patterns(system: SystemKind) -> Patterns {
-    let topics = match system {
+/// The claims about a system, by topic. Of the topics that have a claim for a message, the last one counts.
+fn topics(system: SystemKind) -> Vec<&'static [Claim]> {
+    match system {
         SystemKind::Etcd => ETCD.to_vec(),
         SystemKind::Maelstrom => [OTHERS, &[program::CLAIMS], systems::CLAIMS].concat(),
         SystemKind::Raft => [
@@ -85,44 +77,57 @@ fn patterns(system: SystemKind) -> Patterns {
         ]
         .concat(),
         _ => [OTHERS, systems::CLAIMS, systems::own(system)].concat(),
-    };
-    let claims = topics.into_iter().flatten();
-    let words = claims.flat_map(|claim| claim.says.iter().map(move |words| (words, claim)));
-    words
-        .map(|(words, claim)| (Pattern::new(words), claim))
-        .collect()
+    }
 }
 
-/// Reads a text from left to right, and checks each sentence. If several claims match, the one with the most words of
-/// its own counts. Returns the first words of the claims.
+/// The claims that a message makes if it has this id, each with its arguments.
+fn claims_of<'t>(
+    system: SystemKind,
+    id: &str,
+    message: &'t Message,
+) -> Option<Vec<(&'static Claim, Args<'t>)>> {
+    let with_arguments = |claim: &'static Claim| {
+        let mut signatures = claim
+            .says
+            .iter()
+            .filter(|said| said.starts_with(id))
+            .map(|said| Signature::parse(said));
+        let args = signatures.find_map(|it| (it.id == id).then(|| it.arguments_of(message))?)?;
+        Some((claim, args))
+    };
+    let mut found = topics(system)
+        .into_iter()
+        .rev()
+        .map(|topic| Vec::from_iter(topic.iter().filter_map(with_arguments)));
+    found.find(|claims| !claims.is_empty())
+}
+
+/// Checks each message of a [marked](super::message::with_marks) text. Returns the first signature of each claim that it makes.
 ///
 /// # Errors
-/// A part of the text is not true, or has no claim.
-pub(super) fn check(text: &str, moment: &Moment<'_>) -> Result<Vec<&'static str>, String> {
+/// A message is not true, or has no claim.
+pub(super) fn check(marked: &str, moment: &Moment<'_>) -> Result<Vec<&'static str>, String> {
     let system = moment.run.setup().system_kind();
-    let (_, patterns) = PATTERNS
-        .iter()
-        .find(|(of, _)| *of == system)
-        .expect("all systems have claims");
-    let mut rest = text;
-    let mut found = Vec::new();
-    while !rest.is_empty() {
-        let claims = patterns.iter().filter_map(|(pattern, claim)| {
-            let captures = pattern.captures(rest)?;
-            Some((captures.get(0)?.end(), captures, claim))
-        });
-        let best = claims.max_by_key(|(end, captures, _)| {
-            let in_braces = captures.iter().skip(1).flatten();
-            end - in_braces.map(|part| part.len()).sum::<usize>()
-        });
-        let Some((end, captures, claim)) = best else {
-            return Err(format!("no claim says “{rest}”"));
-        };
-        if !(claim.holds)(moment, &Args(captures)) {
-            return Err(format!("not true: “{}”", rest[..end].trim_end()));
+    let mut made = Vec::new();
+    for message in messages(marked) {
+        let Message { id, text, .. } = &message;
+        let claims = claims_of(system, id, &message)
+            .or_else(|| claims_of(system, id.strip_prefix("library/")?, &message))
+            .ok_or_else(|| format!("no claim for {id}: “{text}”"))?;
+        for (claim, args) in claims {
+            if !without_marks(|| (claim.holds)(moment, &args)) {
+                return Err(format!("not true: {id}: “{text}”"));
+            }
+            made.push(claim.says[0]);
         }
-        found.push(claim.says[0]);
-        rest = &rest[end..];
     }
-    Ok(found)
+    Ok(made)
+}
+
+#[test]
+fn each_claim_is_about_messages_that_exist() {
+    let all = glassraft_run::systems::all().chain([SystemKind::Maelstrom]);
+    for said in all.flat_map(topics).flatten().flat_map(|claim| claim.says) {
+        assert!(super::message::exists(Signature::parse(said).id), "{said}");
+    }
 }

@@ -17,23 +17,23 @@ use super::step::{arrival, is, named, reaches_minority, sent, stop, was};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["The change would make {node} a voter."],
+        says: &["stops/adds-voter(node)"],
         holds: |moment, args| proposes(moment, args.node(0), "AddNode"),
     },
     Claim {
-        says: &["The change would make {node} a learner."],
+        says: &["stops/adds-learner(node)"],
         holds: |moment, args| proposes(moment, args.node(0), "AddLearnerNode"),
     },
     Claim {
-        says: &["The change would remove {node}."],
+        says: &["stops/removes(node)"],
         holds: |moment, args| proposes(moment, args.node(0), "RemoveNode"),
     },
     Claim {
-        says: &["It is {node}'s {text} to {node}."],
+        says: &["stops/which-message(from, kind, to)"],
         holds: |moment, args| is_affected(moment, args.node(0), args.node(2)),
     },
     Claim {
-        says: &["{node} has stored the snapshot, so it sends {node} an acknowledgement."],
+        says: &["stops/stored-snapshot(node, leader)"],
         holds: |moment, args| {
             is(moment).synced == is(moment).first_index - 1
                 && sent(moment).iter().any(|reply| {
@@ -42,14 +42,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client closes its stream to {node}.",
-            "A reader stops waiting at {node}.",
-        ],
+        says: &["events/stream-closes(node)"],
         holds: |moment, args| matches!(moment.event.kind, EventKind::Stream { node, event: StreamEvent::Closed(None), .. } if node == args.node(0)),
     },
     Claim {
-        says: &["{nodes} are now down."],
+        says: &["stops/down(nodes)"],
         holds: |moment, args| {
             args.nodes(0)
                 .iter()
@@ -57,14 +54,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} applies it.", "{node} files it."],
+        says: &["stops/applies-it(node)"],
         holds: |moment, args| moment.node(args.node(0)).applied > was(moment).applied,
     },
     Claim {
-        says: &[
-            "{node} applies it and responds.",
-            "{node} files it and answers the reader.",
-        ],
+        says: &["stops/applies-it-and-responds(node)"],
         holds: |moment, args| {
             moment.node(args.node(0)).applied == was(moment).applied + 1
                 && stop(moment).any(|event| {
@@ -76,24 +70,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} applies them."],
+        says: &["stops/applies-them(node)"],
         holds: |moment, args| moment.node(args.node(0)).applied > was(moment).applied + 1,
     },
     Claim {
         says: &[
-            "{node} applies entr{text}.",
-            "{node} learns of the commit and applies entr{text}.",
+            "stops/applies-all(node, entries)",
+            "stops/learns-all(node, entries)",
         ],
         holds: |moment, args| {
-            named(
-                moment,
-                &format!("entr{}", args.text(1)),
-                was(moment).applied + 1..=u64::MAX,
-            ) == Some(moment.node(args.node(0)).applied)
+            named(moment, args.text(1), was(moment).applied + 1..=u64::MAX)
+                == Some(moment.node(args.node(0)).applied)
         },
     },
     Claim {
-        says: &["{node} appends {entry} from {node}."],
+        says: &["stops/receives(node, entries, leader)"],
         holds: |moment, args| {
             is(moment).leader == Some(args.node(2))
                 && named(
@@ -105,7 +96,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It appends {node}'s {entry} instead."],
+        says: &["stops/replaces(leader, entries)"],
         holds: |moment, args| {
             is(moment).leader == Some(args.node(0))
                 && named(
@@ -117,9 +108,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has not won its election in time, so it starts another one, for term {number}.",
-        ],
+        says: &["stops/stands-again(node, term)"],
         holds: |moment, args| {
             was(moment).role() == Some(Role::Candidate)
                 && (was(moment).term + 1, moment.node(args.node(0)).term)
@@ -127,7 +116,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It is too late, because {node} has already won term {number}."],
+        says: &["stops/too-late(leader, term)"],
         holds: |moment, args| {
             let (own, winner) = (is(moment), moment.node(args.node(0)));
             (own.role(), winner.role(), winner.term)
@@ -136,29 +125,24 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It cannot win while it reaches only {number} of {number} voters."],
+        says: &["stops/cannot-win(count, of)"],
         holds: |moment, args| reaches_minority(moment, args.number(0), args.number(1)),
     },
     Claim {
-        says: &[
-            "{node} has heard from its leader, {node}, within the election timeout, \
-             so it ignores {node}'s RequestVote and stays in term {number}.",
-        ],
+        says: &["stops/ignores(node, leader, candidate, term)"],
         holds: |moment, args| {
             is(moment).leader == Some(args.node(1)) && ignores(moment, args.node(2), args.number(3))
         },
     },
     Claim {
-        says: &[
-            "{node} still regards itself as the leader, so it ignores {node}'s RequestVote and stays in term {number}.",
-        ],
+        says: &["stops/leader-ignores(node, candidate, term)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Leader)
                 && ignores(moment, args.node(1), args.number(2))
         },
     },
     Claim {
-        says: &["{node} appends a no-op entry."],
+        says: &["stops/no-op(node)"],
         holds: |moment, args| {
             // A full disk can halt the node, and so lose the entry, within the same stop.
             stop(moment).any(|event| matches!(&event.kind, EventKind::Node { node, event: NodeEvent::Appended { entries } }
@@ -166,7 +150,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["This is a split vote: {nodes} share the votes, and none has a majority."],
+        says: &["stops/split-vote(candidates)"],
         holds: |moment, args| {
             let votes = |voter: NodeId, candidate| {
                 moment.after.node(voter).is_some_and(|node| {
@@ -183,20 +167,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is now a follower in term {number}."],
+        says: &["stops/new-term(node, term)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Follower) && is(moment).term == args.number(1)
         },
     },
     Claim {
-        says: &["{node} now follows {node} in term {number}."],
+        says: &["stops/follows(node, leader, term)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Follower)
                 && (is(moment).leader, is(moment).term) == (Some(args.node(1)), args.number(2))
         },
     },
     Claim {
-        says: &["Its catalog was last saved before {entry}, which survives in its log."],
+        says: &["stops/falls-back(entry)"],
         holds: |moment, args| {
             named(
                 moment,
@@ -207,7 +191,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Its last messages are still on their way."],
+        says: &["stops/last-messages()"],
         holds: |moment, _| {
             moment
                 .after
@@ -217,9 +201,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} restarts with what its disk has kept: term {number} and its log up to entry {number}.",
-        ],
+        says: &["stops/restarts(node, term, last)"],
         holds: |moment, args| {
             let kept = was(moment);
             kept.role().is_none()
@@ -231,50 +213,40 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "It has also kept its vote for {node}, so it cannot vote for another node in term {number}.",
-        ],
+        says: &["stops/kept-vote(candidate, term)"],
         holds: |moment, args| has_kept_vote(moment, args.node(0), args.number(1)),
     },
     Claim {
-        says: &[
-            "It has also kept its vote for itself, so it cannot vote for another node in term {number}.",
-        ],
+        says: &["stops/kept-own-vote(term)"],
         holds: |moment, args| has_kept_vote(moment, is(moment).node, args.number(0)),
     },
     Claim {
-        says: &["{node}'s fast clock has shortened its wait."],
+        says: &["stops/fast-clock(node)"],
         holds: |moment, args| {
             has_timed_out(moment, args.node(0)) && moment.node(args.node(0)).machine.clock_ppm > 0
         },
     },
     Claim {
-        says: &["{node}'s slow clock makes its heartbeats less frequent."],
+        says: &["stops/slow-leader(leader)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Leader)
                 && moment.node(args.node(0)).machine.clock_ppm < 0
         },
     },
     Claim {
-        says: &["Its catalog lags behind until it learns what is committed."],
+        says: &["stops/lags()"],
         holds: |moment, _| is(moment).applied.max(is(moment).commit) < is(moment).last_index(),
     },
     Claim {
-        says: &[
-            "With {nodes}, {node}'s majority changes from {number} of {number} to {number} of {number}.",
-        ],
+        says: &["stops/more-voters(nodes, node, before, earlier, needed, voters)"],
         holds: |moment, args| has_voters(moment, args, true),
     },
     Claim {
-        says: &[
-            "Without {nodes}, {node}'s majority changes from {number} of {number} to {number} of {number}.",
-        ],
+        says: &["stops/fewer-voters(nodes, node, before, earlier, needed, voters)"],
         holds: |moment, args| has_voters(moment, args, false),
     },
     Claim {
-        says: &[
-            "{node} cannot begin a membership change yet, so it appends an empty entry instead.",
-        ],
+        says: &["stops/placeholder(node)"],
         holds: |moment, _| {
             was(moment).role() == Some(Role::Leader)
                 && is(moment)
@@ -283,7 +255,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client has repeated its request, so {node} appends {entry} again."],
+        says: &["stops/repeats(node, entry)"],
         holds: |moment, args| {
             let last = is(moment).last_index();
             named(moment, args.text(1), last..=last)
@@ -292,14 +264,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is standing in the same term."],
+        says: &["stops/rival(node)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Candidate)
                 && moment.node(args.node(0)).term == is(moment).term
         },
     },
     Claim {
-        says: &["It had not committed {entry}, which is on {number} of {number} disks."],
+        says: &["stops/pending(entry, count, of)"],
         holds: |moment, args| {
             let leader = was(moment);
             let voters = &leader.configuration.voters;
@@ -316,21 +288,19 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "From now on, each node picks its election timeout between {number} ms and {number} ms.",
-        ],
-        holds: |moment, args| sets_timeouts(moment, args.number(0), args.number(1)),
+        says: &["timing/all-random(min, max)"],
+        holds: |moment, args| sets_timeouts(moment, args.milliseconds(0), args.milliseconds(1)),
     },
     Claim {
-        says: &["From now on, every node has the same election timeout of {number} ms."],
-        holds: |moment, args| sets_timeouts(moment, args.number(0), args.number(0)),
+        says: &["timing/all-equal(time)"],
+        holds: |moment, args| sets_timeouts(moment, args.milliseconds(0), args.milliseconds(0)),
     },
     Claim {
-        says: &["The client at {node} exits."],
+        says: &["systems/client-ends(node)"],
         holds: |moment, args| matches!(moment.event.kind, EventKind::Program { node, event: ProgramEvent::Ended(_), .. } if node == args.node(0)),
     },
     Claim {
-        says: &["All messages now take {line}"],
+        says: &["stops/all-latency()"],
         holds: |moment, _| {
             matches!(
                 moment.action(),
@@ -342,7 +312,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["On every link, {text} of the messages are now lost."],
+        says: &["stops/all-loss(share)"],
         holds: |moment, _| {
             matches!(
                 moment.action(),
@@ -354,7 +324,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The link between {node} and {node} is cut."],
+        says: &["stops/both-cut(from, to)"],
         holds: |moment, args| {
             [(0, 1), (1, 0)].into_iter().all(|(from, to)| {
                 actions(moment).any(|action| action.cuts(args.node(from), args.node(to)))
@@ -362,7 +332,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node}'s messages no longer reach {nodes}."],
+        says: &["stops/cannot-send(node, nodes)"],
         holds: |moment, args| {
             links(moment)
                 == args
@@ -373,7 +343,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} no longer hears from {nodes}."],
+        says: &["stops/cannot-hear(node, nodes)"],
         holds: |moment, args| {
             links(moment)
                 == args
@@ -384,7 +354,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} loses its links to {nodes}."],
+        says: &["stops/cut-from(node, nodes)"],
         holds: |moment, args| {
             links(moment)
                 == args
@@ -395,7 +365,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} now reaches only {nodes}."],
+        says: &["stops/reaches-only(node, nodes)"],
         holds: |moment, args| {
             let others = moment
                 .after
@@ -409,7 +379,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has stored its vote, and sends it to {node}."],
+        says: &["stops/sends-vote(node, candidate)"],
         holds: |moment, args| {
             sent(moment).iter().any(|vote| {
                 (vote.kind, vote.from, vote.to, vote.reject)
@@ -418,11 +388,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It cannot acknowledge that until its disk has stored it."],
+        says: &["stops/unstored()"],
         holds: |moment, _| is(moment).synced < is(moment).last_index(),
     },
     Claim {
-        says: &["{number} messages are dropped."],
+        says: &["stops/dropped(count)"],
         holds: |moment, args| {
             actions(moment)
                 .take_while(|action| {
@@ -439,7 +409,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The same holds in the other direction."],
+        says: &["stops/both-ways()"],
         holds: |moment, _| {
             links(moment)
                 .iter()
@@ -447,11 +417,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["In all, this applies to {number} one-way links."],
+        says: &["stops/many-links(count)"],
         holds: |moment, args| links(moment).len() as u64 == args.number(0),
     },
     Claim {
-        says: &["The same applies to {nodes}."],
+        says: &["stops/other-nodes(nodes)"],
         holds: |moment, args| {
             args.nodes(0)
                 .into_iter()

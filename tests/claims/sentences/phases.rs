@@ -1,7 +1,7 @@
 //! The captions that several nodes or messages share while a run plays. Each is judged at the beginning of its phase.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_run::NodeFrame;
+use glassraft_run::{Asked, Exchange, NodeFrame, Told};
 use glassraft_world::{EventKind, MessageKind, Outcome, Packet, ProgramEvent};
 
 use super::reach::{can_win, leader};
@@ -11,19 +11,13 @@ use crate::claims::moment::{Moment, is_majority, named_entry};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "The heartbeats no longer reach the majority, so the election timers on that side keep running.",
-            "Most assistants no longer hear from the head librarian, so their patience is running out.",
-        ],
+        says: &["phases/cut-off()"],
         holds: |moment, _| {
             moment.after.leader().is_some() && leader(&moment.after).is_none() && all_wait(moment)
         },
     },
     Claim {
-        says: &[
-            "{node} receives {entry} from a client and appends it.",
-            "{node} receives {entry} from a reader and writes a card.",
-        ],
+        says: &["phases/request(leader, entry)"],
         holds: |moment, args| {
             let own = moment.node(args.node(0));
             own.role() == Some(Role::Leader)
@@ -31,10 +25,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} sends copies of {entry} to its followers.",
-            "{node} sends copies of {entry} to its assistants.",
-        ],
+        says: &["phases/copies(leader, entry)"],
         holds: |moment, args| {
             in_flight(moment, MessageKind::Append, args.node(0)).any(|packet| {
                 let before = u64::from(packet.index);
@@ -48,10 +39,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The followers acknowledge each copy that they store.",
-            "The assistants send a receipt for each copy.",
-        ],
+        says: &["phases/acknowledge()"],
         holds: |moment, _| {
             moment.after.nodes.iter().any(|own| {
                 in_flight(moment, MessageKind::AppendResponse, own.node).any(|reply| {
@@ -61,17 +49,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} needs a majority, {number} of {number}."],
+        says: &["phases/needs(leader, count, of)"],
         holds: |moment, args| {
             let voters = moment.node(args.node(0)).configuration.voters.len() as u64;
             (args.number(1), args.number(2)) == (voters / 2 + 1, voters)
         },
     },
     Claim {
-        says: &[
-            "With a majority, {entry} is committed, and the client receives OK.",
-            "With a majority, {entry} is final, and the reader is told OK.",
-        ],
+        says: &["phases/success(entry)"],
         holds: |moment, args| {
             let own = is(moment);
             let is_stored = named_entry(args.text(0), own, 1..=own.commit).is_some_and(|entry| {
@@ -92,10 +77,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Each follower that hears the news applies {entry} to its catalog.",
-            "Each assistant that hears the news files {entry} in its catalog.",
-        ],
+        says: &["phases/catalogs(entry)"],
         holds: |moment, args| {
             let first = is(moment);
             first.role() != Some(Role::Leader)
@@ -103,24 +85,15 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The heartbeats have stopped.",
-            "The head librarian has fallen silent.",
-        ],
+        says: &["phases/no-heartbeats()"],
         holds: |moment, _| leader(&moment.after).is_none(),
     },
     Claim {
-        says: &[
-            "There is no leader to send heartbeats.",
-            "The post of head librarian is vacant.",
-        ],
+        says: &["phases/no-leader()"],
         holds: |moment, _| moment.after.leader().is_none(),
     },
     Claim {
-        says: &[
-            "Each follower waits for a random time before it starts an election.",
-            "Each assistant waits for a random time before it applies for the post.",
-        ],
+        says: &["phases/random-wait()"],
         holds: |moment, _| {
             all_wait(moment)
                 && moment
@@ -131,14 +104,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Each follower waits for its timer before it starts an election.",
-            "Each assistant waits for a while before it applies for the post.",
-        ],
+        says: &["phases/wait()"],
         holds: |moment, _| all_wait(moment),
     },
     Claim {
-        says: &["{nodes} vote for {node}.", "{nodes} votes for {node}."],
+        says: &["phases/vote(nodes, candidate)"],
         holds: |moment, args| {
             each_voter(moment, args, |voter, candidate| {
                 (voter.term, voter.vote) == (candidate.term, Some(candidate.node))
@@ -146,27 +116,73 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{nodes} refuses {node}, because its own log is more up-to-date.",
-            "{nodes} refuse {node}, because their own logs are more up-to-date.",
-            "{nodes} refuses {node}, because its own cards are more up-to-date.",
-            "{nodes} refuse {node}, because their own cards are more up-to-date.",
-        ],
+        says: &["phases/refuse-for-log(voter, candidate)"],
         holds: |moment, args| {
             let end = |own: &NodeFrame| (own.term_at(own.last_index()), own.last_index());
             each_voter(moment, args, |voter, candidate| end(voter) > end(candidate))
         },
     },
     Claim {
-        says: &[
-            "{node} also starts an election for term {number}.",
-            "{node} also applies for tenure {number}.",
-        ],
+        says: &["phases/rival(node, term)"],
         holds: |moment, args| {
             let stands =
                 |own: &NodeFrame| (own.role(), own.term) == (Some(Role::Candidate), args.number(1));
             stands(moment.node(args.node(0)))
                 && moment.after.nodes.iter().filter(|own| stands(own)).count() > 1
+        },
+    },
+    Claim {
+        says: &["phases/collects(candidate)"],
+        holds: |moment, args| {
+            let candidate = moment.node(args.node(0));
+            let has_voted =
+                |own: &NodeFrame| (own.term, own.vote) == (candidate.term, Some(candidate.node));
+            candidate.role() == Some(Role::Candidate)
+                && moment
+                    .after
+                    .nodes
+                    .iter()
+                    .filter(|own| has_voted(own))
+                    .count()
+                    > 1
+        },
+    },
+    Claim {
+        says: &["phases/collects-majority(candidate, count, of)"],
+        holds: |moment, args| {
+            let candidate = moment.node(args.node(0));
+            let has_voted =
+                |own: &NodeFrame| (own.term, own.vote) == (candidate.term, Some(candidate.node));
+            let voters = candidate.configuration.voters.len() as u64;
+            candidate.role() == Some(Role::Candidate)
+                && moment
+                    .after
+                    .nodes
+                    .iter()
+                    .filter(|own| has_voted(own))
+                    .count()
+                    > 1
+                && (args.number(1), args.number(2)) == (voters / 2 + 1, voters)
+        },
+    },
+    Claim {
+        says: &["phases/retries()"],
+        holds: |moment, _| {
+            let nodes = || moment.after.nodes.iter();
+            let term = is(moment).term;
+            nodes().any(|own| (own.role(), own.term) == (Some(Role::Candidate), term))
+                && nodes().all(|own| own.role() != Some(Role::Leader) || own.term + 1 < term)
+        },
+    },
+    Claim {
+        says: &["phases/series()"],
+        holds: |moment, _| {
+            let mut exchanges = moment.after.exchanges().iter().rev();
+            let is_write = |exchange: &Exchange| !matches!(exchange.asked, Asked::Read);
+            exchanges.next().is_some_and(is_write)
+                && exchanges
+                    .next()
+                    .is_some_and(|last| is_write(last) && last.told == Told::Ok)
         },
     },
 ];

@@ -12,26 +12,26 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{number} nodes have started running your program."],
+        says: &["systems/program-started(nodes) nodes!=1"],
         holds: |moment, args| {
             let nodes = &moment.after.nodes;
             nodes.len() as u64 == args.number(0) && nodes.iter().all(|node| node.role().is_some())
         },
     },
     Claim {
-        says: &["{node} reports that it is the leader in term {number}."],
+        says: &["program/leads(node, term) term!=0"],
         holds: |moment, args| says_role(moment, args, Role::Leader),
     },
     Claim {
-        says: &["{node} reports that it is a follower in term {number}."],
+        says: &["program/follows(node, term) term!=0"],
         holds: |moment, args| says_role(moment, args, Role::Follower),
     },
     Claim {
-        says: &["{node} appends {text} to its log."],
+        says: &["log/added-alone(node, entry)", "program/adds(node, entry)"],
         holds: |moment, args| has_added(moment, args).is_some(),
     },
     Claim {
-        says: &["{node} also appends {text}, which is now in {number} of {number} logs."],
+        says: &["program/adds-too(node, entry, copies, of)"],
         holds: |moment, args| {
             let Some(entry) = has_added(moment, args) else {
                 return false;
@@ -42,7 +42,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} deletes {text} from its log."],
+        says: &["program/drops(node, entry)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             let mut old = was.newest_entries();
@@ -50,7 +50,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} reports that {text} is committed."],
+        says: &["program/commits(node, entry)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let mut new = moment.was(node.node).commit + 1..=node.commit;
@@ -61,11 +61,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} reports that more entries are committed."],
+        says: &["program/commits-more(node)"],
         holds: |moment, args| moment.node(args.node(0)).commit > moment.was(args.node(0)).commit,
     },
     Claim {
-        says: &["{node} restarts your program, which has lost everything it held in memory."],
+        says: &["program/restarted(node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             moment.was(node.node).state == NodeState::Down
@@ -74,7 +74,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} sends {text} to {text}, but there is no such node."],
+        says: &["program/no-receiver(node, message, receiver)"],
         holds: |moment, args| {
             let receiver = args
                 .text(2)
@@ -85,15 +85,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "seq-kv gives {node} a stale read in which {text} is {text}. The current value is {text}.",
-        ],
+        says: &["workloads/stale(node, key, seen, newest)"],
         holds: |moment, args| is_stale(moment, args.node(0), Some(args.text(2)), args.text(3)),
     },
     Claim {
-        says: &[
-            "seq-kv gives {node} a stale read in which {text} does not exist. The current value is {text}.",
-        ],
+        says: &["workloads/stale-missing(node, key, newest)"],
         holds: |moment, args| is_stale(moment, args.node(0), None, args.text(2)),
     },
 ];

@@ -12,75 +12,61 @@ use crate::claims::named::held_value;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{number} nodes have started. The first to reach its election timeout will try to become leader.",
-            "{number} assistants open the library. The first to lose patience will apply to be head librarian.",
-        ],
+        says: &["sentences/cluster-started(nodes) nodes!=1"],
         holds: |moment, args| {
             running(moment).count() as u64 == args.number(0) && leader(moment).is_none()
         },
     },
     Claim {
-        says: &[
-            "A single node has started, and it will elect itself leader.",
-            "A single assistant opens the library and will apply to be head librarian.",
-        ],
+        says: &["sentences/cluster-started() nodes=1"],
         holds: |moment, _| running(moment).count() == 1 && moment.shown.nodes.len() == 1,
     },
     Claim {
-        says: &["{node} is the leader.", "{node} is the head librarian."],
+        says: &["servers/leads(leader)", "situations/leads(leader)"],
         holds: |moment, args| {
             leader(moment) == Some(args.node(0)) && is_followed(moment, args.node(0))
         },
     },
     Claim {
-        says: &["{node} is the only node, and it is the leader."],
+        says: &["situations/only-node(leader)"],
         holds: |moment, args| leader(moment) == Some(args.node(0)) && moment.shown.nodes.len() == 1,
     },
     Claim {
-        says: &["No other node is running."],
+        says: &["situations/no-other-node()"],
         holds: |moment, _| running(moment).count() == 1 && moment.shown.nodes.len() > 1,
     },
     Claim {
-        says: &["All {number} catalogs are identical."],
+        says: &["situations/all-are-same(count)"],
         holds: |moment, args| are_same(moment, args) && is_whole(moment),
     },
     Claim {
-        says: &["The {number} nodes that are up have identical catalogs."],
+        says: &["situations/running-are-same(count)"],
         holds: |moment, args| are_same(moment, args) && !is_whole(moment),
     },
     Claim {
-        says: &["All {number} catalogs are empty."],
+        says: &["situations/all-are-empty(count)"],
         holds: |moment, args| are_same(moment, args) && are_empty(moment) && is_whole(moment),
     },
     Claim {
-        says: &["The {number} nodes that are up have empty catalogs."],
+        says: &["situations/running-are-empty(count)"],
         holds: |moment, args| are_same(moment, args) && are_empty(moment),
     },
     Claim {
-        says: &["Its catalog is empty."],
+        says: &["situations/only-catalog-is-empty()"],
         holds: |moment, _| running(moment).count() == 1 && are_empty(moment),
     },
     Claim {
-        says: &[
-            "There is no leader. The next node to reach its election timeout will try to become leader.",
-            "There is no head librarian. The next assistant to lose patience will apply for the post.",
-        ],
+        says: &["situations/no-leader()"],
         holds: |moment, _| leader(moment).is_none() && running(moment).count() > 0,
     },
     Claim {
-        says: &[
-            "While the leader, {node}, is paused, it cannot commit.",
-            "The leader, {node}, is paused.",
-        ],
+        says: &["situations/paused-leader(leader)", "servers/paused(leader)"],
         holds: |moment, args| {
             leader(moment) == Some(args.node(0)) && !is_up(shown(moment, args.node(0)))
         },
     },
     Claim {
-        says: &[
-            "The leader, {node}, is still running, but it is out of touch with a majority and cannot commit.",
-        ],
+        says: &["situations/unheard-leader(leader)"],
         holds: |moment, args| {
             leader(moment) == Some(args.node(0))
                 && is_up(shown(moment, args.node(0)))
@@ -88,7 +74,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} still believes it is the leader, but only {node} can commit new writes."],
+        says: &["situations/old-leader(old, new)"],
         holds: |moment, args| {
             let [old, new] = [0, 1].map(|place| shown(moment, args.node(place)));
             old.role() == Some(Role::Leader)
@@ -98,19 +84,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Only {number} of {number} nodes are running.",
-            "Only {number} of {number} nodes is running.",
-        ],
+        says: &["situations/nodes-run(count, all) count!=0"],
         holds: |moment, args| {
             args.number(1) == moment.shown.nodes.len() as u64 && has_up(moment, args.number(0))
         },
     },
     Claim {
-        says: &[
-            "Only {number} of {number} voters are running.",
-            "Only {number} of {number} voters is running.",
-        ],
+        says: &["situations/voters-run(count, all) count!=0"],
         holds: |moment, args| {
             let up = |configuration: &Configuration| {
                 let voters: BTreeSet<&NodeId> = configuration
@@ -127,11 +107,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["No nodes are running."],
+        says: &["situations/nodes-run() count=0"],
         holds: |moment, _| has_up(moment, 0),
     },
     Claim {
-        says: &["No voters are running."],
+        says: &["situations/voters-run() count=0"],
         holds: |moment, _| {
             let newest = moment.shown.nodes.iter().max_by_key(|node| node.applied);
             newest.is_some_and(|newest| {
@@ -141,7 +121,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Without a quorum, nothing can be committed."],
+        says: &["situations/no-commit()"],
         holds: |moment, _| {
             // No node could win an election, or commit.
             let mut up = moment.shown.nodes.iter().filter(|node| is_up(node));
@@ -152,30 +132,30 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node}'s catalog still holds {text}."],
+        says: &["situations/catalog-has(node, value)"],
         holds: |moment, args| still_says(moment, shown(moment, args.node(0)), args.text(1)),
     },
     Claim {
-        says: &["Its catalog still holds {text}."],
+        says: &["situations/its-catalog-has(value)"],
         holds: |moment, args| still_says(moment, shown(moment, moment.event.node()), args.text(0)),
     },
     Claim {
-        says: &["{number} catalogs still hold {text}."],
+        says: &["situations/catalogs-have(count, value)"],
         holds: |moment, args| {
             let still = running(moment).filter(|node| still_says(moment, node, args.text(1)));
             still.count() as u64 == args.number(0)
         },
     },
     Claim {
-        says: &["{node}'s catalog is missing the latest write."],
+        says: &["situations/catalog-lacks(node)"],
         holds: |moment, args| lacks_newest(moment, shown(moment, args.node(0))),
     },
     Claim {
-        says: &["Its catalog is missing the latest write."],
+        says: &["situations/its-catalog-lacks()"],
         holds: |moment, _| lacks_newest(moment, shown(moment, moment.event.node())),
     },
     Claim {
-        says: &["{number} catalogs are missing the latest write."],
+        says: &["situations/catalogs-lack(count)"],
         holds: |moment, args| {
             let behind = running(moment).filter(|node| lacks_newest(moment, node));
             behind.count() as u64 == args.number(0)

@@ -13,21 +13,21 @@ use super::step::{arrival, is, reaches_minority, sent, stop, was};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["But {node} cannot reach {node}."],
+        says: &["stops/unreachable(node, leader)"],
         holds: |moment, args| {
             moment.after.links.get(args.node(0), args.node(1)).cut
                 || moment.node(args.node(1)).role().is_none()
         },
     },
     Claim {
-        says: &["{node} reaches only {number} of {number} voters, which is not a quorum."],
+        says: &["stops/outnumbered(node, count, of)"],
         holds: |moment, args| {
             is(moment).node == args.node(0)
                 && reaches_minority(moment, args.number(1), args.number(2))
         },
     },
     Claim {
-        says: &["The request to {node} times out."],
+        says: &["stops/abandoned(node)"],
         holds: |moment, args| {
             stop(moment).any(|event| match &event.kind {
                 EventKind::Responded { result, .. } => {
@@ -38,7 +38,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Its client never got an OK, and cannot tell that {entry} has been lost."],
+        says: &["stops/abandoned(entry)"],
         holds: |moment, args| {
             let past = moment
                 .run
@@ -60,7 +60,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is not the leader, so it forwards the request to {node}."],
+        says: &["stops/forwards(node, leader)"],
         holds: |moment, args| {
             !moment.has_role(args.node(0), Role::Leader)
                 && sends(moment, MessageKind::Proposal, args.node(1))
@@ -68,8 +68,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} is not the leader, so it redirects the client to {node}.",
-            "{node} redirects the client to {node}, not knowing that it is down.",
+            "stops/redirects(node, leader)",
+            "stops/redirects-in-vain(node, leader)",
         ],
         holds: |moment, args| {
             prints(moment, &format!("redirected to {}", args.node(1)))
@@ -77,11 +77,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} knows no leader, so the request has to wait."],
+        says: &["stops/no-leader(node)"],
         holds: |moment, args| moment.node(args.node(0)).leader.is_none() && !responds(moment),
     },
     Claim {
-        says: &["{node} answers a read from its own copy, without asking any other node."],
+        says: &["stops/reads-locally(node)"],
         holds: |moment, args| {
             arrival(moment).is_none()
                 && sent(moment).is_empty()
@@ -90,28 +90,24 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Committing the read will prove that it still leads."],
+        says: &["stops/read-is-logged()"],
         holds: |moment, _| {
             is(moment).role() == Some(Role::Leader) && is(moment).commit < is(moment).last_index()
         },
     },
     Claim {
-        says: &["{node}'s copy may be stale, so it asks {node} how much is committed."],
+        says: &["stops/asks-for-index(node, leader)"],
         holds: |moment, args| sends(moment, MessageKind::ReadIndex, args.node(1)),
     },
     Claim {
-        says: &[
-            "{node} cannot answer the query until it has committed an entry from its own term.",
-        ],
+        says: &["whole_paper/awaits-commit(node)"],
         holds: |moment, args| {
             let leader = moment.node(args.node(0));
             leader.term_at(leader.commit) != Some(leader.term)
         },
     },
     Claim {
-        says: &[
-            "{node} takes its commit index, {number}, as the read index, and sends heartbeats to check that it still leads.",
-        ],
+        says: &["stops/checks(node, index)"],
         holds: |moment, args| {
             moment.node(args.node(0)).commit == args.number(1)
                 && sent(moment)
@@ -120,7 +116,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node}'s reply confirms {node} as the leader."],
+        says: &["stops/confirms(from, node)"],
         holds: |moment, args| {
             arrival(moment).is_some_and(|reply| {
                 (reply.from, reply.to, u64::from(reply.term))
@@ -129,7 +125,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That makes {number} of {number}, but the read needs {number}."],
+        says: &["stops/few-confirm(count, of, needed)"],
         holds: |moment, args| {
             let voters = &was(moment).configuration.voters;
             let replied = voters
@@ -143,7 +139,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That makes a majority, so {node} has missed no write."],
+        says: &["stops/most-confirm(node)"],
         holds: |moment, _| {
             is_majority(&was(moment).configuration, |voter| {
                 has_replied(moment, voter)
@@ -151,7 +147,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} sends {node} the read index, {number}."],
+        says: &["stops/grants-index(node, to, index)"],
         holds: |moment, args| {
             sent(moment).iter().any(|reply| {
                 (reply.kind, reply.to, u64::from(reply.index))
@@ -160,26 +156,21 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} receives the read index, {number}, and has applied its log that far."],
+        says: &["stops/has-index(node, index)"],
         holds: |moment, args| {
             read_index(moment) == Some(args.number(1))
                 && moment.node(args.node(0)).applied >= args.number(1)
         },
     },
     Claim {
-        says: &[
-            "{node} receives the read index, {number}, but has to wait until it has applied that entry.",
-        ],
+        says: &["stops/awaits-index(node, index)"],
         holds: |moment, args| {
             read_index(moment) == Some(args.number(1))
                 && moment.node(args.node(0)).applied < args.number(1)
         },
     },
     Claim {
-        says: &[
-            "That is stale: {node} already holds {text}.",
-            "That is stale: {node} has already deleted the key.",
-        ],
+        says: &["stops/stale(node, value)", "stops/stale-deleted(node)"],
         holds: |moment, args| {
             let (is_key, shown) = held_value(args.text(1).trim_end_matches('…'));
             let newer = moment.node(args.node(0));
@@ -198,7 +189,7 @@ pub(super) const CLAIMS: &[Claim] = &[
 /// The results of reads in the paper's Raft.
 pub(super) const PRINTED: &[Claim] = &[
     Claim {
-        says: &["The client at {node} reads {text}."],
+        says: &["clients/finds(node, value)"],
         holds: |moment, args| {
             prints(
                 moment,
@@ -207,7 +198,7 @@ pub(super) const PRINTED: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client at {node} is told that the key does not exist."],
+        says: &["clients/finds-nothing(node)"],
         holds: |moment, _| prints(moment, "(nil)"),
     },
 ];

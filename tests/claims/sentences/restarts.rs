@@ -9,17 +9,23 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} has crashed."],
+        says: &[
+            "sentences/crashed(node) led=no",
+            "sentences/crashed-with-loss(node) led=no",
+            "systems/crashed(node)",
+        ],
         holds: |moment, args| has_crashed(moment, args.node(0)),
     },
     Claim {
-        says: &["{node}, the leader, has crashed."],
+        says: &[
+            "sentences/crashed(node) led=yes",
+            "sentences/crashed-with-loss(node) led=yes",
+            "systems/leader-crashed(node) system!=redis",
+        ],
         holds: |moment, args| has_crashed(moment, args.node(0)) && was_leader(moment, args.node(0)),
     },
     Claim {
-        says: &[
-            "It had {number} of the {number} votes that it needed, and its voters do not get theirs back.",
-        ],
+        says: &["stops/crashed-candidate(votes, needed)"],
         holds: |moment, args| {
             let candidate = moment.before.node(moment.event.node()).unwrap();
             let voters = candidate.configuration.voters.len() as u64;
@@ -34,36 +40,30 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It loses one entry that had not yet reached its disk."],
+        says: &["sentences/crashed-with-loss() entries=1"],
         holds: |moment, _| lost_entries(moment) == 1,
     },
     Claim {
-        says: &["It loses {number} entries that had not yet reached its disk."],
+        says: &["sentences/crashed-with-loss(entries) entries!=1"],
         holds: |moment, args| args.number(0) > 1 && lost_entries(moment) == args.number(0),
     },
     Claim {
-        says: &["{node} collapses, but the cards in its drawer are safe."],
+        says: &["library/sentences/crashed(node) led=no"],
         holds: |moment, args| has_crashed(moment, args.node(0)) && lost_entries(moment) == 0,
     },
     Claim {
-        says: &["{node}, the head librarian, collapses, but the cards in its drawer are safe."],
+        says: &["library/sentences/crashed(node) led=yes"],
         holds: |moment, args| {
             let node = args.node(0);
             has_crashed(moment, node) && was_leader(moment, node) && lost_entries(moment) == 0
         },
     },
     Claim {
-        says: &[
-            "{node} collapses and loses one card that was not yet in its drawer.",
-            "{node}, the head librarian, collapses and loses one card that was not yet in its drawer.",
-        ],
+        says: &["library/sentences/crashed-with-loss(node) entries=1"],
         holds: |moment, args| has_crashed(moment, args.node(0)) && lost_entries(moment) == 1,
     },
     Claim {
-        says: &[
-            "{node} collapses and loses {number} cards that were not yet in its drawer.",
-            "{node}, the head librarian, collapses and loses {number} cards that were not yet in its drawer.",
-        ],
+        says: &["library/sentences/crashed-with-loss(node, entries) entries!=1"],
         holds: |moment, args| {
             has_crashed(moment, args.node(0))
                 && args.number(1) > 1
@@ -71,40 +71,28 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} starts with an empty log.",
-            "{node} sits down at its desk with an empty drawer.",
-        ],
+        says: &["sentences/restarted-empty(node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             has_started(moment, node.node) && node.last_index() == 0
         },
     },
     Claim {
-        says: &[
-            "{node} restarts and recovers its log from disk.",
-            "{node} is back at its desk with the cards from its drawer.",
-        ],
+        says: &["sentences/restarted(node) has-catalog=no"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             has_run(moment, node.node) && node.last_index() > 0 && node.keyspace.is_empty()
         },
     },
     Claim {
-        says: &[
-            "{node} restarts and recovers its log and catalog from disk.",
-            "{node} is back at its desk with its catalog and the cards from its drawer.",
-        ],
+        says: &["sentences/restarted(node) has-catalog=yes"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             has_run(moment, node.node) && node.last_index() > 0 && node.has_database
         },
     },
     Claim {
-        says: &[
-            "{node} has caught up with the others.",
-            "{node} has caught up, and its catalog is complete again.",
-        ],
+        says: &["log/caught-up(node)"],
         holds: |moment, args| {
             // It was behind another node, and has all that any of them has.
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
@@ -119,10 +107,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has been removed from the cluster, so it shuts down.",
-            "{node} is no longer on the staff, so it leaves.",
-        ],
+        says: &["sentences/removed(node)"],
         holds: |moment, args| {
             let is_voter = |other: &NodeId| *other == args.node(0);
             let mut others = moment.after.nodes.iter();
@@ -134,10 +119,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} stops because its disk is full.",
-            "{node} closes its desk because its drawer is full.",
-        ],
+        says: &["sentences/disk-full(node)"],
         holds: |moment, args| {
             let reason = HaltReason::DiskFull;
             let node = moment.node(args.node(0));
@@ -147,10 +129,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} stops because its log is missing entries that the leader believes it has.",
-            "{node} closes its desk because it is missing cards that the head librarian believes it has.",
-        ],
+        says: &["sentences/log-lost(node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let mut arrived = moment.arrived();
@@ -162,10 +141,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has taken a snapshot, and its log now starts at entry {number}.",
-            "{node} has saved a copy of its catalog, and its drawer now starts at card {number}.",
-        ],
+        says: &["log/compacted(node, first)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             was.snapshot_index < is.snapshot_index
@@ -174,29 +150,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} starts accepting client connections.",
-            "{node} starts letting readers in.",
-        ],
+        says: &["events/serves-clients(node)"],
         holds: |moment, args| {
             moment.was(args.node(0)).is_starting && !moment.node(args.node(0)).is_starting
         },
     },
     Claim {
-        says: &[
-            "{node} restores its catalog from its own snapshot.",
-            "{node} restores its catalog from its own saved copy.",
-        ],
+        says: &["log/restored-own-snapshot(node)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             is.applied == was.snapshot_index
         },
     },
     Claim {
-        says: &[
-            "{node} installs a snapshot from the leader, replacing its whole catalog.",
-            "{node} receives a copy of the whole catalog from the head librarian.",
-        ],
+        says: &["log/received-snapshot(node)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             let mut arrived = moment.arrived();
@@ -208,10 +175,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} needs entries that the leader has already discarded, so it installs a snapshot instead.",
-            "{node} has fallen too far behind, so it receives a copy of the whole catalog.",
-        ],
+        says: &["log/needed-snapshot(node)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             let mut others = moment.before.nodes.iter();

@@ -10,10 +10,7 @@ use crate::claims::moment::{Moment, is_majority, named_entry};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "{node} has received and stored {entry}, so it sends {node} an acknowledgement.",
-            "{node} has put away {entry}, so it sends {node} a receipt.",
-        ],
+        says: &["stops/stored(node, entry, leader)"],
         holds: |moment, args| {
             let is = moment.node(args.node(0));
             let sends = |event: &Event| matches!(&event.kind, EventKind::Sent { packet, .. } if packet.to == args.node(2) && acknowledges(packet, is.synced));
@@ -27,29 +24,20 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node}'s acknowledgement arrives.",
-            "{node}'s receipt arrives.",
-        ],
+        says: &["stops/arrives(node)"],
         holds: |moment, args| {
             arrival(moment)
                 .is_some_and(|packet| packet.from == args.node(0) && acknowledges(packet, 1))
         },
     },
     Claim {
-        says: &[
-            "{node}'s own disk write finishes.",
-            "{node} puts its own card away.",
-        ],
+        says: &["stops/own-disk(node)"],
         holds: |moment, args| {
             stop(moment).any(|event| matches!(event.kind, EventKind::Node { node, event: NodeEvent::Synced { .. } } if node == args.node(0)))
         },
     },
     Claim {
-        says: &[
-            "That makes {number} of {number}, but {node} needs {number} to commit {entry}.",
-            "That makes {number} of {number}, but {node} needs {number} to declare {entry} final.",
-        ],
+        says: &["stops/needs(count, of, node, needed, entry)"],
         holds: |moment, args| {
             counted(moment, args.text(4))
                 .is_some_and(|entry| is_tally(moment, args, |voter| is_known(moment, voter, entry)))
@@ -58,10 +46,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "That makes {number} of {number}, so {node} commits {entry} without waiting for {nodes}.",
-            "That makes {number} of {number}, so {node} declares {entry} final without waiting for {nodes}.",
-            "That makes {number} of {number}, so {node} commits {entry} without waiting for its own disk.",
-            "That makes {number} of {number}, so {node} declares {entry} final before putting it away.",
+            "stops/commits(count, of, node, entry, others)",
+            "stops/before-disk(count, of, node, entry)",
         ],
         holds: |moment, args| {
             committed(moment, args.text(3))
@@ -76,17 +62,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "That makes a majority, so {node} commits {entry}.",
-            "That makes a majority, so {node} declares {entry} final.",
-            "{node} now has majorities of both the old and the new voters, so it commits {entry}.",
-        ],
+        says: &["stops/majority(node, entry)", "stops/has-both(node, entry)"],
         holds: |moment, args| committed(moment, args.text(1)).is_some(),
     },
     Claim {
-        says: &[
-            "{node} cannot commit {entry} until it has majorities of both the old and the new voters.",
-        ],
+        says: &["stops/needs-both(node, entry)"],
         holds: |moment, args| {
             let joint = &was(moment).configuration;
             !joint.outgoing.is_empty()
@@ -96,27 +76,19 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} did not need it, because {entry} is already committed.",
-            "{node} did not need it, because {entry} is already final.",
-        ],
+        says: &["stops/late(node, entry)"],
         holds: |moment, args| {
             counted(moment, args.text(1)).is_some_and(|entry| entry.index() <= was(moment).commit)
         },
     },
     Claim {
-        says: &[
-            "{node} cannot commit {entry} by counting, because the entry is from an earlier term.",
-        ],
+        says: &["stops/earlier-term(node, entry)"],
         holds: |moment, args| {
             counted(moment, args.text(1)).is_some_and(|entry| entry.term() < is(moment).term)
         },
     },
     Claim {
-        says: &[
-            "This also commits {entry}.",
-            "This makes {entry} final too.",
-        ],
+        says: &["stops/also(entry)"],
         holds: |moment, args| {
             // A leader that shuts down has already forgotten its commit index.
             stop(moment).any(|event| match event.kind {
@@ -134,21 +106,15 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["It does not count towards the majority, because {node} has no vote."],
+        says: &["stops/learner(node)"],
         holds: |moment, args| !was(moment).configuration.is_voter(args.node(0)),
     },
     Claim {
-        says: &[
-            "{node} applies {entry}, now that it is committed.",
-            "{node} files {entry}, now that it is final.",
-        ],
+        says: &["stops/applies(node, entry)"],
         holds: |moment, args| applied(moment, args).is_some_and(|index| index <= is(moment).commit),
     },
     Claim {
-        says: &[
-            "{node} applies {entry} and responds to the client.",
-            "{node} files {entry} and answers the reader.",
-        ],
+        says: &["stops/responds(node, entry)"],
         holds: |moment, args| {
             applied(moment, args).is_some()
                 && stop(moment).any(|event| {
@@ -160,16 +126,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} learns that {entry} is committed and applies it.",
-            "{node} learns that {entry} is final and files it.",
-        ],
+        says: &["stops/learns(node, entry)"],
         holds: |moment, args| {
             applied(moment, args).is_some() && was(moment).commit < is(moment).applied
         },
     },
     Claim {
-        says: &["{node}'s vote arrives."],
+        says: &["stops/vote(node)"],
         holds: |moment, args| {
             arrival(moment).is_some_and(|vote| {
                 (vote.from, vote.kind, vote.reject)
@@ -178,16 +141,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["That makes {number} of {number}, but {node} needs {number} to win."],
+        says: &["stops/few-votes(count, of, node, needed)"],
         holds: |moment, args| {
             is_tally(moment, args, |voter| is(moment).votes.contains(&voter)) && falls_short(args)
         },
     },
     Claim {
-        says: &[
-            "That makes {number} of {number}, so {node} becomes the leader for term {number}.",
-            "That makes {number} of {number}, so {node} becomes head librarian for tenure {number}.",
-        ],
+        says: &["stops/wins(count, of, node, term)"],
         holds: |moment, args| {
             let roles = [was(moment).role(), is(moment).role()];
             is_tally(moment, args, |voter| is(moment).votes.contains(&voter))
@@ -196,7 +156,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has already won without it."],
+        says: &["stops/has-won(node)"],
         holds: |moment, _| was(moment).role() == Some(Role::Leader),
     },
 ];

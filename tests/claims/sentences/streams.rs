@@ -11,9 +11,7 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "The client at {node} waits its turn for {text} by watching the client ahead of it.",
-        ],
+        says: &["clients/queues(node, lock)"],
         holds: |moment, args| {
             let queue = format!("{}/", args.text(1));
             let is_in_queue = |key: &[u8]| key.starts_with(queue.as_bytes());
@@ -29,7 +27,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A client starts watching {text} on {node}."],
+        says: &["clients/watches(key, node)"],
         holds: |moment, args| {
             watches(moment).is_some_and(|create| {
                 create.start_revision == 0
@@ -39,7 +37,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A client watches {text} on {node}, starting from revision {number}."],
+        says: &["clients/watches-from(key, node, revision)"],
         holds: |moment, args| {
             watches(moment).is_some_and(|create| {
                 u64::try_from(create.start_revision) == Ok(args.number(2))
@@ -49,7 +47,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A reader waits at {node} for changes to {text}."],
+        says: &["library/clients/watches(node, key)"],
         holds: |moment, args| {
             watches(moment).is_some_and(|create| {
                 create.start_revision == 0
@@ -59,7 +57,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A reader waits at {node} for changes to {text}, starting from revision {number}."],
+        says: &["library/clients/watches-from(node, key, revision)"],
         holds: |moment, args| {
             watches(moment).is_some_and(|create| {
                 u64::try_from(create.start_revision) == Ok(args.number(2))
@@ -69,12 +67,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} sends {number} change to a watcher, up to revision {number}.",
-            "{node} sends {number} changes to a watcher, up to revision {number}.",
-            "{node} reports {number} change to a waiting reader, up to revision {number}.",
-            "{node} reports {number} changes to a waiting reader, up to revision {number}.",
-        ],
+        says: &["clients/sees-changes(node, changes, revision)"],
         holds: |moment, args| {
             let Some(StreamEvent::Received(response)) = stream_event(moment) else {
                 return false;
@@ -90,10 +83,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client's stream to {node} has broken, so the client will reconnect.",
-            "A reader has lost touch with {node} and will try again.",
-        ],
+        says: &["clients/stream-broke(node)"],
         holds: |moment, args| {
             let broke = matches!(stream_event(moment), Some(StreamEvent::Broke(_)));
             let EventKind::Stream { id, .. } = &moment.event.kind else {
@@ -103,10 +93,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client's stream to {node} has ended: {text}.",
-            "A reader stops waiting at {node}: {text}.",
-        ],
+        says: &["clients/stream-ended(node, error)"],
         holds: |moment, args| {
             let error = match stream_event(moment) {
                 Some(StreamEvent::Closed(Some(error))) => error.to_string(),
@@ -122,10 +109,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Lease {text} has expired, so {node} proposes revoking it.",
-            "Loan {text} has expired, so {node} proposes removing the cards that belong to it.",
-        ],
+        says: &["clients/lease-expired(lease, node)"],
         holds: |moment, args| {
             let Some((node, NodeEvent::Appended { entries })) = moment.node_event() else {
                 return false;
@@ -146,11 +130,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A client keeps lease {text} alive by renewing it regularly through {node}."],
+        says: &["clients/keeps-alive(lease, node)"],
         holds: |moment, args| keeps(moment, args.text(0)) && moment.event.node() == args.node(1),
     },
     Claim {
-        says: &["A reader keeps coming back to {node} to renew loan {text}."],
+        says: &["library/clients/keeps-alive(node, lease)"],
         holds: |moment, args| keeps(moment, args.text(1)) && moment.event.node() == args.node(0),
     },
 ];

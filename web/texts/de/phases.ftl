@@ -37,17 +37,23 @@ vote = { $count ->
    *[other] { $nodes } stimmen für { $candidate }.
 }
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } lehnt { $candidate } ab, weil sein eigenes Log aktueller ist.
-   *[other] { $nodes } lehnen { $candidate } ab, weil ihre eigenen Logs aktueller sind.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter } lehnt { $candidate } ab, weil sein eigenes Log aktueller ist.
 
 # rival = { $node } also starts an election for term { $term }.
 rival = Auch { $node } beginnt eine Wahl für Term { $term }.
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = Die Heartbeats erreichen die Mehrheit nicht mehr, also laufen die Wahl-Timer dort weiter.
+
+# collects = { $candidate } collects votes.
+collects = { $candidate } sammelt Stimmen.
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate } sammelt Stimmen. Mit der eigenen braucht es eine Mehrheit: { $count } von { $of }.
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = Kein Kandidat hat gewonnen, also gehen die Wahlen in immer höheren Terms weiter.
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = Jeder weitere Schreibzugriff beginnt, sobald der letzte gelungen ist, und verläuft ebenso.

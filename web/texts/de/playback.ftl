@@ -189,3 +189,6 @@ no-return-early = Er ist noch nicht committet.
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Das gilt bei allen Abstürzen und verlorenen Nachrichten, solange die Platten behalten, was sie gespeichert haben.
+
+# next-phase = Go to the next phase
+next-phase = Zur nächsten Phase

@@ -14,9 +14,10 @@ vote = { $count ->
     [one] { $nodes } votes for { $candidate }.
    *[other] { $nodes } vote for { $candidate }.
 }
-refuse-for-log = { $count ->
-    [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-   *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-}
+refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
 rival = { $node } also starts an election for term { $term }.
 cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
+collects = { $candidate } collects votes.
+collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+retries = No candidate has won, so the elections go on in ever higher terms.
+series = Each further write begins as soon as the last has succeeded, and takes the same course.

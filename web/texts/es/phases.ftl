@@ -37,17 +37,23 @@ vote = { $count ->
    *[other] { $nodes } votan por { $candidate }.
 }
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } rechaza a { $candidate }, porque su propio log está más al día.
-   *[other] { $nodes } rechazan a { $candidate }, porque sus propios logs están más al día.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter } rechaza a { $candidate }, porque su propio log está más al día.
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } también inicia una elección para el mandato { $term }.
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = Los latidos ya no llegan a la mayoría, así que los temporizadores de ese lado siguen corriendo.
+
+# collects = { $candidate } collects votes.
+collects = { $candidate } reúne votos.
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate } reúne votos. Contando el suyo, necesita una mayoría: { $count } de { $of }.
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = Ningún candidato ha ganado, así que las elecciones siguen en mandatos cada vez más altos.
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = Cada escritura siguiente empieza en cuanto la anterior tiene éxito, y sigue el mismo curso.

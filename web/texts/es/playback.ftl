@@ -189,3 +189,6 @@ no-return-early = Aún no está confirmada.
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Esto se cumple aunque caigan nodos o se pierdan mensajes, siempre que los discos conserven lo sincronizado.
+
+# next-phase = Go to the next phase
+next-phase = Ir a la fase siguiente

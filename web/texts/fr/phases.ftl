@@ -37,17 +37,23 @@ vote = { $count ->
    *[other] { $nodes } votent pour { $candidate }.
 }
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } refuse { $candidate }, car son propre journal est plus à jour.
-   *[other] { $nodes } refusent { $candidate }, car leurs propres journaux sont plus à jour.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter } refuse { $candidate }, car son propre journal est plus à jour.
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } lance aussi une élection pour le mandat { $term }.
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = Les heartbeats n’atteignent plus la majorité, donc les minuteurs d’élection continuent de ce côté.
+
+# collects = { $candidate } collects votes.
+collects = { $candidate } recueille des voix.
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate } recueille des voix. Avec la sienne, il lui faut une majorité : { $count } sur { $of }.
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = Aucun candidat n’a gagné, les élections continuent donc pour des mandats toujours plus élevés.
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = Chaque écriture suivante commence dès que la précédente a réussi, et suit le même chemin.

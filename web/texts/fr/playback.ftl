@@ -189,3 +189,6 @@ no-return-early = Elle n’est pas encore validée.
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Cela vaut malgré toute panne ou perte de messages, tant que les disques gardent ce qu’ils ont synchronisé.
+
+# next-phase = Go to the next phase
+next-phase = Passer à la phase suivante

@@ -34,14 +34,23 @@ wait = 各フォロワーは、タイマーが切れてから選挙を始めま�
 # }
 vote = { $nodes }の{ $count }台が{ $candidate }に投票します。
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $nodes }の{ $count }台は、自分のログのほうが新しいので{ $candidate }を拒否します。
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter }は、自分のログのほうが新しいので{ $candidate }を拒否します。
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node }も任期{ $term }の選挙を始めます。
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = ハートビートが過半数に届かなくなったため、そちら側の選挙タイマーは進み続けます。
+
+# collects = { $candidate } collects votes.
+collects = { $candidate }が票を集めています。
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate }が票を集めています。自分の票を含め、過半数の{ $of }票中{ $count }票が必要です。
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = どの候補者も勝てなかったので、任期を上げながら選挙が続きます。
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = 続く書き込みは、前の書き込みが成功するとすぐに始まり、同じ道をたどります。

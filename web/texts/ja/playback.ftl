@@ -189,3 +189,6 @@ no-return-early = まだコミットはされていません。
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = ディスクが同期済みの内容を保つ限り、どのノードがクラッシュしても、どのメッセージが失われても成り立ちます。
+
+# next-phase = Go to the next phase
+next-phase = 次の段階へ進む

@@ -37,17 +37,23 @@ vote = { $count ->
    *[other] { $nodes } votam em { $candidate }.
 }
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } recusa { $candidate }, pois seu próprio log é mais atualizado.
-   *[other] { $nodes } recusam { $candidate }, pois seus próprios logs são mais atualizados.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter } recusa { $candidate }, pois seu próprio log é mais atualizado.
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } também inicia uma eleição para o mandato { $term }.
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = Os heartbeats já não chegam à maioria, então os temporizadores desse lado continuam correndo.
+
+# collects = { $candidate } collects votes.
+collects = { $candidate } reúne votos.
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate } reúne votos. Contando o próprio, precisa da maioria: { $count } de { $of }.
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = Nenhum candidato venceu, então as eleições continuam em mandatos cada vez mais altos.
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = Cada nova escrita começa assim que a anterior dá certo, e segue o mesmo caminho.

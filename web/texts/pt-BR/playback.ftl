@@ -189,3 +189,6 @@ no-return-early = Ela ainda não foi efetivada.
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = Isso vale mesmo que nós caiam ou mensagens se percam, desde que os discos mantenham o que sincronizaram.
+
+# next-phase = Go to the next phase
+next-phase = Ir para a próxima fase

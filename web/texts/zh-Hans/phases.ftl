@@ -34,14 +34,23 @@ wait = 每个跟随者等到自己的计时器到期，再发起选举。
 # }
 vote = { $nodes } 给 { $candidate } 投了 { $count } 票。
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own log is more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own logs are more up-to-date.
-# }
-refuse-for-log = { $nodes } 这 { $count } 个节点的日志更新，因此拒绝 { $candidate }。
+# refuse-for-log = { $voter } refuses { $candidate }, because its own log is more up-to-date.
+refuse-for-log = { $voter } 的日志更新，因此拒绝 { $candidate }。
 
 # rival = { $node } also starts an election for term { $term }.
 rival = { $node } 也发起任期 { $term } 的选举。
 
 # cut-off = The heartbeats no longer reach the majority, so the election timers on that side keep running.
 cut-off = 心跳不再到达多数节点，因此那一侧的选举计时器持续计时。
+
+# collects = { $candidate } collects votes.
+collects = { $candidate } 正在收集选票。
+
+# collects-majority = { $candidate } collects votes. It needs a majority, { SPELL($count) } of { SPELL($of) }, counting its own.
+collects-majority = { $candidate } 正在收集选票。算上自己的一票，它需要多数，即 { $of } 票中的 { $count } 票。
+
+# retries = No candidate has won, so the elections go on in ever higher terms.
+retries = 没有候选者获胜，于是选举在越来越高的任期中继续。
+
+# series = Each further write begins as soon as the last has succeeded, and takes the same course.
+series = 之后的每次写入都在上一次成功后立即开始，过程相同。

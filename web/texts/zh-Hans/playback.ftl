@@ -189,3 +189,6 @@ no-return-early = 它尚未提交。
 
 # no-return-assumes = This holds whichever nodes crash and whichever messages are lost, as long as disks keep what they have synced.
 no-return-assumes = 只要磁盘保留已落盘的数据，无论哪些节点崩溃、哪些消息丢失，这都成立。
+
+# next-phase = Go to the next phase
+next-phase = 转到下一阶段

@@ -37,7 +37,7 @@ pub const LONGEST_EPISODE_US: Micros = 800_000_000;
 const MAX_TERMS: u64 = 6;
 
 /// The time from an action, or from some news after an outcome, until the cluster is at rest.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Episode {
     /// The number of events before the episode.
     pub(super) start: u64,
@@ -59,6 +59,11 @@ pub(super) struct Episode {
     terms: u64,
     /// The latest term for which a node with a quorum has stood.
     term: u64,
+    /// The number of events before the first candidacy for `term`.
+    pub(super) before_candidacy: u64,
+    /// The value of `terms`, and the time, at the last provisional outcome. The next one has to wait as long as the first.
+    terms_when_overdue: u64,
+    overdue_at: Micros,
     /// The number of terms for which a node with a quorum has stood since the last victory.
     elections: u64,
     /// How many elections the last victory took.
@@ -103,7 +108,9 @@ impl Episode {
         leadership: &Leadership,
         before: &Frame,
     ) {
-        (self.acted_at, self.terms) = (at, 0);
+        self.acted_at = at;
+        self.terms = 0;
+        self.terms_when_overdue = 0;
         self.failures = FailedElections::default();
         self.client_move = None;
         self.timed_out_early.clear();
@@ -152,6 +159,7 @@ impl Episode {
             Fact::Stood { term, .. } if is_raft && term > self.term && has_quorum(frame, node) => {
                 (self.terms, self.elections, self.term) =
                     (self.terms + 1, self.elections + 1, term);
+                self.before_candidacy = frame.events - 1;
             }
             Fact::TimedOut if frame.nodes[node.index()].machine.clock_ppm > 0 => {
                 self.timed_out_early.insert(node);
@@ -336,7 +344,7 @@ impl Episode {
             leadership.present.is_some() && frame.at >= leadership.gained_at + PROBATION_US;
         // After a partition, Consul's elections fail only until TCP has resumed, which says nothing about its timeouts.
         let may_be_unstable = leadership.system != SystemKind::Consul || has_rivals_apart(frame);
-        if !is_lasting && self.terms >= MAX_TERMS && may_be_unstable {
+        if !is_lasting && self.terms >= self.terms_when_overdue + MAX_TERMS && may_be_unstable {
             return Some(Finding::Unstable {
                 terms: self.terms,
                 span_us,
@@ -348,7 +356,14 @@ impl Episode {
         } else {
             MAX_SPAN_US
         };
-        (span_us >= max_span_us).then_some(Finding::Unsettled(span_us))
+        let waits_since = self.acted_at.max(self.overdue_at);
+        (frame.at >= waits_since + max_span_us).then_some(Finding::Unsettled(span_us))
+    }
+
+    /// Notes that a provisional outcome has been told, so that the next piece of news does not bring it back.
+    pub(super) fn note_overdue(&mut self, at: Micros) {
+        self.terms_when_overdue = self.terms;
+        self.overdue_at = at;
     }
 
     /// Notes that the user has duplicated, held or dropped a message.

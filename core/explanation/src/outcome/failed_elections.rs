@@ -13,7 +13,7 @@ use crate::quorum::{reaches, working_leader};
 use crate::stop::split_vote;
 
 /// What has gone wrong in the elections since the user's last action.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct FailedElections {
     /// How often a timer has expired although its node had a leader, or its votes were still under way.
     early_timeouts: u64,

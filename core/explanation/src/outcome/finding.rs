@@ -18,6 +18,17 @@ pub struct Outcome {
     pub findings: Vec<Finding>,
 }
 
+impl Outcome {
+    /// Whether the episode has only gone on for too long, and may still come to rest with another outcome.
+    #[must_use]
+    pub fn is_provisional(&self) -> bool {
+        matches!(
+            self.findings.first(),
+            Some(Finding::Unstable { .. } | Finding::Unsettled(_))
+        )
+    }
+}
+
 /// One fact of an outcome.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Finding {

@@ -16,7 +16,7 @@ use crate::redis::working_primary;
 const MAX_LISTED: u64 = 64;
 
 /// The working leader of a cluster, and how it came to be one.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Leadership {
     pub(super) system: SystemKind,
     /// The working leader, with its term.

@@ -40,7 +40,7 @@ struct State {
     fate: Option<RequestFate>,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Request {
     asked_in: EventId,
     /// `None` for a read.
@@ -49,7 +49,7 @@ struct Request {
     state: State,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Change {
     /// The number of events after which the request has this state.
     events: u64,
@@ -57,7 +57,7 @@ struct Change {
     state: State,
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Ledger {
     /// The requests that the latest frame remembers, the oldest first.
     requests: Vec<Request>,

@@ -27,9 +27,6 @@ use crate::stop::Tampered;
 /// How many outcomes are kept, and how many stretches that a step passes over. The oldest are dropped.
 const MAX_KEPT: usize = 1_024;
 
-/// In the past, an episode counts as waiting until its outcome is this near, in µs.
-const NEAR_US: Micros = 300_000;
-
 /// How far the latest episode has come.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Stage {
@@ -41,9 +38,9 @@ enum Stage {
     Ended,
 }
 
-/// The outcomes of one run. Later events never change one, except for an action at the very instant at which its episode
-/// ends, which continues that episode.
-#[derive(Debug)]
+/// The outcomes of one run. Later events change one in only two cases. An action at the very instant at which an episode ends
+/// continues that episode, and a leader that lasts ends the provisional outcome "no lasting leader" as of its candidacy.
+#[derive(Clone, Debug)]
 pub struct Outcomes {
     /// The options of the run's nodes; `None` for a student's program, which has no outcomes.
     options: Option<NodeOptions>,
@@ -59,13 +56,12 @@ pub struct Outcomes {
     /// The first event of the present step, and whether more than messages and timers has moved in it.
     step: u64,
     has_news: bool,
-    is_waiting: bool,
     repair: Repair,
 }
 
 /// Tracks the steps that can be skipped after a partition has healed. Dozens of stops can lie before the one that matters, at which a lost
 /// write is deleted.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Repair {
     is_under_way: bool,
     /// Whether the present step is worth showing on the way.
@@ -93,7 +89,6 @@ impl Outcomes {
             told: VecDeque::new(),
             step: 0,
             has_news: false,
-            is_waiting: false,
             repair: Repair::default(),
         }
     }
@@ -141,6 +136,12 @@ impl Outcomes {
         self.stage == Stage::Open
     }
 
+    /// Whether the last event that was read belongs to an episode that has not come to rest, even if it has a provisional outcome.
+    #[must_use]
+    pub fn is_unsettled(&self) -> bool {
+        matches!(self.stage, Stage::Open | Stage::Overdue)
+    }
+
     /// Whether a moment belongs to an episode that has no outcome by then.
     #[must_use]
     pub fn is_awaited(&self, events: u64, now: Micros) -> bool {
@@ -152,14 +153,6 @@ impl Outcomes {
         next.map_or(self.is_open() && self.episode.start < events, |outcome| {
             outcome.start < events
         })
-    }
-
-    /// Whether the episode of a moment waits for time to pass: for a client, or to see whether its leader lasts.
-    #[must_use]
-    pub fn is_waiting(&self, events: u64, now: Micros) -> bool {
-        let next = self.all().find(|outcome| outcome.at > now);
-        self.is_awaited(events, now)
-            && next.map_or(self.is_waiting, |outcome| outcome.at > now + NEAR_US)
     }
 
     /// Whether a step forwards passes over an event on its way from a healed partition to the deletion of a lost write.
@@ -352,20 +345,9 @@ impl Outcomes {
                 self.stage = Stage::Idle;
             }
         }
-        if matches!(self.stage, Stage::Idle | Stage::Ended) {
+        if !self.is_unsettled() {
             return;
         }
-        let leader = self
-            .leadership
-            .present
-            .and_then(|(node, _)| frame.node(node));
-        let awaits_gossip = leader.is_some_and(|own| !is_gossip_settled(frame, own));
-        let awaits_autopilot =
-            self.has_autopilot && leader.is_some_and(|own| !is_autopilot_settled(frame, own));
-        self.is_waiting = (self.requests.is_waiting() || awaits_gossip)
-            && self.episode.has_patience(self.leadership.system, frame)
-            || awaits_autopilot
-            || self.episode.is_probing(&self.leadership, frame);
         let Some((stage, findings)) = self.ending(frame) else {
             return;
         };
@@ -377,6 +359,11 @@ impl Outcomes {
         {
             return;
         }
+        if stage == Stage::Overdue {
+            self.episode.note_overdue(frame.at);
+        } else if self.leadership.present.is_some() {
+            self.end_instability();
+        }
         if self.stage == Stage::Overdue && frame.workload.clients == 0 {
             // What the provisional outcome has told is no longer news.
             self.open(frame.at, frame);
@@ -385,13 +372,45 @@ impl Outcomes {
         self.conclude(stage, findings, frame);
     }
 
+    /// Ends the episode's outcome "no lasting leader" where the election of the leader that has lasted began.
+    fn end_instability(&mut self) {
+        let candidacy = self.episode.before_candidacy;
+        let Some((outcome, until)) = self.told.back_mut() else {
+            return;
+        };
+        let is_unstable = matches!(outcome.findings[0], Finding::Unstable { .. });
+        if !is_unstable || outcome.start != self.episode.start {
+            return;
+        }
+        if outcome.events > candidacy {
+            self.told.pop_back();
+        } else {
+            *until = candidacy.min(*until);
+        }
+    }
+
+    /// Whether the episode waits for time to pass: for a client, for Consul's gossip, or to see whether its leader lasts.
+    fn is_waiting(&self, frame: &Frame) -> bool {
+        let leader = self
+            .leadership
+            .present
+            .and_then(|(node, _)| frame.node(node));
+        let awaits_gossip = leader.is_some_and(|own| !is_gossip_settled(frame, own));
+        let awaits_autopilot =
+            self.has_autopilot && leader.is_some_and(|own| !is_autopilot_settled(frame, own));
+        (self.requests.is_waiting() || awaits_gossip)
+            && self.episode.has_patience(self.leadership.system, frame)
+            || awaits_autopilot
+            || self.episode.is_probing(&self.leadership, frame)
+    }
+
     /// How the episode ends with a frame, if it does.
     fn ending(&self, frame: &Frame) -> Option<(Stage, Vec<Finding>)> {
         let system = self.leadership.system;
         if frame.workload.clients > 0 {
             return Some((Stage::Ended, self.summary().under_load(frame)?));
         }
-        if !self.is_waiting && self.episode.has_ended(system, frame) {
+        if !self.is_waiting(frame) && self.episode.has_ended(system, frame) {
             return Some((Stage::Ended, self.summary().at_rest(frame)));
         }
         let finding = self

@@ -17,7 +17,7 @@ use crate::redis::{server, working_primary};
 /// How many of the latest writes are followed. Nothing is said about older ones.
 const MAX_WRITES: usize = 64;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Write {
     entry: LogEntry,
     /// The primary that has executed the write.
@@ -84,7 +84,7 @@ impl Write {
     }
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct RedisWrites {
     writes: VecDeque<Write>,
     /// What a primary has executed in the present step, and has not acknowledged yet.

@@ -20,7 +20,7 @@ use crate::stop::{ReadResult, RefusedWrite};
 const MAX_WRITES: usize = 64;
 
 /// The requests whose end has yet to be told. A write stays beyond its episode while it is undecided, or lost but still in a log.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Requests {
     /// Requests with the same content count as one write until it is committed, because their entries cannot be told apart.
     writes: Vec<Write>,

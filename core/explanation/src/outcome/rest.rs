@@ -1,5 +1,7 @@
 //! Whether a cluster is at rest: it has either done all that it can, or it is stuck.
 
+use std::rc::Rc;
+
 use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{MessageKind, PeerProgress, SystemKind};
@@ -8,9 +10,12 @@ use super::finding::Finding;
 use crate::quorum::{NoQuorum, has_quorum, is_up, no_quorum, reaches, with_quorum, working_leader};
 use crate::redis;
 
-/// Whether only heartbeats and hopeless elections are left.
+/// Whether only heartbeats and hopeless elections are left. Phases, outcomes and the narrator all use this definition.
 #[must_use]
 pub fn is_at_rest(system: SystemKind, frame: &Frame) -> bool {
+    if frame.workload.clients > 0 {
+        return false;
+    }
     if system == SystemKind::Redis {
         return redis::working_primary(frame).map_or_else(
             || !redis::can_fail_over(frame),
@@ -19,13 +24,20 @@ pub fn is_at_rest(system: SystemKind, frame: &Frame) -> bool {
             flight.packet.kind == MessageKind::Append && matters(frame, flight, None)
         });
     }
+    let is_writing = |own: &Rc<NodeFrame>| is_up(frame, own.node) && own.synced < own.last_index();
+    if frame.nodes.iter().any(is_writing) {
+        return false;
+    }
+    let settings = frame.raft_settings();
+    if !settings.timers() || !settings.sending() || system == SystemKind::Maelstrom {
+        // These nodes act only when they are told to, or by rules that we do not know, so nothing is due but the messages in flight.
+        let brings_news =
+            |it: &InFlightMessage| arrives(frame, it) && frame.news(&it.packet).is_some();
+        return !frame.in_flight.iter().any(brings_news);
+    }
     let leader = working_leader(frame);
     leader.map_or_else(|| obstacle(frame).is_some(), |own| has_finished(frame, own))
         && leaderless(frame, leader).all(|own| has_noticed(system, own))
-        && frame
-            .nodes
-            .iter()
-            .all(|own| !is_up(frame, own.node) || own.synced >= own.last_index())
         && !frame
             .in_flight
             .iter()
@@ -51,12 +63,16 @@ pub(super) fn leaderless<'a>(
     })
 }
 
+fn arrives(frame: &Frame, flight: &InFlightMessage) -> bool {
+    let packet = &flight.packet;
+    flight.arrives_at.is_some()
+        && is_up(frame, packet.to)
+        && !frame.links.get(packet.from, packet.to).cut
+}
+
 fn matters(frame: &Frame, flight: &InFlightMessage, leader: Option<&NodeFrame>) -> bool {
     let packet = &flight.packet;
-    let arrives = flight.arrives_at.is_some()
-        && is_up(frame, packet.to)
-        && !frame.links.get(packet.from, packet.to).cut;
-    arrives
+    arrives(frame, flight)
         && (flight.is_delayed && packet.label == 0
             || match packet.kind {
                 MessageKind::Proposal | MessageKind::TimeoutNow | MessageKind::TransferLeader => {

@@ -15,7 +15,7 @@ use crate::narration::Subject;
 use crate::quorum::{is_up, working_leader};
 
 /// A write whose fate is followed.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Write {
     pub(super) subject: Subject,
     pub(super) changes_members: bool,

@@ -9,6 +9,7 @@ use crate::fact::Fact;
 use crate::narration::{Sentence, describe};
 
 /// What the highlights of a stop are derived from.
+#[derive(Clone)]
 pub(super) struct Change<'a> {
     pub(super) trace: &'a Trace,
     /// The events of the stop; never empty.

@@ -1,10 +1,11 @@
 //! A write, a read, an election, a recovery or a membership change, from stop to stop.
 //!
 //! [`Stories`] records the course of each from the events, so a later event never changes what was told of an earlier one.
-//! While the run plays, they are told in [`Phases`].
+//! While the run plays, they are told in [`Phases`], of which a [`LookAhead`] knows the coming ones too.
 
 mod election;
 mod focus;
+mod look_ahead;
 mod milestones;
 mod outline;
 mod phases;
@@ -17,6 +18,7 @@ mod stories;
 mod story_event;
 mod write;
 
+pub use look_ahead::{LookAhead, MAX_EVENTS_AHEAD};
 pub use outline::OutlineItem;
 pub use phases::{Ballots, Content, Phase, Phases, Rank, Silence};
 pub use recorded_story::Story;

@@ -14,37 +14,42 @@ pub struct OutlineItem<'a> {
 }
 
 impl Story {
-    /// The phases in their order. A straggler, such as a late acknowledgement, joins the phase to which it belongs.
+    /// The phases in their order, with all lines in the order of their events. A straggler, such as a late acknowledgement, is
+    /// therefore listed in the phase in which it arrives.
     #[must_use]
     pub fn outline(&self) -> Vec<OutlineItem<'_>> {
-        let mut items = Vec::new();
+        let mut items: Vec<OutlineItem<'_>> = Vec::new();
         for line in &self.lines {
-            item_for(&mut items, Stage::of(&self.topic, &line.story_event))
-                .lines
-                .push(line);
+            let stage = Stage::of(&self.topic, &line.story_event);
+            let has_passed = place_of(&items, stage).is_some();
+            match items.last_mut() {
+                Some(last) if has_passed => last.lines.push(line),
+                _ => items.push(OutlineItem {
+                    stage,
+                    lines: vec![line],
+                    ahead: Vec::new(),
+                }),
+            }
         }
         for step in &self.ahead {
-            item_for(&mut items, Stage::of_ahead(*step))
-                .ahead
-                .push(*step);
+            let stage = Stage::of_ahead(*step);
+            match place_of(&items, stage) {
+                Some(place) => items[place].ahead.push(*step),
+                None => items.push(OutlineItem {
+                    stage,
+                    lines: Vec::new(),
+                    ahead: vec![*step],
+                }),
+            }
         }
         items
     }
 }
 
-fn item_for<'a, 'b>(items: &'b mut Vec<OutlineItem<'a>>, stage: Stage) -> &'b mut OutlineItem<'a> {
+/// The place of the item for a stage, unless the story has started over since.
+fn place_of(items: &[OutlineItem<'_>], stage: Stage) -> Option<usize> {
     let nearest = items
         .iter()
         .rposition(|item| item.stage == stage || item.stage.starts_over() || stage.starts_over());
-    let place = nearest
-        .filter(|found| items[*found].stage == stage)
-        .unwrap_or(items.len());
-    if place == items.len() {
-        items.push(OutlineItem {
-            stage,
-            lines: Vec::new(),
-            ahead: Vec::new(),
-        });
-    }
-    &mut items[place]
+    nearest.filter(|place| items[*place].stage == stage)
 }

@@ -11,7 +11,7 @@ use super::story_event::{StoryEvent, Topic};
 use crate::fact::Fact;
 use crate::stop::{Acknowledgement, ReadResult, ReadStep};
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Read {
     pub(super) recorded_story: RecordedStory,
     client: RequestId,

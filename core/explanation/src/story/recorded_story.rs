@@ -34,7 +34,7 @@ fn is_only_member(own: &NodeFrame) -> bool {
         && own.configuration.outgoing.is_empty()
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 struct Record {
     event: EventId,
     node: NodeId,
@@ -56,7 +56,7 @@ pub(super) struct News<'a> {
 }
 
 /// All that has been recorded of a story. It only grows.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct RecordedStory {
     pub(super) start: EventId,
     pub(super) topic: Topic,

@@ -12,7 +12,7 @@ use crate::stop::{backs_up, catalog_lags, is_new_rejection};
 /// A node that has been running needs a story only if it lacks more than this many committed entries.
 const MAX_USUAL_LAG: u64 = 1;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Recovery {
     pub(super) recorded_story: RecordedStory,
     pub(super) node: NodeId,

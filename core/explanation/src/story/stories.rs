@@ -37,7 +37,7 @@ const MAX_ACKNOWLEDGEMENTS: usize = 4_096;
 const MAX_RECENT: usize = 64;
 
 /// Reads each event of a run once, and can then tell the story of any moment up to there.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Stories {
     system: SystemKind,
     /// The state after the events that have been read.
@@ -49,7 +49,8 @@ pub struct Stories {
     /// The events of each of the user's actions.
     actions: VecDeque<Range<u64>>,
     election: Option<RecordedStory>,
-    ended: VecDeque<RecordedStory>,
+    /// The stories that have ended, which a copy for looking ahead shares.
+    ended: VecDeque<Rc<RecordedStory>>,
     /// The commands of client programs that have neither an entry nor a response.
     commands: VecDeque<(RequestId, Rc<[String]>)>,
     acknowledgements: VecDeque<Acknowledgement>,
@@ -82,7 +83,7 @@ impl Stories {
             acknowledgements: VecDeque::new(),
             survival: Survival::new(run),
             outcomes: Outcomes::new(run, &oldest),
-            phases: Phases::new(run.setup()),
+            phases: Phases::new(run.setup().system_kind()),
             step: EventId(oldest.events),
             frame: oldest,
             transitions: Transitions::default(),
@@ -110,6 +111,17 @@ impl Stories {
                 self.end_step(trace);
             }
         }
+    }
+
+    /// The number of events that have been read.
+    #[must_use]
+    pub fn events(&self) -> u64 {
+        self.frame.events
+    }
+
+    /// Whether a further phase or an outcome is due after the events that have been read.
+    pub(super) fn is_under_way(&self) -> bool {
+        self.outcomes.is_unsettled() || self.phases.is_under_way(&self.frame)
     }
 
     /// The story to tell after the first `events` events.
@@ -175,7 +187,7 @@ impl Stories {
             .chain(reads)
             .chain(recoveries)
             .chain(&self.election)
-            .chain(&self.ended)
+            .chain(self.ended.iter().map(Rc::as_ref))
     }
 
     /// The latest acknowledgements among the first `events` events, for [`acknowledged`](crate::stop::acknowledged).
@@ -220,7 +232,7 @@ impl Stories {
             .writes
             .extract_if(.., |write| write.has_ended(&self.frame))
         {
-            push(&mut self.ended, write.recorded_story, MAX_ENDED);
+            push(&mut self.ended, Rc::new(write.recorded_story), MAX_ENDED);
         }
         self.tell_split_vote(event.node(), &fact);
         if is_by_user && self.reads.len() < MAX_OPEN {
@@ -238,7 +250,7 @@ impl Stories {
             read.observe(trace, event.node(), &fact, &self.frame);
         }
         for read in self.reads.extract_if(.., |read| read.has_ended) {
-            push(&mut self.ended, read.recorded_story, MAX_ENDED);
+            push(&mut self.ended, Rc::new(read.recorded_story), MAX_ENDED);
         }
         for (node, milestone) in milestones::notable(event, &self.frame) {
             self.add_milestone(node, milestone);
@@ -253,7 +265,7 @@ impl Stories {
     /// Hands the news of the step that has just ended to the phases.
     fn end_step(&mut self, trace: &Trace) {
         let first = std::mem::replace(&mut self.step, EventId(self.frame.events));
-        let stories = (self.ended.iter().rev().take(MAX_OPEN))
+        let stories = (self.ended.iter().rev().take(MAX_OPEN).map(Rc::as_ref))
             .chain(
                 self.recoveries
                     .iter()
@@ -330,7 +342,7 @@ impl Stories {
             .recoveries
             .extract_if(.., |recovery| recovery.has_ended)
         {
-            push(&mut self.ended, recovery.recorded_story, MAX_ENDED);
+            push(&mut self.ended, Rc::new(recovery.recorded_story), MAX_ENDED);
         }
     }
 
@@ -380,7 +392,7 @@ impl Stories {
             .election
             .replace(RecordedStory::new(Topic::Election, &self.frame))
         {
-            push(&mut self.ended, earlier, MAX_ENDED);
+            push(&mut self.ended, Rc::new(earlier), MAX_ENDED);
         }
     }
 
@@ -410,7 +422,7 @@ impl Stories {
                 && is_called_off(&recorded_story.story(self.system, u64::MAX).lines)
         };
         if let Some(recorded_story) = self.election.take_if(is_over) {
-            push(&mut self.ended, recorded_story, MAX_ENDED);
+            push(&mut self.ended, Rc::new(recorded_story), MAX_ENDED);
         }
     }
 
@@ -514,7 +526,7 @@ impl Stories {
                 .iter()
                 .position(|old| old.recorded_story.is_decided());
             let dropped = self.writes.remove(decided.unwrap_or(0));
-            push(&mut self.ended, dropped.recorded_story, MAX_ENDED);
+            push(&mut self.ended, Rc::new(dropped.recorded_story), MAX_ENDED);
         }
         self.writes.push(write);
     }

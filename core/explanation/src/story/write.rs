@@ -13,7 +13,7 @@ use super::story_event::{StoryEvent, Topic};
 use crate::fact::{Fact, is_left_behind, rules_out};
 use crate::stop::Acknowledgement;
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Write {
     pub(super) recorded_story: RecordedStory,
     system: SystemKind,

@@ -31,7 +31,7 @@ impl Tip {
 }
 
 /// The tree of a run's logs. It grows by one item for each leader and each configuration, and so more slowly than the logs.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 pub(super) struct Lineage {
     /// [`Tip::base`] for each term that has had a leader.
     bases: BTreeMap<u64, (u64, u64)>,

@@ -41,7 +41,7 @@ pub struct NoReturn {
 ///
 /// There are none in other systems, in a run whose beginning has been dropped, or once Raft's assumptions have been
 /// broken by a changed rule, a hand-made message, or a disk that lies or is wiped.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub struct Survival(Option<Watch>);
 
 impl Survival {
@@ -79,7 +79,7 @@ impl Survival {
 }
 
 /// The states to which a crash can take a node back. A frame has only the newest.
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Disk {
     durable: Persistent,
     /// The node's pending writes, each with its cause.
@@ -111,7 +111,7 @@ impl Disk {
     }
 }
 
-#[derive(Debug, Default)]
+#[derive(Clone, Debug, Default)]
 struct Watch {
     lineage: Lineage,
     disks: Vec<Disk>,

@@ -8,10 +8,10 @@ mod whole_paper;
 
 use std::sync::LazyLock;
 
-use crate::claims::claim::{Args, Pattern};
 use crate::words::rules::Rule;
 
 use super::facts::Facts;
+use super::pattern::Pattern;
 use elections::{OF_CANDIDATES, OF_VOTERS};
 use leaders::OF_LEADERS;
 use nodes::{OF_ALL, OF_FOLLOWERS, OF_TERMS};
@@ -42,12 +42,12 @@ pub(super) fn judge(
 ) -> Result<&'static str, String> {
     let text = with_parts(sentence, facts);
     let mut claims = CLAIMS.iter();
-    let found = claims.find_map(|(pattern, claim)| Some((pattern.captures(&text)?, claim)));
-    let (captures, &(words, rules, holds)) = found.ok_or_else(|| format!("no claim for {text}"))?;
+    let found = claims.find_map(|(pattern, claim)| Some((pattern.arguments(&text)?, claim)));
+    let (args, &(words, rules, holds)) = found.ok_or_else(|| format!("no claim for {text}"))?;
     if !deciding.map_or(rules.is_empty(), |rule| rules.contains(&rule)) {
         return Err(format!("{deciding:?} does not decide that {words}"));
     }
-    if holds(facts, &Args(captures)) {
+    if holds(facts, &args) {
         Ok(words)
     } else {
         Err(format!("untrue: {words}"))

@@ -6,7 +6,7 @@ use crate::claims::claim::Claim;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} has caught up with the others."],
+        says: &["log/caught-up(node)"],
         holds: |moment, args| {
             let applied = moment.node(args.node(0)).applied;
             let mut others = moment.after.nodes.iter();
@@ -15,8 +15,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} applies {text} to its catalog.",
-            "{node} learns that {text} is committed and applies it to its catalog.",
+            "log/applied(node, entry)",
+            "log/heard-and-applied(node, entry)",
         ],
         holds: |moment, args| match &moment.event.kind {
             EventKind::Node {

@@ -10,13 +10,11 @@ use crate::claims::sentences::step::has_logged;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node}'s configuration gives a vote to {nodes}."],
+        says: &["consul/voters(node, nodes)"],
         holds: |moment, args| moment.node(args.node(0)).configuration.voters == args.nodes(1),
     },
     Claim {
-        says: &[
-            "{node}'s Autopilot removes the failed server {node} from the configuration, which etcd would leave to an operator.",
-        ],
+        says: &["consul/removes(node, member)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "RemoveServer")
                 && regards_as_failed(moment, args.node(0), args.node(1))
@@ -27,9 +25,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "Because {node} is alive again, {node} adds it to the configuration, at first without a vote.",
-        ],
+        says: &["consul/adds(member, node)"],
         holds: |moment, args| {
             has_logged(moment, args.node(1), "AddNonvoter")
                 && !regards_as_failed(moment, args.node(1), args.node(0))
@@ -41,9 +37,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} has been healthy for at least 10 s, so {node}'s Autopilot makes it a voter again.",
-        ],
+        says: &["consul/promotes(member, node)"],
         holds: |moment, args| {
             has_logged(moment, args.node(1), "AddVoter")
                 && moment
@@ -53,11 +47,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Autopilot has removed {nodes}, so a quorum is now {number} of {number}."],
+        says: &["consul/removed(nodes, needed, of)"],
         holds: |moment, args| has_quorum_with(moment, args, |used, node| !used.is_voter(node)),
     },
     Claim {
-        says: &["Autopilot lets {nodes} vote again, so a quorum is now {number} of {number}."],
+        says: &["consul/restored(nodes, needed, of)"],
         holds: |moment, args| has_quorum_with(moment, args, Configuration::is_voter),
     },
 ];

@@ -9,7 +9,7 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["A client starts on {node}: {line}"],
+        says: &["systems/client-starts(node, command)"],
         holds: |moment, args| {
             let started = match program_event(moment, args) {
                 Some(ProgramEvent::Started(words)) => words.join(" "),
@@ -19,7 +19,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A client at {node} sends {line}"],
+        says: &["systems/client-asks(node, command)"],
         holds: |moment, args| {
             let typed = match program_event(moment, args) {
                 Some(ProgramEvent::Typed(words)) => words.join(" "),
@@ -29,24 +29,24 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client at {node} is told that its command has completed."],
+        says: &["systems/client-done(node)"],
         holds: |moment, args| match program_event(moment, args) {
             Some(ProgramEvent::Printed(output)) => output.outcome == Some(Outcome::Done),
             _ => false,
         },
     },
     Claim {
-        says: &["The client at {node} receives {line}"],
+        says: &["systems/client-hears(node, output)"],
         holds: |moment, args| {
             heard(moment, args).is_some_and(|outcome| outcome != Some(Outcome::Unknown))
         },
     },
     Claim {
-        says: &["The client at {node} receives {text} The command may take effect anyway."],
+        says: &["systems/client-hears-unknown(node, output)"],
         holds: |moment, args| heard(moment, args) == Some(Some(Outcome::Unknown)),
     },
     Claim {
-        says: &["{node}: {line}"],
+        says: &["systems/logged(node, line)"],
         holds: |moment, args| match &moment.event.kind {
             EventKind::Node {
                 node,

@@ -12,9 +12,7 @@ const LEADER_LEASE_US: Micros = 2_500_000;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "Through gossip, {node} declares {node} failed. That starts no election, because Raft has its own timers.",
-        ],
+        says: &["consul/failed(node, member)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -24,7 +22,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Through gossip, {node} now regards {node} as alive again."],
+        says: &["consul/returned(node, member)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -34,9 +32,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} gives {node} no vote, because it regards {node} as its leader until its own timer expires.",
-        ],
+        says: &["consul/loyal(node, candidate, leader)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "since we have a leader")
                 && moment.node(args.node(0)).leader == Some(args.node(2))
@@ -44,7 +40,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         // A server that has just resumed puts the request aside, so there is no decision to tell.
-        says: &["{node} receives a RequestVote for term {number} from {node}."],
+        says: &["events/received(to, message.term, from)"],
         holds: |moment, args| {
             stop(moment).any(|event| match &event.kind {
                 EventKind::Delivered { packet, .. } => {
@@ -57,7 +53,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has gone too long without hearing from a quorum, so it steps down."],
+        says: &["elections/lost-quorum(node)"],
         holds: |moment, args| {
             let leader = moment.was(args.node(0));
             let since = moment.back_by_clock(leader, LEADER_LEASE_US / 2);
@@ -78,7 +74,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} times out and starts an election for term {number}."],
+        says: &["systems/started-election(node, term) system!=zookeeper system!=redis"],
         holds: |moment, args| {
             let node = moment.was(args.node(0));
             let is_expired = |event: &NodeEvent| matches!(event, NodeEvent::TimedOut(_));
@@ -88,14 +84,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} sends {node} RPC."],
+        says: &["events/sent(from, to)"],
         holds: |moment, args| {
             matches!(moment.event.kind, EventKind::Sent { packet, .. }
                 if packet.kind == MessageKind::Proposal && packet.from == args.node(0) && packet.to == args.node(1))
         },
     },
     Claim {
-        says: &["{node} has more than the {number} votes it needs."],
+        says: &["elections/got-more(node, needed)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let needed = node.configuration.voters.len() as u64 / 2 + 1;
@@ -103,7 +99,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} wins a majority and becomes the leader for term {number}."],
+        says: &["systems/elected(node, term) system!=zookeeper"],
         holds: |moment, args| {
             let (leader, term) = (moment.node(args.node(0)), args.number(1));
             leader.role() == Some(Role::Leader)
@@ -115,7 +111,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has the {number} votes it needs for a majority."],
+        says: &["elections/got-majority(node, needed) needed!=1"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             node.votes.len() as u64 == args.number(1)
@@ -123,7 +119,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} refuses to vote for {node} in term {number}."],
+        says: &["elections/refused(node, candidate, term)"],
         holds: |moment, args| match &moment.event.kind {
             EventKind::Sent { packet, .. } => {
                 packet.kind == MessageKind::VoteResponse

@@ -9,11 +9,11 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["The nodes start with the logs of the table."],
+        says: &["paper/loaded()"],
         holds: |moment, _| moment.after.loaded_at() == Some(moment.id),
     },
     Claim {
-        says: &["{node} is handed a hand-made {text} in {node}'s name."],
+        says: &["paper/handed(node, name, from)"],
         holds: |moment, args| match order(moment, args) {
             Some(Order::Hand { from, request }) => {
                 let name = match request {
@@ -27,7 +27,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is asked to start an election."],
+        says: &["actions/campaign(node)"],
         holds: |moment, args| {
             let mut later = moment.at_once();
             let node = args.node(0);
@@ -43,7 +43,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is asked to append an entry to its log."],
+        says: &["paper/propose(node) count=1"],
         holds: |moment, args| {
             matches!(
                 order(moment, args),
@@ -52,98 +52,91 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is asked to append {number} entries to its log."],
+        says: &["paper/propose(node, count) count!=1"],
         holds: |moment, args| {
             let count = args.number(1);
             order(moment, args) == Some(Order::Propose { count })
         },
     },
     Claim {
-        says: &["{node} is asked to send AppendEntries to {node}."],
+        says: &["paper/replicate(node, to)"],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Replicate { to, .. }) if to == args.node(1)),
     },
     Claim {
-        says: &["The next message from {node} to {node} will be held until it is released."],
+        says: &["paper/hold-next(node, to)"],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Hold { to, .. }) if to == args.node(1)),
     },
     Claim {
-        says: &["From now on, a new leader appends a no-op entry."],
+        says: &["paper/set-no-op() is-on=yes"],
         holds: |moment, _| settings(moment).no_op(),
     },
     Claim {
-        says: &["From now on, a new leader does not append a no-op entry."],
+        says: &["paper/set-no-op() is-on=no"],
         holds: |moment, _| !settings(moment).no_op(),
     },
     Claim {
-        says: &["From now on, a leader can back up by a whole term after a rejection."],
+        says: &["paper/set-fast-back-up() is-on=yes"],
         holds: |moment, _| settings(moment).fast_back_up(),
     },
     Claim {
-        says: &["From now on, a leader goes back by one entry after a rejection."],
+        says: &["paper/set-fast-back-up() is-on=no"],
         holds: |moment, _| !settings(moment).fast_back_up(),
     },
     Claim {
-        says: &["From now on, an AppendEntries can carry any number of entries."],
+        says: &["paper/set-max-entries() count=0"],
         holds: |moment, _| settings(moment).max_entries().is_none(),
     },
     Claim {
-        says: &[
-            "From now on, an AppendEntries carries at most {number} entry.",
-            "From now on, an AppendEntries carries at most {number} entries.",
-        ],
+        says: &["paper/set-max-entries(count) count!=0"],
         holds: |moment, args| settings(moment).max_entries().map(u64::from) == Some(args.number(0)),
     },
     Claim {
-        says: &["{node} leads term {number}."],
+        says: &["rule_changes/leads(node, term)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             (node.role(), node.term) == (Some(Role::Leader), args.number(1))
         },
     },
     Claim {
-        says: &["{node} advances its commit index to {number}."],
+        says: &["events/committed(node, index)"],
         holds: |moment, args| {
             let (node, index) = (args.node(0), args.number(1));
             moment.was(node).commit < index && moment.node(node).commit == index
         },
     },
     Claim {
-        says: &["The election timers are running."],
+        says: &["paper/set-timers() is-on=yes"],
         holds: |moment, _| settings(moment).timers(),
     },
     Claim {
-        says: &[
-            "The election timers are stopped, so a node starts an election only when it is told to.",
-        ],
+        says: &["paper/set-timers() is-on=no"],
         holds: |moment, _| {
             let mut nodes = moment.after.nodes.iter();
             !settings(moment).timers() && nodes.all(|node| node.election_timer.is_none())
         },
     },
     Claim {
-        says: &["A leader now sends AppendEntries by itself."],
+        says: &["paper/set-sending() is-on=yes"],
         holds: |moment, _| settings(moment).sending(),
     },
     Claim {
-        says: &["A leader now sends AppendEntries only when it is told to."],
+        says: &["paper/set-sending() is-on=no"],
         holds: |moment, _| !settings(moment).sending(),
     },
     Claim {
-        says: &["From now on, the nodes run with the change {text}."],
+        says: &["rule_changes/set(name) is-on=yes"],
         holds: |moment, args| {
             RuleChange::from_name(args.text(0)).is_some_and(|it| settings(moment).breaks(it))
         },
     },
     Claim {
-        says: &["From now on, the nodes run without the change {text}."],
+        says: &["rule_changes/set(name) is-on=no"],
         holds: |moment, args| {
             RuleChange::from_name(args.text(0)).is_some_and(|it| !settings(moment).breaks(it))
         },
     },
     Claim {
-        says: &[
-            "{node} halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.",
-        ],
+        says: &["rule_changes/halts(node)"],
         holds: |moment, args| {
             let reason = HaltReason::LogLost;
             let last = moment.arrived().next();
@@ -160,37 +153,37 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The initial configuration consists of {nodes}."],
+        says: &["whole_paper/first-members(members)"],
         holds: |moment, args| {
             moment.action().and_then(Order::of) == Some(Order::Members(args.nodes(0)))
         },
     },
     Claim {
-        says: &["{node} is asked to change the members to {nodes}."],
+        says: &["whole_paper/reconfigure(node, members)"],
         holds: |moment, args| order(moment, args) == Some(Order::Reconfigure(args.nodes(1))),
     },
     Claim {
-        says: &["{node} is asked to add {node} to the members."],
+        says: &["whole_paper/add(node, member)"],
         holds: |moment, args| order(moment, args) == Some(Order::AddMember(args.node(1))),
     },
     Claim {
-        says: &["{node} is asked to remove {node} from the members."],
+        says: &["whole_paper/remove(node, member)"],
         holds: |moment, args| order(moment, args) == Some(Order::RemoveMember(args.node(1))),
     },
     Claim {
-        says: &["{node} is asked to take a snapshot."],
+        says: &["whole_paper/snapshot(node)"],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Snapshot(_))),
     },
     Claim {
-        says: &["{node} will crash between the two disk writes of its next snapshot."],
+        says: &["whole_paper/will-crash(node)"],
         holds: |moment, args| order(moment, args) == Some(Order::CrashInSnapshot),
     },
     Claim {
-        says: &["{node} is given a new election timeout."],
+        says: &["whole_paper/set-timeout(node)"],
         holds: |moment, args| matches!(order(moment, args), Some(Order::Timeouts(_))),
     },
     Claim {
-        says: &["Leaders are given a new heartbeat interval."],
+        says: &["whole_paper/set-heartbeat()"],
         holds: |moment, _| {
             matches!(
                 moment.action().and_then(Order::of),
@@ -199,43 +192,39 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "From now on, a node takes a snapshot whenever lastApplied has advanced by {number}.",
-        ],
+        says: &["whole_paper/set-snapshots(count)"],
         holds: |moment, args| {
             settings(moment).snapshot_entries().map(u64::from) == Some(args.number(0))
         },
     },
     Claim {
-        says: &["From now on, a node takes a snapshot only when it is told to."],
+        says: &["whole_paper/set-no-snapshots()"],
         holds: |moment, _| settings(moment).snapshot_entries().is_none(),
     },
     Claim {
-        says: &["From now on, the leader answers reads without the log."],
+        says: &["whole_paper/set-read-index()"],
         holds: |moment, _| settings(moment).read_index(),
     },
     Claim {
-        says: &["From now on, reads go through the log."],
+        says: &["whole_paper/set-read-log()"],
         holds: |moment, _| !settings(moment).read_index(),
     },
     Claim {
-        says: &["{node} now uses the configuration of {nodes}."],
+        says: &["whole_paper/uses(node, new)"],
         holds: |moment, args| {
             let used = &moment.node(args.node(0)).configuration;
             used.outgoing.is_empty() && used.voters == args.nodes(1)
         },
     },
     Claim {
-        says: &["{node} now needs both a majority of {nodes} and a majority of {nodes}."],
+        says: &["whole_paper/uses-joint(node, old, new)"],
         holds: |moment, args| {
             let used = &moment.node(args.node(0)).configuration;
             used.outgoing == args.nodes(1) && used.voters == args.nodes(2)
         },
     },
     Claim {
-        says: &[
-            "{node} has saved a snapshot up to index {number}, and keeps its log from index {number} on.",
-        ],
+        says: &["raft_rules/compacts(node, index, first)"],
         holds: |moment, args| {
             let own = moment.node(args.node(0));
             [own.snapshot_index, own.first_index] == [args.number(1), args.number(2)]

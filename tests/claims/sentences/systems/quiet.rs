@@ -15,30 +15,35 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["There is no leader.", "There is no primary."],
+        says: &["servers/no-leader()", "servers/no-primary()"],
         holds: |moment, _| {
             let mut nodes = moment.shown.nodes.iter();
             nodes.all(|node| node.role() != Some(Role::Leader))
         },
     },
     Claim {
-        says: &["{node} is the leader.", "{node} is the primary."],
+        says: &[
+            "servers/leads(leader)",
+            "situations/leads(leader)",
+            "servers/is-primary(leader)",
+            "systems/first-primary(node)",
+        ],
         holds: |moment, args| leaders(moment) == [args.node(0)],
     },
     Claim {
-        says: &["The leader, {node}, has no quorum."],
+        says: &["servers/unheard(leader)"],
         holds: |moment, args| {
             leaders(moment).contains(&args.node(0)) && !is_heard(moment, args.node(0))
         },
     },
     Claim {
-        says: &["No other server is running."],
+        says: &["servers/no-other()"],
         holds: |moment, _| running(moment).len() == 1,
     },
     Claim {
         says: &[
-            "All {number} servers have the same keys.",
-            "All {number} servers have the same znodes.",
+            "servers/all-have-same-keys(count)",
+            "servers/all-have-same-znodes(count)",
         ],
         holds: |moment, args| {
             moment.shown.nodes.len() as u64 == args.number(0)
@@ -47,13 +52,13 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "The {number} servers that are up have the same keys.",
-            "The {number} servers that are up have the same znodes.",
+            "servers/running-have-same-keys(count)",
+            "servers/running-have-same-znodes(count)",
         ],
         holds: |moment, args| have_same_keys(moment, args.number(0)),
     },
     Claim {
-        says: &["There are no keys yet.", "There are no znodes yet."],
+        says: &["servers/no-keys()", "servers/no-znodes()"],
         holds: |moment, _| {
             let mut nodes = moment.shown.nodes.iter();
             nodes.all(|node| keys(node).is_empty())

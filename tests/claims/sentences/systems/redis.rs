@@ -10,16 +10,16 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{number} servers have started, each with a sentinel. {node} is the primary."],
+        says: &["systems/started(nodes) system=redis"],
         holds: |moment, args| {
             let nodes = &moment.after.nodes;
             nodes.len() as u64 == args.number(0)
                 && nodes.iter().all(|node| node.role().is_some())
-                && moment.has_role(args.node(1), Role::Leader)
+                && moment.has_role(nodes[0].node, Role::Leader)
         },
     },
     Claim {
-        says: &["The sentinels have promoted {node} to primary for epoch {number}."],
+        says: &["systems/promoted(node, term)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let mut nodes = moment
@@ -41,11 +41,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} executes {text}."],
+        says: &["systems/executes(node, command)"],
         holds: |moment, args| executes(moment, args),
     },
     Claim {
-        says: &["{node} executes {text} and replies without waiting for its replicas."],
+        says: &["systems/executed(node, command)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let mut others = moment.after.nodes.iter();
@@ -56,7 +56,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has received {text}, which is now on {number} of {number} servers."],
+        says: &["systems/copied(node, command, copies, of)"],
         holds: |moment, args| {
             let node = moment.node(args.node(0));
             let all = moment.after.nodes.iter();

@@ -15,9 +15,7 @@ use crate::texts::duration;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &[
-            "By default, Redis waits neither for its replicas nor for its disk before it answers.",
-        ],
+        says: &["redis/why-lost()"],
         holds: |moment, _| {
             let is_answer = |event: &Event| {
                 matches!(
@@ -49,10 +47,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} writes {entry} and answers OK at once, without waiting for its replicas.",
-            "{node} executes {entry} and acknowledges it at once, without waiting for its replicas.",
-        ],
+        says: &["redis/written(node, entry)", "redis/executed(node, entry)"],
         holds: |moment, args| {
             let own = moment.node(args.node(0));
             is_primary(moment, args)
@@ -67,7 +62,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The copies of {entry} are still on their way from {node} to its replicas."],
+        says: &["redis/copies(entry, leader)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 has(moment, moment.node(args.node(1)), entry)
@@ -79,28 +74,27 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["Each replica applies {entry} as soon as its copy arrives."],
+        says: &["redis/catalogs(entry)"],
         holds: |moment, args| {
             is(moment).role() == Some(Role::Follower)
                 && each(moment, args, |entry| has(moment, is(moment), entry))
         },
     },
     Claim {
-        says: &[
-            "Each node has a sentinel, which watches the primary. The sentinels wait 30 s for it to answer.",
-        ],
-        holds: |moment, _| {
-            moment.after.nodes.iter().any(|own| {
-                own.role().is_some()
-                    && contents(own).is_some_and(|it| {
-                        !it.sentinel.is_primary_down
-                            && !talks(&moment.after, own.node, it.sentinel.primary)
-                    })
-            })
+        says: &["redis/patience(time)"],
+        holds: |moment, args| {
+            args.milliseconds(0) == 30_000
+                && moment.after.nodes.iter().any(|own| {
+                    own.role().is_some()
+                        && contents(own).is_some_and(|it| {
+                            !it.sentinel.is_primary_down
+                                && !talks(&moment.after, own.node, it.sentinel.primary)
+                        })
+                })
         },
     },
     Claim {
-        says: &["{node}'s sentinel now regards {node} as down, but it needs the others to agree."],
+        says: &["redis/suspected(node, primary)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -110,7 +104,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node}'s sentinel learns that a quorum regards {node} as down."],
+        says: &["redis/confirmed(node, primary)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -120,23 +114,19 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A majority elects {node}'s sentinel to carry out the failover."],
+        says: &["redis/authorised(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "+elected-leader"),
     },
     Claim {
-        says: &[
-            "{node}'s sentinel has not won enough votes to carry out a failover. It may try only once every {text}.",
-        ],
+        says: &["redis/unauthorised(node, time)"],
         holds: |moment, args| has_logged(moment, args.node(0), "abort-not-elected"),
     },
     Claim {
-        says: &[
-            "{node}'s sentinel finds no replica that is fit to be promoted, and gives up for now.",
-        ],
+        says: &["redis/no-replica(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "abort-no-good-slave"),
     },
     Claim {
-        says: &["{node}'s sentinel picks {node}, the best replica that it can reach."],
+        says: &["redis/selected(node, replica)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -146,29 +136,27 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node}'s sentinel notices a gap in its time, so it takes no decisions for a while (TILT).",
-        ],
+        says: &["redis/tilted(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "+tilt"),
     },
     Claim {
-        says: &["{node} still acts as a primary, although its disk had no keys."],
+        says: &["redis/started-empty(node)"],
         holds: |moment, args| {
             is_primary(moment, args) && !has_logged(moment, args.node(0), "keys loaded")
         },
     },
     Claim {
-        says: &["{node} still acts as a primary, with the keys that it last saved."],
+        says: &["redis/started-saved(node)"],
         holds: |moment, args| {
             is_primary(moment, args) && has_logged(moment, args.node(0), "keys loaded")
         },
     },
     Claim {
-        says: &["{node} is promoted to primary, with whatever data it has received."],
+        says: &["redis/promoted(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "MASTER MODE enabled"),
     },
     Claim {
-        says: &["{node} is told to stop being a primary, and becomes a replica of {node}."],
+        says: &["redis/demoted(node, primary)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Before turning into a replica")
                 && has_logged(
@@ -179,15 +167,13 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} now replicates {node}, and needs only the writes that it has missed."],
+        says: &["redis/continues(node, primary)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Successful partial") && arrival(moment).is_some()
         },
     },
     Claim {
-        says: &[
-            "{node} cannot continue from where {node} left off, so it prepares a copy of all its data.",
-        ],
+        says: &["redis/needs-all(node, replica)"],
         holds: |moment, args| {
             has_logged(
                 moment,
@@ -198,18 +184,15 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} discards all of its own data, and loads the copy from {node}."],
+        says: &["redis/replaced(node, primary)"],
         holds: |moment, args| has_logged(moment, args.node(0), "Flushing old data"),
     },
     Claim {
-        says: &[
-            "{node} is now the primary.",
-            "{node} still regards itself as a primary, too.",
-        ],
+        says: &["redis/is-primary(node)", "redis/rival(node)"],
         holds: |moment, args| is_primary(moment, args),
     },
     Claim {
-        says: &["It took {text} until the sentinels had a working primary again."],
+        says: &["redis/gap(time)"],
         holds: |moment, args| {
             let acts = Vec::from_iter(
                 moment
@@ -229,7 +212,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} is still the primary, and reaches {number} of the {number} other servers."],
+        says: &["redis/still-primary(node, count, of)"],
         holds: |moment, args| {
             is_primary(moment, args)
                 && [reached(moment, args), moment.after.nodes.len() as u64 - 1]
@@ -237,15 +220,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} carries on as a primary without any replica, because Redis needs no majority for a write.",
-        ],
+        says: &["redis/alone(node)"],
         holds: |moment, args| is_primary(moment, args) && reached(moment, args) == 0,
     },
     Claim {
-        says: &[
-            "No primary is running, and the sentinels lack the majority that they need to promote one.",
-        ],
+        says: &["redis/no-primary()"],
         holds: |moment, _| {
             is_stuck(moment)
                 && moment
@@ -256,7 +235,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} has brought {nodes} up to date."],
+        says: &["outcomes/caught-up(leader, nodes)"],
         holds: |moment, args| {
             let data = |node| Some(&contents(moment.node(node))?.server.as_ref()?.data);
             is_primary(moment, args)
@@ -267,9 +246,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is on {number} of {number} servers, but Redis acknowledged it without waiting for a replica.",
-        ],
+        says: &["redis/copied(entry, count, of)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_obscured(moment, entry) || holders(moment, entry).len() as u64 == args.number(1)
@@ -277,7 +254,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{entry} survived, because its copy had reached {node} in time."],
+        says: &["redis/survived(entry, node)"],
         holds: |moment, args| {
             moment.has_role(args.node(1), Role::Leader)
                 && each(moment, args, |entry| {
@@ -286,9 +263,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} was acknowledged, but is undecided: it is only on {nodes}, and will be lost if a primary without it prevails.",
-        ],
+        says: &["redis/endangered(entry, nodes)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_obscured(moment, entry) || holders(moment, entry) == args.nodes(1)
@@ -296,10 +271,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} was acknowledged, but is undecided: no server has it, although a copy may still arrive.",
-            "{entry} is lost, although Redis had told its client that the write succeeded.",
-        ],
+        says: &["redis/in-transit(entry)", "redis/lost(entry)"],
         holds: |moment, args| each(moment, args, |entry| holders(moment, entry).is_empty()),
     },
 ];

@@ -8,7 +8,7 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["The client at {node} cannot write {entry}: {line}."],
+        says: &["stops/refused(node, entry, error)"],
         holds: |moment, args| match &moment.event.kind {
             EventKind::Program {
                 node,
@@ -23,9 +23,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The client at {node} receives an error, and cannot tell whether its command has taken effect.",
-        ],
+        says: &["systems/client-cannot-tell(node)"],
         holds: |moment, args| match &moment.event.kind {
             EventKind::Program {
                 node,
@@ -36,10 +34,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "A client is still waiting for its answer.",
-            "A reader is still waiting for an answer.",
-        ],
+        says: &["outcomes/client-waits()"],
         holds: |moment, _| {
             moment.after.programs.values().any(|own| {
                 own.typed.is_some()
@@ -52,20 +47,20 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "A client asks {node} to write {text}.",
-            "A client asks {node} to read {text}.",
+            "clients/writes(node, value) down=no",
+            "clients/reads(node, key) down=no",
         ],
         holds: |moment, args| has_typed(moment, args) && moment.node(args.node(0)).role().is_some(),
     },
     Claim {
         says: &[
-            "A client asks {node} to write {text}, but {node} is down.",
-            "A client asks {node} to read {text}, but {node} is down.",
+            "clients/writes(node, value, node) down=yes",
+            "clients/reads(node, key, node) down=yes",
         ],
         holds: |moment, args| has_typed(moment, args) && moment.node(args.node(0)).role().is_none(),
     },
     Claim {
-        says: &["{node} answers a read from its own copy, without asking any other node."],
+        says: &["stops/reads-locally(node)"],
         holds: |moment, args| {
             has_printed(moment, args, "")
                 && sent(moment)
@@ -74,11 +69,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The client at {node} reads {text}."],
+        says: &["clients/finds(node, value)"],
         holds: |moment, args| has_printed(moment, args, beginning(args.text(1))),
     },
     Claim {
-        says: &["The client at {node} is told that the key does not exist."],
+        says: &["clients/finds-nothing(node)"],
         holds: |moment, args| {
             ["(nil)", "does not exist", "No key exists"]
                 .iter()

@@ -14,7 +14,7 @@ use super::quiet::keys;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{number} servers have started and are looking for a leader."],
+        says: &["systems/started(nodes) system!=redis"],
         holds: |moment, args| {
             let nodes = &moment.after.nodes;
             nodes.len() as u64 == args.number(0)
@@ -24,17 +24,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["A single server has started, so its data is not replicated."],
+        says: &["systems/one-started()"],
         holds: |moment, _| moment.after.nodes.len() == 1,
     },
     Claim {
-        says: &["{node} has crashed."],
+        says: &["sentences/crashed(node) led=no", "systems/crashed(node)"],
         holds: |moment, args| has_stopped(moment, args.node(0)),
     },
     Claim {
         says: &[
-            "{node}, the leader, has crashed.",
-            "{node}, the primary, has crashed.",
+            "sentences/crashed(node) led=yes",
+            "systems/leader-crashed(node)",
         ],
         holds: |moment, args| {
             let node = args.node(0);
@@ -42,46 +42,46 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} stops because its disk is full."],
+        says: &["sentences/disk-full(node)"],
         holds: |moment, args| {
             has_stopped(moment, args.node(0)) && moment.node(args.node(0)).machine.disk_full
         },
     },
     Claim {
-        says: &["{node} restarts with whatever is on its disk."],
+        says: &["systems/restarted(node)"],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
             was.state == NodeState::Down && is.role().is_some() && was.log == is.log
         },
     },
     Claim {
-        says: &["{node} is paused, so its messages and clients must wait."],
+        says: &["actions/pause(node)"],
         holds: |moment, args| matches!(moment.node(args.node(0)).state, NodeState::Paused(_)),
     },
     Claim {
-        says: &["{node} resumes."],
+        says: &["actions/resume(node)"],
         holds: |moment, args| {
             matches!(moment.was(args.node(0)).state, NodeState::Paused(_))
                 && matches!(moment.node(args.node(0)).state, NodeState::Up(_))
         },
     },
     Claim {
-        says: &["{node} is now a follower.", "{node} is now a replica."],
+        says: &["systems/stepped-down(node)"],
         holds: |moment, args| {
             moment.has_role(args.node(0), Role::Follower)
                 && moment.was(args.node(0)).role() != Some(Role::Follower)
         },
     },
     Claim {
-        says: &["{node} votes for {node} to become the leader."],
+        says: &["systems/voted(node, candidate) system!=redis"],
         holds: |moment, args| moment.node(args.node(0)).vote == Some(args.node(1)),
     },
     Claim {
-        says: &["Only {number} of {number} nodes are running."],
+        says: &["situations/nodes-run(count, all) count!=0 count!=1"],
         holds: |moment, args| (running(moment), nodes(moment)) == (args.number(0), args.number(1)),
     },
     Claim {
-        says: &["{node} does not yet know that {node} is the leader."],
+        says: &["servers/old-leader(old, new)"],
         holds: |moment, args| {
             let node = |place| moment.shown.node(args.node(place)).expect("it exists");
             let (old, new) = (node(0), node(1));
@@ -93,10 +93,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{node} is still acting as a primary too.",
-            "{node} still claims to be the leader too.",
-        ],
+        says: &["servers/old-primary(old)", "servers/old-program(old)"],
         holds: |moment, args| {
             let old = moment.shown.node(args.node(0)).expect("it exists");
             let new = newest_leader(&moment.shown);
@@ -104,25 +101,25 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} still has {text}."],
+        says: &["servers/has-old(node, value)"],
         holds: |moment, args| {
             let behind = behind(moment, Some(args.text(1)));
             behind.iter().any(|nodes| nodes.contains(&args.node(0)))
         },
     },
     Claim {
-        says: &["{node} is missing the latest value."],
+        says: &["servers/lacks-newest(node)"],
         holds: |moment, args| {
             let behind = behind(moment, None);
             behind.iter().any(|nodes| nodes.contains(&args.node(0)))
         },
     },
     Claim {
-        says: &["{number} servers still have {text}."],
+        says: &["servers/have-old(count, value)"],
         holds: |moment, args| has_count(&behind(moment, Some(args.text(1))), args.number(0)),
     },
     Claim {
-        says: &["{number} servers are missing the latest value."],
+        says: &["servers/lack-newest(count)"],
         holds: |moment, args| has_count(&behind(moment, None), args.number(0)),
     },
 ];

@@ -14,7 +14,7 @@ use crate::claims::named;
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
         // A new leader commits what it has of older epochs, once a majority has copied it.
-        says: &["{entry} is committed: {node} knows that a majority has stored it."],
+        says: &["log/committed(entry, node)"],
         holds: |moment, args| {
             let node = moment.node(args.node(1));
             let new = moment.was(node.node).commit + 1..=node.commit;
@@ -29,7 +29,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{node} deletes {entry} from its log because the entry is not in the leader's log.",
+            "log/truncated(node, entry)",
+            "systems/truncated(node, entry) system!=redis",
         ],
         holds: |moment, args| {
             let (was, is) = (moment.was(args.node(0)), moment.node(args.node(0)));
@@ -48,7 +49,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} wins a majority and becomes the leader for epoch {number}."],
+        says: &["systems/elected(node, term) system=zookeeper"],
         holds: |moment, args| {
             let (leader, epoch) = (moment.node(args.node(0)), args.number(1));
             let has_epoch = |node: &&Rc<NodeFrame>| {

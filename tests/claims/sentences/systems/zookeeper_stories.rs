@@ -12,7 +12,7 @@ use crate::claims::moment::{Moment, named_entry};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["{node} proposes {entry} to its followers."],
+        says: &["zookeeper/proposes(leader, entry)"],
         holds: |moment, args| {
             let own = moment.node(args.node(0));
             named_entry(args.text(1), own, own.commit + 1..=own.last_index()).is_some()
@@ -20,14 +20,11 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["The followers acknowledge each copy that they store."],
+        says: &["phases/acknowledge()"],
         holds: |moment, _| is_under_way(moment, MessageKind::AppendResponse),
     },
     Claim {
-        says: &[
-            "{node} learns that {entry} is committed and applies it.",
-            "{node} applies {entry} and responds to the client.",
-        ],
+        says: &["stops/learns(node, entry)", "stops/responds(node, entry)"],
         holds: |moment, args| {
             named(
                 moment,
@@ -38,11 +35,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "The leader has fallen silent, but no connection has closed. Its followers wait 10 s before they give up on it.",
-        ],
-        holds: |moment, _| {
-            leader(&moment.after).is_none()
+        says: &["zookeeper/patience(time)"],
+        holds: |moment, args| {
+            args.milliseconds(0) == 10_000
+                && leader(&moment.after).is_none()
                 && moment.after.nodes.iter().any(|own| {
                     own.leader
                         .is_some_and(|known| !talks(&moment.after, own.node, known))
@@ -50,86 +46,76 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &["{node} looks for a leader, and begins by voting for itself."],
+        says: &["zookeeper/looks(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "New election"),
     },
     Claim {
-        says: &[
-            "{node} needs no timeout, because its connection to {node} has closed. It votes for itself.",
-        ],
+        says: &["zookeeper/disconnected(node, leader)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Disconnected from leader")
                 && arrival(moment).is_some()
         },
     },
     Claim {
-        says: &["{node} gives up on {node}, stops serving clients, and votes for itself."],
+        says: &["zookeeper/timed-out(node, leader)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Disconnected from leader")
                 && !serves(moment, args.node(0))
         },
     },
     Claim {
-        says: &[
-            "{node} has too few followers for a majority, so it steps down and stops serving clients.",
-        ],
+        says: &["zookeeper/abandoned(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "Not sufficient followers"),
     },
     Claim {
-        says: &["{node} changes its vote to {node}, whose history is newer."],
+        says: &["zookeeper/newer(node, candidate)"],
         holds: |moment, args| has_heard_of(moment, args),
     },
     Claim {
-        says: &[
-            "{node} changes its vote to {node}, because among equal histories the higher number wins.",
-        ],
+        says: &["zookeeper/higher(node, candidate)"],
         holds: |moment, args| has_heard_of(moment, args) && args.node(1).number() > 1,
     },
     Claim {
-        says: &[
-            "A majority has settled on {node}, which must synchronise its followers before it can lead.",
-        ],
+        says: &["zookeeper/chosen(node)"],
         holds: |moment, args| has_logged(moment, args.node(0), "LEADING - LEADER ELECTION TOOK"),
     },
     Claim {
-        says: &["{node} learns that a majority has chosen {node}, and joins them."],
+        says: &["zookeeper/joins(node, leader)"],
         holds: |moment, args| {
             has_heard_of(moment, args) && has_logged(moment, args.node(0), "FOLLOWING - LEADER")
         },
     },
     Claim {
-        says: &["{node} receives the changes that it has missed from {node}."],
+        says: &["zookeeper/diff(node, leader)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Getting a diff")
                 && moment.node(args.node(0)).last_index() > was(moment).last_index()
         },
     },
     Claim {
-        says: &["{node} deletes the changes that are not in {node}'s history."],
+        says: &["zookeeper/truncated(node, leader)"],
         holds: |moment, args| has_logged(moment, args.node(0), "Truncating log"),
     },
     Claim {
-        says: &["{node} replaces its whole history with a snapshot from {node}."],
+        says: &["zookeeper/snapshot(node, leader)"],
         holds: |moment, args| has_logged(moment, args.node(0), "Getting a snapshot"),
     },
     Claim {
-        says: &[
-            "A majority now has {node}'s history, so it becomes the leader for epoch {number}.",
-        ],
+        says: &["zookeeper/established(node, epoch)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "Have quorum of supporters")
                 && moment.node(args.node(0)).term == args.number(1)
         },
     },
     Claim {
-        says: &["{node} is synchronised with {node}, and begins to serve clients."],
+        says: &["zookeeper/serves(node, leader)"],
         holds: |moment, args| {
             has_logged(moment, args.node(0), "UPTODATE")
                 && moment.node(args.node(0)).leader == Some(args.node(1))
         },
     },
     Claim {
-        says: &["Without a leader, {nodes} will not even answer reads."],
+        says: &["zookeeper/not-serving(nodes)"],
         holds: |moment, args| {
             args.nodes(0)
                 .into_iter()
@@ -137,9 +123,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
-        says: &[
-            "{entry} is committed, because {node} had it when it was elected and then synchronised a majority.",
-        ],
+        says: &["zookeeper/inherited(entry, leader)"],
         holds: |moment, args| {
             each(moment, args, |entry| {
                 is_committed(moment, entry) && entry.term() < moment.node(args.node(1)).term
@@ -148,8 +132,8 @@ pub(super) const CLAIMS: &[Claim] = &[
     },
     Claim {
         says: &[
-            "{entry} is lost, because a majority has adopted a history without it.",
-            "{entry} is lost: it was never committed, and {nodes} discarded it.",
+            "zookeeper/overruled(entry)",
+            "outcomes/discarded(entry, nodes)",
         ],
         holds: |moment, args| {
             each(moment, args, |entry| {

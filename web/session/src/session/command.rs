@@ -38,6 +38,8 @@ pub enum SessionCommand {
     StepBack,
     /// Pause, and show what has come of the last action.
     SkipToOutcome,
+    /// Goes to the beginning of the story's next phase, and leaves it to the user whether the run plays.
+    NextPhase,
     SetStepKind(StepKind),
     /// Shows the same moment in another view.
     ShowPicture(Picture),

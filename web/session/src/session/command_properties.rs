@@ -65,6 +65,7 @@ impl Properties {
             },
             C::NextPause
             | C::SkipToOutcome
+            | C::NextPhase
             | C::Learn(LearnCommand::RestartTask)
             | C::Futures(_)
             | C::Why(_)

@@ -9,8 +9,8 @@
 //!
 //! The session's methods, and the parts of its state, are grouped by the app's destinations:
 //!
-//! - [`cluster`] acts on the run and answers the queries of its views. [`cluster::time`] plays, steps and branches, and
-//!   [`cluster::captions`] chooses what the caption says, for which a playing run waits. [`cluster::live`] follows the cluster of
+//! - [`cluster`] acts on the run and answers the queries of its views. [`cluster::time::playback`] plays it and chooses the caption, the rest of
+//!   [`cluster::time`] steps and branches, and [`cluster::captions`] gathers what a caption says. [`cluster::live`] follows the cluster of
 //!   `glassraft live`, [`cluster::programs`] is about students' programs, and [`cluster::why_state`] holds the answer to “Why?”.
 //! - [`learn`] has lessons, which move along a run that was played before, and tasks, which judge a student's run.
 //!   [`learn::coursework`] holds the one that is open, and what the student has achieved.

@@ -16,7 +16,9 @@ use glassraft_world::{Action, Setup, SetupError};
 use crate::model::Notice;
 use crate::texts::Voice;
 
+use super::cluster::captions::stop_and_story::Insight;
 use super::cluster::futures_state::FuturesState;
+use super::cluster::guidance::Guidance;
 use super::cluster::live::followed_cluster::Remote;
 use super::cluster::time::branch_findings::Findings;
 use super::cluster::time::playback::Playback;
@@ -92,6 +94,7 @@ impl Session {
     /// Replaces the run with all its branches.
     pub(super) fn set_branches(&mut self, branches: Branches) {
         self.branches = branches;
+        self.coursework.forget_judgement();
         self.forget_former_run();
     }
 
@@ -191,12 +194,7 @@ impl Session {
             Some(_) => self.visible_end().saturating_sub(1),
             None => self.end(),
         };
-        let insight = self.caches.insight(
-            &self.branches,
-            &self.playback,
-            &self.stepping,
-            self.scripted().is_some(),
-        );
+        let insight = self.insight();
         self.narrowed(ThrottledView {
             knowledge: None,
             perception: None,
@@ -245,6 +243,23 @@ impl Session {
                 report: remote.report.clone(),
             }),
         })
+    }
+
+    /// What explains the shown moment.
+    pub(super) fn insight(&self) -> Rc<Insight> {
+        let is_lesson = self.scripted().is_some();
+        self.caches
+            .insight(&self.branches, &self.playback, &self.stepping, is_lesson)
+    }
+
+    /// What the open lesson or task means for the cluster.
+    pub(super) fn guidance(&self) -> Guidance {
+        self.coursework.guidance(self.branch(), self.playback.now())
+    }
+
+    /// Records that playing has reached the present pause of the lesson.
+    pub(super) fn arrive_at_stop(&mut self) {
+        self.coursework.arrive();
     }
 
     /// The start of the timeline's window.

@@ -160,10 +160,9 @@ fn a_page_that_joins_a_live_cluster_does_not_stay_at_its_first_caption() {
         .unwrap();
         page.advance(16.0, Some(Speed::default()), f64::INFINITY)
             .unwrap();
-        page.tell(Some(Speed::default()));
+        page.tell(Speed::default(), true);
         page.playback
-            .picture()
-            .told
+            .told()
             .phase
             .as_ref()
             .map(|told| told.phase.at)

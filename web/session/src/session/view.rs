@@ -319,7 +319,9 @@ impl View {
     /// Whether there is an outcome to skip to.
     pub fn can_skip(&self) -> bool {
         self.throttled.insight.awaits_outcome
-            || self.outcome().is_some() && self.throttled.running_question.is_some()
+            || self.outcome().is_some_and(|outcome| {
+                outcome.is_provisional() || self.throttled.running_question.is_some()
+            })
     }
 
     /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.

@@ -39,7 +39,7 @@ pub(crate) fn Help(props: &HelpProps) -> Html {
 }
 
 fn keys() -> Html {
-    let all: [(&[&'static str], &'static str); 30] = [
+    let all: [(&[&'static str], &'static str); 31] = [
         (&[keys::space()], texts::help::play_or_press()),
         (&["→", keys::page_down()], texts::help::step_forward()),
         (&["←", keys::page_up()], texts::help::step_back()),
@@ -54,6 +54,7 @@ fn keys() -> Html {
         (&[","], texts::views::next()),
         (&["A", "…", "D"], texts::help::answer()),
         (&["W", "C"], texts::help::write_or_cut()),
+        (&["J"], texts::playback::next_phase()),
         (&["E"], texts::quick_actions::step_through()),
         (&["L", "R", "B"], texts::help::crash_or_restart_presenting()),
         (&["T", "I"], texts::help::type_or_ask()),

@@ -187,6 +187,7 @@ fn presenter_key(key: &str, view: &View) -> Option<SessionCommand> {
         "t" | "T" => OPEN_FORM,
         "m" | "M" => SessionCommand::EnlargeCatalogs(!view.picture_choice.has_enlarged_catalogs()),
         "i" | "I" => SessionCommand::Lecture(LectureCommand::Ask(Some(Prompt::WhatIf))),
+        "j" | "J" => SessionCommand::NextPhase,
         "p" | "P" => pause_or_wake(view)?,
         // The page of a process shows its cluster, and no other.
         "n" | "N" if !browser::is_served_live() => SessionCommand::StartFresh,

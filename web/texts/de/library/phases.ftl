@@ -25,17 +25,17 @@ random-wait = Jeder Assistent wartet eine zufällige Zeit, bevor er sich bewirbt
 # wait = Each assistant waits for a while before it applies for the post.
 wait = Jeder Assistent wartet eine Weile, bevor er sich bewirbt.
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } hat aktuellere Karten und sagt { $candidate } ab.
-   *[other] { $nodes } haben aktuellere Karten und sagen { $candidate } ab.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter } hat aktuellere Karten und sagt { $candidate } ab.
 
 # rival = { $node } also applies for tenure { $term }.
 rival = Auch { $node } bewirbt sich für Amtszeit { $term }.
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = Die meisten hören nichts mehr von der Leitung, und ihre Geduld geht zu Ende.
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = Niemand hat die Stelle bekommen, also folgt eine Bewerbung auf die andere.
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = Jedes weitere Buch kommt, sobald das letzte gültig ist, und nimmt denselben Weg.

@@ -9,9 +9,8 @@ no-heartbeats = The head librarian has fallen silent.
 no-leader = The post of head librarian is vacant.
 random-wait = Each assistant waits for a random time before it applies for the post.
 wait = Each assistant waits for a while before it applies for the post.
-refuse-for-log = { $count ->
-    [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-   *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-}
+refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
 rival = { $node } also applies for tenure { $term }.
 cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
+retries = Nobody has got the post, so the assistants apply for one tenure after another.
+series = Each further book comes as soon as the last is final, and takes the same course.

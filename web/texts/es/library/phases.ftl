@@ -25,17 +25,17 @@ random-wait = Cada ayudante espera un tiempo al azar antes de presentarse.
 # wait = Each assistant waits for a while before it applies for the post.
 wait = Cada ayudante espera un rato antes de presentarse.
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } tiene fichas más al día y dice que no a { $candidate }.
-   *[other] { $nodes } tienen fichas más al día y dicen que no a { $candidate }.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter } tiene fichas más al día y dice que no a { $candidate }.
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } también se presenta para el periodo { $term }.
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = La mayoría ya no sabe nada de la dirección y se le acaba la paciencia.
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = Nadie ha obtenido el puesto, así que las candidaturas se suceden.
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = Cada libro siguiente llega en cuanto el anterior queda en firme, y sigue el mismo curso.

@@ -25,17 +25,17 @@ random-wait = Chaque adjoint attend une durée tirée au sort avant de briguer l
 # wait = Each assistant waits for a while before it applies for the post.
 wait = Chaque adjoint attend un moment avant de briguer le poste.
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } a des fiches plus à jour et dit non à { $candidate }.
-   *[other] { $nodes } ont des fiches plus à jour et disent non à { $candidate }.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter } a des fiches plus à jour et dit non à { $candidate }.
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } brigue aussi le mandat { $term }.
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = La plupart des assistants n’ont plus de nouvelles de la direction et perdent patience.
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = Personne n’a obtenu le poste, les candidatures se succèdent donc.
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = Chaque livre suivant arrive dès que le précédent est définitif, et suit le même chemin.

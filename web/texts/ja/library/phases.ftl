@@ -25,14 +25,17 @@ random-wait = 司書はそれぞれランダムな時間だけ待ってから立
 # wait = Each assistant waits for a while before it applies for the post.
 wait = 司書はそれぞれしばらく待ってから立候補します。
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $nodes }の{ $count }人は、自分のカードのほうが新しいので{ $candidate }を断ります。
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter }は、自分のカードのほうが新しいので{ $candidate }を断ります。
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node }も第{ $term }期に立候補します。
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = 大半の司書には館長の連絡が届かなくなり、待ちきれなくなってきます。
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = 誰も館長になれなかったので、期を改めて立候補が続きます。
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = 続く本は、前の本が確定するとすぐに届き、同じ道をたどります。

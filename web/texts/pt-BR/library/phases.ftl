@@ -25,17 +25,17 @@ random-wait = Cada auxiliar espera um tempo aleatório antes de se candidatar.
 # wait = Each assistant waits for a while before it applies for the post.
 wait = Cada auxiliar espera um pouco antes de se candidatar.
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $count ->
-    [one] { $nodes } tem fichas mais atualizadas e nega apoio a { $candidate }.
-   *[other] { $nodes } têm fichas mais atualizadas e negam apoio a { $candidate }.
-}
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter } tem fichas mais atualizadas e nega apoio a { $candidate }.
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } também se candidata para a gestão { $term }.
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = A maioria já não tem notícias da chefia e vai perdendo a paciência.
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = Ninguém conseguiu o cargo, então as candidaturas se sucedem.
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = Cada novo livro chega assim que o anterior vale em definitivo, e segue o mesmo caminho.

@@ -25,14 +25,17 @@ random-wait = 每位助理各等待一段随机的时间，再竞聘。
 # wait = Each assistant waits for a while before it applies for the post.
 wait = 每位助理各等待一会儿，再竞聘。
 
-# refuse-for-log = { $count ->
-#     [one] { $nodes } refuses { $candidate }, because its own cards are more up-to-date.
-#    *[other] { $nodes } refuse { $candidate }, because their own cards are more up-to-date.
-# }
-refuse-for-log = { $nodes } 这 { $count } 位的卡片更新，因此回绝 { $candidate }。
+# refuse-for-log = { $voter } refuses { $candidate }, because its own cards are more up-to-date.
+refuse-for-log = { $voter } 的卡片更新，因此回绝 { $candidate }。
 
 # rival = { $node } also applies for tenure { $term }.
 rival = { $node } 也竞聘第 { $term } 届馆长。
 
 # cut-off = Most assistants no longer hear from the head librarian, so their patience is running out.
 cut-off = 大多数助理再也收不到馆长的消息，耐心正在耗尽。
+
+# retries = Nobody has got the post, so the assistants apply for one tenure after another.
+retries = 没有人当选，于是助理们一届接一届地竞聘。
+
+# series = Each further book comes as soon as the last is final, and takes the same course.
+series = 之后的每本书都在上一本生效后立即送来，过程相同。

@@ -1,17 +1,22 @@
 //! The phases in which the stories of a run are told while it plays.
 //!
-//! A [`Phase`] has one caption and one movement, and lasts until the next one begins. Which phases a run has depends on its
-//! events alone. A running world cannot look ahead, so a caption names only what has already happened: the phase of the votes
-//! begins once they have been cast, and shows them on their way.
+//! A [`Phase`] has one caption and one movement. It begins with that movement, and lasts until the next phase begins. Which phases a
+//! run has depends on its events alone, and a caption names only what has happened by the beginning of its phase. Whether a part
+//! of an election matters is known only afterwards, however, so later events can withdraw a phase. Playback therefore
+//! [looks ahead](super::LookAhead).
 //!
 //! - `step.rs`: the phases that begin with a step of the world, such as a crash or a commit;
-//! - `rounds.rs`: the phases that several nodes share, when they answer a leader or a candidate;
+//! - `replication.rs`: the copies of an entry, and their acknowledgements;
+//! - `elections.rs`: candidates and votes, and which of them turn out to matter;
+//! - `series.rs`: writes that follow each other without a pause;
 //! - `silence.rs`: the phases that begin because nothing happens;
 //! - `sequence.rs`: all phases of a run.
 
+mod elections;
 mod phase;
-mod rounds;
+mod replication;
 mod sequence;
+mod series;
 mod silence;
 mod step;
 

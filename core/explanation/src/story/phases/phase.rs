@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use glassraft_base::{Micros, NodeId};
-use glassraft_run::{Frame, InFlightMessage};
+use glassraft_run::{Frame, InFlightMessage, NodeFrame};
 use glassraft_world::{EventId, Milestone};
 
 use crate::narration::{Situation, Subject, Tally};
@@ -20,8 +20,6 @@ pub struct Phase {
     pub events: u64,
     /// The time of the phase's beginning, which may lie between two events.
     pub at: Micros,
-    /// When the phase's movement will probably end. The pace aims at this time, but no caption depends on it.
-    pub expected_end: Option<Micros>,
     /// The event that the phase is about, if there is one.
     pub event: Option<EventId>,
 }
@@ -61,6 +59,8 @@ pub enum Content {
     Success(Subject),
     /// The followers learn of the commit.
     Catalogs(Subject),
+    /// Further writes follow, each as soon as the last one has succeeded.
+    Series,
     /// No node that could win an election hears from a leader.
     Timers { silence: Silence, is_random: bool },
     /// The sentinels of Redis or the followers of ZooKeeper wait this long for a silent leader.
@@ -69,8 +69,17 @@ pub enum Content {
     Milestone(NodeId, Milestone),
     /// A second node stands in the same term.
     Rival { node: NodeId, term: u64 },
-    /// The voters have answered the candidates.
-    Votes(Ballots),
+    /// The voters answer a candidate. `quorum` is `None` during joint consensus.
+    Votes {
+        candidate: NodeId,
+        quorum: Option<Tally>,
+    },
+    /// A voter refuses a candidate, because its own log is more up-to-date.
+    Refusal { voter: NodeId, candidate: NodeId },
+    /// The votes of a term are split, so that no candidate can win.
+    Split(Ballots),
+    /// After an election has failed, further ones fail too.
+    Retries,
     /// The state of a cluster in which nothing is under way.
     Rest(Situation),
 }
@@ -86,15 +95,11 @@ pub enum Silence {
     CutOff,
 }
 
-/// How the voters have answered the candidates of one term.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
+/// How the votes of one term are split.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Ballots {
-    /// For each candidate, the other nodes that have voted for it.
+    /// Each candidate, with the other nodes that have voted for it.
     pub granted: BTreeMap<NodeId, BTreeSet<NodeId>>,
-    /// For each candidate, the nodes that have refused it because their own logs are more up-to-date.
-    pub refused: BTreeMap<NodeId, BTreeSet<NodeId>>,
-    /// The candidates, if they have split the votes so that none can win.
-    pub split: Option<Vec<NodeId>>,
     /// The node that has just split the votes by standing, and its term.
     pub latecomer: Option<(NodeId, u64)>,
 }
@@ -108,9 +113,14 @@ impl Phase {
             rank: Rank::Detail,
             events: frame.events,
             at: at.max(frame.at + 1),
-            expected_end: None,
             event: None,
         }
+    }
+
+    /// Whether the phase leads on to something, unlike rest and the samples of what simulated clients do.
+    #[must_use]
+    pub fn is_part_of_story(&self) -> bool {
+        self.stage != Stage::Rest && self.rank != Rank::Traffic
     }
 
     /// Whether the phase has begun at a time, after this many events.
@@ -118,6 +128,14 @@ impl Phase {
     pub fn has_begun(&self, events: u64, now: Micros) -> bool {
         self.events <= events && self.at <= now
     }
+}
+
+/// The majority that a node needs; `None` during joint consensus, when it needs two.
+pub(super) fn quorum_of(node: &NodeFrame) -> Option<Tally> {
+    let of = node.configuration.voters.len();
+    let count = of / 2 + 1;
+    let is_joint = !node.configuration.outgoing.is_empty();
+    (!is_joint).then_some(Tally { count, of })
 }
 
 /// The messages that will arrive in the usual way, each with the time of its arrival.

@@ -5,15 +5,16 @@ use std::mem::take;
 
 use glassraft_base::{Micros, RequestId};
 use glassraft_run::{Frame, Trace};
-use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, Setup, SystemKind};
+use glassraft_world::{Action, Event, EventId, EventKind, NodeEvent, SystemKind};
 
-use super::phase::{Ballots, Content, Phase, Rank, arriving};
-use super::rounds::{Election, Replication};
+use super::elections::Elections;
+use super::phase::{Content, Phase, Rank};
+use super::replication::Replication;
+use super::series::Series;
 use super::silence;
 use super::step::{Offer, Shared};
 use crate::fact::{Fact, sets_timeouts};
-use crate::quorum::{has_quorum, with_quorum};
-use crate::stop::split_vote;
+use crate::outcome::is_at_rest;
 use crate::story::milestones::notable;
 use crate::story::recorded_story::News;
 use crate::story::stage::Stage;
@@ -24,12 +25,10 @@ const MAX_PHASES: usize = 4_096;
 /// The least time from any phase to a sample of the simulated clients' writes, in µs.
 const TRAFFIC_INTERVAL_US: Micros = 4_000_000;
 
-/// The phases among the events that have been read. Later events never change one that has begun.
-#[derive(Debug)]
+/// The phases among the events that have been read.
+#[derive(Clone, Debug)]
 pub struct Phases {
     system: SystemKind,
-    /// How long a message takes on average, unless the user has changed its link.
-    flight_us: Micros,
     begun: VecDeque<Phase>,
     /// The phase that begins next, unless an event comes first.
     scheduled: Option<Phase>,
@@ -42,7 +41,8 @@ pub struct Phases {
     /// The user's latest client.
     client: Option<RequestId>,
     replication: Option<Replication>,
-    election: Option<Election>,
+    elections: Elections,
+    series: Series,
     /// Whether the present wait for a leader has had its phase.
     has_told_timers: bool,
     has_set_timeouts: bool,
@@ -51,14 +51,9 @@ pub struct Phases {
 }
 
 impl Phases {
-    pub(in crate::story) fn new(setup: &Setup) -> Self {
+    pub(in crate::story) fn new(system: SystemKind) -> Self {
         Self {
-            system: setup.system_kind(),
-            flight_us: setup
-                .network
-                .latency
-                .min_us
-                .midpoint(setup.network.latency.max_us),
+            system,
             begun: VecDeque::new(),
             scheduled: None,
             offers: Vec::new(),
@@ -66,7 +61,8 @@ impl Phases {
             followed: None,
             client: None,
             replication: None,
-            election: None,
+            elections: Elections::default(),
+            series: Series::default(),
             has_told_timers: false,
             has_set_timeouts: false,
             has_changed: false,
@@ -97,6 +93,12 @@ impl Phases {
         self.begun.range(count..).chain(scheduled)
     }
 
+    /// Whether further phases are due after the events that have been read, because the cluster has not come to rest. Simulated clients
+    /// never let it rest, so nothing counts as due among them.
+    pub(in crate::story) fn is_under_way(&self, frame: &Frame) -> bool {
+        self.scheduled.is_some() || self.has_changed && frame.workload.clients == 0
+    }
+
     /// Begins the scheduled phase if its time has come, and collects the phases that the next event after a frame offers.
     pub(in crate::story) fn prepare(
         &mut self,
@@ -108,6 +110,10 @@ impl Phases {
     ) {
         if let Some(phase) = self.scheduled.take().filter(|phase| phase.at <= event.at) {
             self.begin(phase);
+        }
+        self.series.observe(fact, is_by_user, event.at);
+        if is_by_user && event.is_first_of_step() {
+            self.elections.note_action();
         }
         match (fact, &event.kind) {
             (_, EventKind::Requested { id, .. } | EventKind::Program { id, .. }) if is_by_user => {
@@ -154,6 +160,17 @@ impl Phases {
             self.collect_offers(trace, news, step, action.is_some(), frame);
         }
         let mut offers = take(&mut self.offers);
+        self.replication.take_if(|round| round.is_over(frame));
+        if let Some(round) = &self.replication {
+            offers.extend(round.acknowledgements(frame));
+        }
+        if self.series.is_under_way() {
+            if action.is_some() {
+                offers.clear();
+            }
+            let later = step.iter().filter(|news| Some(news.story) > self.followed);
+            self.series.condense(&mut offers, later, frame.at);
+        }
         offers.retain(|offer| {
             offer
                 .shared
@@ -165,27 +182,22 @@ impl Phases {
             .into_iter()
             .max_by_key(|offer| (offer.rank, offer.content != Content::Stop));
         let chosen = match action {
-            Some(first) => self.offer_of_action(trace, first, best, step),
-            None => best.filter(|offer| self.may_follow_last_phase(offer, frame)),
+            Some(first) if !self.series.is_under_way() => {
+                self.offer_of_action(trace, first, best, step)
+            }
+            _ => best.filter(|offer| self.may_follow_last_phase(offer, frame)),
         };
         // Nothing is known about the stories of a student's program.
-        if let Some(Offer {
-            stage,
-            rank,
-            content,
-            event,
-            ..
-        }) = chosen.filter(|_| self.system != SystemKind::Maelstrom)
+        if let Some(offer) = chosen
+            && self.system != SystemKind::Maelstrom
         {
-            let expected_end = self.expected_end(stage, frame);
             self.begin(Phase {
-                stage,
-                content,
-                rank,
+                at: self.beginning(&offer, frame),
+                stage: offer.stage,
+                content: offer.content,
+                rank: offer.rank,
                 events: frame.events,
-                at: frame.at,
-                expected_end,
-                event: Some(event),
+                event: Some(offer.event),
             });
         }
         self.schedule(frame);
@@ -204,7 +216,9 @@ impl Phases {
         let offer = Offer::of_news(news, step, self.system, frame);
         match news.topic {
             Topic::Election if is_raft => {
-                let told = self.follow_election(trace, news, offer, frame);
+                let told = self
+                    .elections
+                    .follow(trace, news, offer, &mut self.begun, frame);
                 self.offers.extend(told);
             }
             Topic::Election | Topic::Recovery(_) => self.offers.extend(offer),
@@ -212,7 +226,8 @@ impl Phases {
             Topic::Members(_) if self.system == SystemKind::Consul => {}
             Topic::Write(..) | Topic::Read(_) | Topic::Members(_) => {
                 let is_busy = frame.workload.clients > 0;
-                if news.event == news.story && (is_by_user || !is_busy) {
+                let is_new = news.event == news.story && !self.series.is_under_way();
+                if is_new && (is_by_user || !is_busy) {
                     (self.followed, self.replication) = (Some(news.story), None);
                 }
                 if self.followed == Some(news.story) {
@@ -235,62 +250,6 @@ impl Phases {
                 self.replication
                     .take_if(|_| !frame.changed_rules().is_empty());
             }
-        }
-    }
-
-    /// Keeps track of an election's candidates and votes. Returns the news's `offer`, changed to name a rival or a split vote, unless it is
-    /// to be left out.
-    fn follow_election(
-        &mut self,
-        trace: &Trace,
-        news: &News<'_>,
-        offer: Option<Offer>,
-        frame: &Frame,
-    ) -> Option<Offer> {
-        if let Some(election) = &mut self.election {
-            election.observe(trace, news, frame);
-        }
-        match *news.story_event {
-            // A candidate that cannot win must not interrupt the story of the majority.
-            StoryEvent::Stood(_) | StoryEvent::Polled if !has_quorum(frame, news.node) => offer
-                .filter(|_| {
-                    with_quorum(frame).is_empty()
-                        || self
-                            .begun
-                            .back()
-                            .is_some_and(|last| last.stage == Stage::Rest)
-                }),
-            StoryEvent::Stood(Some(term)) => {
-                self.election.take_if(|other| other.term != term);
-                let candidates = &mut self
-                    .election
-                    .get_or_insert_with(|| Election::new(term))
-                    .candidates;
-                candidates.push(news.node);
-                Some(offer?.saying(if candidates.len() == 1 {
-                    Content::Stop
-                } else {
-                    Content::Rival {
-                        node: news.node,
-                        term,
-                    }
-                }))
-            }
-            StoryEvent::Split(term) => {
-                let ballots = self
-                    .election
-                    .take_if(|own| own.term == term)?
-                    .take_ballots();
-                Some(
-                    offer?.saying(Content::Votes(Ballots {
-                        split: Some(split_vote(frame, term)?),
-                        latecomer: (frame.node(news.node)?.vote == Some(news.node))
-                            .then_some((news.node, term)),
-                        ..ballots
-                    })),
-                )
-            }
-            _ => offer,
         }
     }
 
@@ -318,6 +277,22 @@ impl Phases {
                 round.event = news.event;
             }
             _ => {}
+        }
+    }
+
+    /// The time at which an offered phase begins with the last step of a frame. The console sends a waiting request at the very instant
+    /// at which the one before it has its answer, so the new phase leaves that instant to the answer.
+    fn beginning(&self, offer: &Offer, frame: &Frame) -> Micros {
+        let Some(last) = self.begun.back() else {
+            return frame.at;
+        };
+        let is_request = offer.rank == Rank::Action && offer.stage == Stage::Request;
+        let follows_answer =
+            is_request && last.stage == Stage::Answer || offer.content == Content::Series;
+        if follows_answer && last.at == frame.at {
+            frame.at + 1
+        } else {
+            frame.at.max(last.at)
         }
     }
 
@@ -372,30 +347,11 @@ impl Phases {
         Some(Offer::new(stage, Rank::Action, first))
     }
 
-    /// When the messages of the step that ends with a frame will have had their effect.
-    fn expected_end(&self, stage: Stage, frame: &Frame) -> Option<Micros> {
-        let sent = arriving(frame)
-            .filter(|(_, flight)| flight.sent_at == frame.at)
-            .map(|(at, _)| at);
-        let with_news = arriving(frame)
-            .filter(|(_, flight)| frame.news(&flight.packet).is_some())
-            .map(|(at, _)| at);
-        match stage {
-            // A candidate stores its term before it sends anything.
-            Stage::Candidate => Some(frame.at + self.flight_us),
-            Stage::Catalogs => with_news.max(),
-            _ => sent.min().or_else(|| with_news.min()),
-        }
-    }
-
     /// Adds a phase to those that have begun, and notes what it tells, so that this is not told again.
     fn begin(&mut self, phase: Phase) {
         match (&phase.content, &mut self.replication) {
             (Content::Copies { .. }, Some(round)) => round.has_told_copies = true,
             (Content::Acknowledgements { .. }, round) => *round = None,
-            (Content::Votes(_), _) if let Some(election) = &mut self.election => {
-                election.take_ballots();
-            }
             (Content::Timers { .. } | Content::Patience(_), _) => self.has_told_timers = true,
             _ => {}
         }
@@ -408,27 +364,20 @@ impl Phases {
             self.begun.pop_front();
         }
         self.has_changed = true;
+        self.series.note_phase(&phase);
         self.begun.push_back(phase);
     }
 
-    /// Chooses the phase that begins next unless an event comes first: that of votes, copies or acknowledgements on their way, of a wait
-    /// for a leader, or of rest.
+    /// Chooses the phase that begins next unless an event comes first: that of the copies, of a wait for a leader, or of rest.
     fn schedule(&mut self, frame: &Frame) {
-        self.replication.take_if(|round| round.is_over(frame));
-        self.election.take_if(|round| round.is_over(frame));
         let Some(last) = self.begun.back() else {
             return;
         };
-        let mut next = Vec::from_iter(
-            self.election
-                .as_ref()
-                .and_then(|round| round.next_phase(frame)),
-        );
-        next.extend(
-            self.replication
-                .as_ref()
-                .and_then(|round| round.next_phase(frame)),
-        );
+        let copies = self
+            .replication
+            .as_ref()
+            .and_then(|round| round.copies(frame));
+        let mut next = Vec::from_iter(copies);
         if !self.has_told_timers
             && self.system.has_raft_log()
             && frame.changed_rules().is_empty()
@@ -439,7 +388,7 @@ impl Phases {
         if !self.has_told_timers && !self.system.has_raft_log() {
             next.extend(silence::patience(frame, last.at));
         }
-        if next.is_empty() && self.has_changed && silence::is_calm(frame) {
+        if next.is_empty() && self.has_changed && is_at_rest(self.system, frame) {
             next.extend(silence::rest(frame, self.system, last));
             self.has_changed = !next.is_empty();
         }

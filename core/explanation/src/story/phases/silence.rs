@@ -54,15 +54,8 @@ pub(super) fn timers(frame: &Frame, since: Micros, is_random: bool) -> Option<Ph
         },
         is_random,
     };
-    Some(Phase {
-        expected_end: Some(first),
-        ..Phase::scheduled(
-            Stage::Timers,
-            content,
-            since + (first - since) * CAUSE_SHARE_PERCENT / 100,
-            frame,
-        )
-    })
+    let at = since + (first - since) * CAUSE_SHARE_PERCENT / 100;
+    Some(Phase::scheduled(Stage::Timers, content, at, frame))
 }
 
 /// The wait of Redis's sentinels or ZooKeeper's followers for a leader that they no longer reach.
@@ -78,39 +71,16 @@ pub(super) fn patience(frame: &Frame, since: Micros) -> Option<Phase> {
     let first = waiting
         .min_by_key(|timer| timer.expires_at)
         .filter(|timer| timer.expires_at > frame.at)?;
-    Some(Phase {
-        expected_end: Some(first.expires_at),
-        ..Phase::scheduled(
-            Stage::Timers,
-            Content::Patience(first.duration()),
-            since + (first.expires_at - since) * CAUSE_SHARE_PERCENT / 100,
-            frame,
-        )
-    })
+    let at = since + (first.expires_at - since) * CAUSE_SHARE_PERCENT / 100;
+    let content = Content::Patience(first.duration());
+    Some(Phase::scheduled(Stage::Timers, content, at, frame))
 }
 
-/// The state of the whole cluster, unless something is under way or the `last` phase already says the same.
+/// The state of a cluster that is at rest, unless the `last` phase already says the same.
 pub(super) fn rest(frame: &Frame, system: SystemKind, last: &Phase) -> Option<Phase> {
-    let situation = Situation::of_system(frame, system);
-    let lacks_leader = matches!(
-        situation,
-        Situation::NoLeader | Situation::Unheard { .. } | Situation::PausedLeader { .. }
-    );
-    let awaits_election =
-        lacks_leader && frame.raft_settings().timers() && !with_quorum(frame).is_empty();
-    let content = Content::Rest(situation);
-    (!awaits_election && content != last.content).then(|| Phase {
+    let content = Content::Rest(Situation::of_system(frame, system));
+    (content != last.content).then(|| Phase {
         rank: Rank::Result,
         ..Phase::scheduled(Stage::Rest, content, last.at + REST_AFTER_US, frame)
     })
-}
-
-/// Whether no simulated client works, no disk writes an entry, and no message carries news.
-pub(super) fn is_calm(frame: &Frame) -> bool {
-    frame.workload.clients == 0
-        && frame
-            .nodes
-            .iter()
-            .all(|node| !is_up(frame, node.node) || node.synced >= node.last_index())
-        && arriving(frame).all(|(_, flight)| frame.news(&flight.packet).is_none())
 }

@@ -15,7 +15,7 @@ use crate::story::stage::Stage;
 use crate::story::story_event::{StoryEvent, Topic};
 
 /// A phase that could begin with the present step.
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Offer {
     pub(super) stage: Stage,
     pub(super) rank: Rank,
@@ -29,6 +29,7 @@ pub(super) struct Offer {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Shared {
     Ignoring,
+    Refusing,
     Following,
     Rejecting,
     Storing,
@@ -58,7 +59,7 @@ impl Offer {
     }
 
     /// This offer, marked so that only the first node to do this gets a phase.
-    fn shared(self, shared: Shared) -> Self {
+    pub(super) fn shared(self, shared: Shared) -> Self {
         Self {
             shared: Some(shared),
             ..self

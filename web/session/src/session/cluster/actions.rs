@@ -36,7 +36,7 @@ impl Session {
         }
         self.check_programs()?;
         self.begin_undo_step(None)?;
-        if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
+        if !self.needs_branch() {
             return self.act_now(actions);
         }
         self.fork(Deferred::Act(actions))
@@ -98,7 +98,7 @@ impl Session {
         } else {
             self.begin_undo_step(None)?;
         }
-        if self.playback.is_live() && self.scripted().is_none() && !self.follows() {
+        if !self.needs_branch() {
             self.submit_now(node, &line);
             return Ok(());
         }

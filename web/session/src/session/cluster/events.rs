@@ -34,7 +34,7 @@ impl EventRow {
 impl Session {
     /// Lists the events that pass a filter. [`Self::event_rows`] and [`Self::neighbour`] read this list until the next call.
     pub fn filter_events(&self, filter: &EventFilter, has_heartbeats: bool) -> EventListing {
-        let visible = match self.scripted() {
+        let visible = match self.guidance().script {
             Some(_) => self.run().trace().count_until(self.visible_end()),
             None => u64::MAX,
         };
@@ -57,7 +57,8 @@ impl Session {
 
     /// A story that began earlier, as it stands at the shown moment.
     pub fn continued(&self, story: &Story) -> Option<Story> {
-        self.caches.continued(story, self.playback.frame().events)
+        self.stories()
+            .continued(story, self.playback.frame().events)
     }
 
     /// An event as lists show it; `None` if it is not recorded.

@@ -11,6 +11,10 @@ use crate::words;
 /// How long a first command may take, in µs of virtual time.
 const LIMIT_US: Micros = 30_000_000;
 
+/// The seeds of a visitor's first screen. Whenever its leader is crashed, a single candidate stands and gets every vote, as in a
+/// textbook. Among other seeds, one in three has a rival candidate or an ignored request.
+pub(crate) const TEXTBOOK_SEEDS: [u64; 7] = [13, 32, 33, 37, 38, 39, 57];
+
 impl Session {
     /// A run at the moment at which its first commands have ended.
     pub(crate) fn fresh(start: RunStart, setup: Setup) -> Result<Self, SetupError> {
@@ -35,5 +39,64 @@ impl Session {
         session.show_newest();
         session.run_checks();
         Ok(session)
+    }
+}
+
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests {
+    use glassraft_base::Role;
+    use glassraft_run::Run;
+    use glassraft_world::{Action, EventId, EventKind, NodeEvent};
+
+    use super::*;
+
+    /// Whether a crash of the leader at this moment is followed by one candidacy, four votes for that candidate, and its victory.
+    fn is_textbook_failover(run: &Run) -> bool {
+        let mut copy = run.fork().unwrap();
+        let node = copy.frame().leader().unwrap().node;
+        copy.act(Action::Crash { node }).unwrap();
+        copy.advance(copy.now() + 2_500_000);
+        let (mut candidacies, mut votes) = (0, 0);
+        for (_, event) in copy.trace().since(EventId(run.trace().len())) {
+            if let EventKind::Node {
+                event: reported, ..
+            } = &event.kind
+            {
+                candidacies += usize::from(matches!(
+                    reported,
+                    NodeEvent::Became {
+                        role: Role::Candidate,
+                        ..
+                    }
+                ));
+                votes += usize::from(matches!(reported, NodeEvent::Voted { .. }));
+            }
+        }
+        candidacies == 1 && votes == 4 && copy.frame().leader().is_some()
+    }
+
+    /// The first time at which a click would not give the textbook case. It tries every point between two heartbeats, for a minute.
+    fn first_exception(seed: u64) -> Option<Micros> {
+        let start = RunStart {
+            seed,
+            ..RunStart::default()
+        };
+        let mut run = Session::fresh(start, Setup::default())
+            .unwrap()
+            .run()
+            .fork()
+            .unwrap();
+        (0..600).find_map(|_| {
+            run.advance(run.now() + 100_500);
+            (!is_textbook_failover(&run)).then(|| run.now())
+        })
+    }
+
+    #[test]
+    fn the_first_crash_of_the_leader_is_the_textbook_case_whenever_it_comes() {
+        for seed in TEXTBOOK_SEEDS {
+            assert_eq!(first_exception(seed), None, "seed {seed}");
+        }
+        assert!((0..10).any(|seed| first_exception(seed).is_some()));
     }
 }

@@ -18,7 +18,7 @@ impl Session {
     /// The commands about futures that are offered now. In a task, futures would do the student's work, and a live cluster does not wait
     /// for them.
     pub(crate) fn futures_offered(&self, insight: &Insight) -> Vec<FuturesCommand> {
-        if self.coursework.task().is_some() || self.follows() && self.playback.is_live() {
+        if self.guidance().has_task() || self.follows() && self.playback.is_live() {
             return Vec::new();
         }
         let is_example = self.futures.has_example_on(self.branch());
@@ -68,12 +68,7 @@ impl Session {
             self.go_to(last.0 + 1)?;
         }
         // The run may have played on since the question was offered.
-        let insight = self.caches.insight(
-            &self.branches,
-            &self.playback,
-            &self.stepping,
-            self.scripted().is_some(),
-        );
+        let insight = self.insight();
         let offered =
             FuturesQuestion::offered(self.run(), self.playback.frame(), insight.story.as_ref());
         let Some(question) = offered

@@ -6,12 +6,13 @@ pub(crate) mod client_form;
 mod completion;
 pub(crate) mod event_list;
 mod events;
-mod first_run;
+pub(crate) mod first_run;
 mod forwarded;
 mod futures;
 pub(crate) mod futures_state;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod futures_tests;
+pub(crate) mod guidance;
 pub(crate) mod live;
 pub(crate) mod programs;
 pub(crate) mod replies;

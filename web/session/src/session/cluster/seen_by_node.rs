@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use glassraft_base::{NodeId, Role};
+use glassraft_base::{Micros, NodeId, Role};
 use glassraft_explanation::knowledge::{Belief, NodeObserver, Source};
 use glassraft_run::{NodeState, Run, SEARCH_LIMIT_US, StepKind, TimelineSpan};
 use glassraft_world::EventId;
@@ -12,7 +12,6 @@ use crate::session::state::Session;
 use crate::session::view::{ThrottledView, View};
 use crate::words::knowledge::{caption, latest};
 
-use super::time::pace;
 use super::time::step_animation::GlideTarget;
 use super::time::timeline::TimelineWindow;
 use super::time::wait::WaitStatus;
@@ -78,15 +77,12 @@ impl Session {
         }
     }
 
-    /// The virtual time per real time, if only one node is shown.
-    pub(crate) fn observer_pace(&self, flight_ms: f64) -> Option<f64> {
-        let (observer, now) = (self.observer()?, self.playback.now());
+    /// The time at which the node last noticed something, if only what one node knows is shown.
+    pub(crate) fn noticed_at(&self) -> Option<Micros> {
+        let now = self.playback.now();
+        let observer = self.observer()?;
         let last = observer.observations().iter().rfind(|it| it.at <= now);
-        Some(pace::after_observation(
-            self.setup(),
-            last.map_or(now, |it| now - it.at),
-            flight_ms,
-        ))
+        Some(last.map_or(0, |it| it.at))
     }
 
     /// Steps to the next thing that a node notices. Time passes even if there is none, since silence is what it sees then.
@@ -95,7 +91,7 @@ impl Session {
         let (shown, branch, may_run) = (
             self.playback.shown(),
             self.branch(),
-            !self.follows() && self.scripted().is_none(),
+            !self.follows() && !self.guidance().is_scripted(),
         );
         let timer = self.playback.frame().nodes[node.index()].election_timer;
         let limit = timer.map_or(0, |it| it.expires_at).max(shown.at) + SEARCH_LIMIT_US;

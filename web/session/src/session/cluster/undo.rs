@@ -108,7 +108,7 @@ impl Session {
 
     /// What *Undo* would take back.
     pub(crate) fn undoable(&self) -> Option<Undoable> {
-        if self.scripted().is_some() {
+        if self.guidance().is_scripted() {
             return None;
         }
         self.undo
@@ -158,18 +158,22 @@ impl Session {
     /// The ending to compare with, unless it belongs to another pause of a lesson.
     pub(crate) fn other_ending(&self) -> Option<Ending> {
         let (ending, state) = self.undo.other.as_ref()?;
-        (state.pause == self.lesson_pause() && self.scripted().is_none() && self.seen_by.is_none())
-            .then(|| ending.clone())
+        (state.pause == self.lesson_pause()
+            && !self.guidance().is_scripted()
+            && self.seen_by.is_none())
+        .then(|| ending.clone())
     }
 
-    fn ending(&mut self) -> Option<Ending> {
+    fn ending(&self) -> Option<Ending> {
         let (_, receipt) = self
             .run()
             .action(self.run().action_count().checked_sub(1)?)?;
         let action = Rc::new(Stop::around(self.run(), EventId(receipt.events.start))?);
         Some(Ending {
             action,
-            outcome: self.holding_outcome(),
+            outcome: self
+                .playback
+                .holding_outcome(&self.branches, &self.directions()),
         })
     }
 
@@ -199,7 +203,6 @@ impl Session {
     fn rewrite(&mut self, saved: &SavedBranches, run: Run) -> Result<(), CommandError> {
         self.work = None;
         self.set_branches(Branches::from_saved(saved, run)?);
-        self.coursework.forget_judgement();
         self.undo.rewrites += 1;
         Ok(())
     }
@@ -223,16 +226,14 @@ impl Session {
     }
 
     fn lesson_pause(&self) -> Option<usize> {
-        self.coursework.lesson().map(|scene| scene.current)
+        self.guidance().lesson_pause
     }
 
     /// After a reload or in a link, only the recording knows what was done, so the actions of one instant count as one
     /// step. Returns the latest up to the shown time, with the index of its first action.
     fn last_recorded(&self) -> Option<(Undoable, usize)> {
         let system = self.setup().system_kind();
-        if self.remote.is_some()
-            || self.coursework.lesson().is_some()
-            || system == SystemKind::Maelstrom
+        if self.remote.is_some() || self.lesson_pause().is_some() || system == SystemKind::Maelstrom
         {
             return None;
         }
@@ -240,10 +241,7 @@ impl Session {
         let shown = &actions[..actions.partition_point(|it| it.at <= self.playback.now())];
         // A table or a backup is loaded at the very start.
         let last = shown.last().filter(|it| it.at > 0)?;
-        let start = self
-            .coursework
-            .task()
-            .map_or(0, |task| task.prepared.start.events);
+        let start = self.guidance().task_start.unwrap_or(0);
         let is_users = |index: &usize| {
             self.run()
                 .action(*index)

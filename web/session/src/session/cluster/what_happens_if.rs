@@ -16,7 +16,7 @@ impl Session {
         let is_remote =
             self.playback.is_live() && self.follows() && !self.only_watches(self.branch());
         let lacks_programs = self.setup().system_kind() == SystemKind::Maelstrom && !is_remote;
-        if lacks_programs || self.coursework.task().is_some() {
+        if lacks_programs || self.guidance().has_task() {
             return Vec::new();
         }
         let mut questions = offered(self.playback.frame(), self.setup());
@@ -72,7 +72,7 @@ impl Session {
         }
         self.begin_undo_step(Some(kind))?;
         self.work = None;
-        if !self.playback.is_live() || self.scripted().is_some() || self.follows() {
+        if self.needs_branch() {
             self.fork(Deferred::Nothing)?;
             self.finish_opening()?;
             self.announce_branch(&[], name);
@@ -106,7 +106,7 @@ impl Session {
         let may_act = is_newest
             && !self.is_busy()
             && !self.stepping.is_gliding()
-            && self.scripted().is_none();
+            && !self.guidance().is_scripted();
         let frame = self.branches.run().frame();
         let Some(node) = self
             .newcomer

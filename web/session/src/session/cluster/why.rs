@@ -3,8 +3,7 @@
 use glassraft_reasons::Moment;
 use glassraft_world::SystemKind;
 
-use crate::model::{CommandError, PageView, Screen};
-use crate::session::learn::lesson_view::LessonView;
+use crate::model::{CommandError, Screen};
 use crate::session::state::Session;
 use crate::session::view::View;
 use crate::texts;
@@ -47,7 +46,7 @@ impl View {
         shows_run
             && is_simulated
             && !self.withholds_answers()
-            && lesson.is_none_or(|open| allows_asking(open, self.page))
+            && lesson.is_none_or(|open| open.allows_asking(self.page))
     }
 
     /// Executes a command about the reasons for the shown moment.
@@ -88,13 +87,4 @@ impl View {
             position: session.playback.shown(),
         }
     }
-}
-
-/// Whether a lesson lets the user ask. A beginner who reads it alone has yet to learn the terms that the answers use.
-fn allows_asking(lesson: &LessonView, page: PageView) -> bool {
-    if lesson.is_plain() {
-        return false;
-    }
-    let is_too_early = lesson.is_for_beginners() && page != PageView::Presenting;
-    lesson.left || lesson.arrived && !lesson.waits_for_answer() && !is_too_early
 }

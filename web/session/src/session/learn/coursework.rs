@@ -10,6 +10,7 @@ use glassraft_run::{BranchId, Branches};
 use glassraft_share::Position;
 
 use crate::model::{Advance, Item, TaskOwner, TaskToOpen};
+use crate::session::cluster::guidance::Guidance;
 use crate::session::cluster::time::pace::Pace;
 use crate::{texts, words};
 
@@ -80,13 +81,20 @@ impl Coursework {
         self.lesson().map(|scene| scene.branch)
     }
 
-    /// Whether a student waits for the timeouts that the last action has started. Time passes faster then.
-    pub(crate) fn task_waits(&self, now: Micros) -> bool {
+    /// What the lesson or the task means for the cluster, while this branch is shown at the time `now`.
+    pub(crate) fn guidance(&self, shown: BranchId, now: Micros) -> Guidance {
+        let scripted = self.lesson().filter(|scene| scene.branch == shown);
         let judge = self.task().map(|task| &task.judge);
-        let last = judge
+        let last_deed = judge
             .filter(|judge| judge.solved().is_none())
             .and_then(|judge| judge.deeds().last());
-        last.is_some_and(|deed| now < deed.moment.at + WAITED_FOR_US)
+        Guidance {
+            lesson_branch: self.lesson_branch(),
+            lesson_pause: self.lesson().map(|scene| scene.current),
+            script: scripted.map(LessonProgress::script),
+            task_start: self.task().map(|task| task.prepared.start.events),
+            is_waiting: last_deed.is_some_and(|deed| now < deed.moment.at + WAITED_FOR_US),
+        }
     }
 
     pub(crate) fn task_view(&self, shown: Position) -> Option<Rc<TaskView>> {
@@ -215,7 +223,7 @@ impl Coursework {
         let former = std::mem::replace(shown, next);
         scene.other_runs.insert(scene.run, former);
         scene.run = run;
-        scene.pace = Pace::of(shown.run().trace(), shown.run().setup());
+        scene.pace = Rc::new(Pace::of(shown.run().trace(), shown.run().setup()));
         true
     }
 

@@ -9,9 +9,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-use glassraft_base::Micros;
 use glassraft_lessons::scene::{CHECKED_SEEDS, Pause, Scene, ScenePlayer, SceneSource};
-use glassraft_run::{Branches, RunPosition};
+use glassraft_run::{BranchId, Branches, RunPosition};
 use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{CommandError, Item, QuizQuestion, parsed, shuffle_answers};
@@ -129,7 +128,7 @@ impl Session {
             fragment: source.to_fragment().filter(|_| asked.is_none()),
             source,
             guesses: Rc::default(),
-            pace: Pace::of(self.run().trace(), self.setup()),
+            pace: Rc::new(Pace::of(self.run().trace(), self.setup())),
         });
         match opening {
             LessonOpening::Pause(_, None) => self.show_pause(),
@@ -299,24 +298,13 @@ impl Session {
         self.show_pause_at(furthest)
     }
 
-    /// The position at which playing has to stop for the lesson.
-    pub(crate) fn next_stop(&self) -> Option<RunPosition> {
-        let scene = self.scripted()?;
-        (!scene.arrived).then(|| scene.pause().position)
-    }
-
-    /// The newest time that may be seen. A lesson does not give away what follows.
-    pub(crate) fn visible_end(&self) -> Micros {
-        match self.scripted() {
-            None => self.end(),
-            Some(scene) => scene.furthest_at().max(self.playback.now()),
+    /// Shows the newest moment of another branch, or the present pause if that is the lesson's own.
+    pub(crate) fn open_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
+        if self.coursework.lesson_branch() != Some(branch) {
+            return self.switch_branch(branch);
         }
-    }
-
-    /// The virtual time per real time at this moment, if a message flies for `flight_ms`.
-    pub(crate) fn lesson_pace(&self, flight_ms: f64) -> Option<f64> {
-        let scene = self.scripted()?;
-        Some(scene.pace.at(self.playback.now(), flight_ms))
+        self.playback.wait_mut().request_pause();
+        self.show_pause()
     }
 
     pub(crate) fn lesson_view(&self) -> Option<LessonView> {

@@ -7,9 +7,11 @@ use glassraft_base::Micros;
 use glassraft_experiments::Experiment;
 use glassraft_lessons::scene::{BuiltInScene, Named, Pause, Picture, PlayedScene, SceneSource};
 use glassraft_run::{BranchId, Branches};
+use glassraft_share::Position;
 
 use crate::model::{Advance, Place, QuizQuestion};
 use crate::session::cluster::time::pace::Pace;
+use crate::session::cluster::time::playback::Script;
 
 pub(crate) struct LessonProgress {
     pub(crate) source: SceneSource,
@@ -38,7 +40,7 @@ pub(crate) struct LessonProgress {
     /// The fragment of a URL that opens the lesson, without its pause.
     pub(crate) fragment: Option<String>,
     pub(crate) guesses: Rc<BTreeMap<usize, usize>>,
-    pub(crate) pace: Pace,
+    pub(crate) pace: Rc<Pace>,
 }
 
 impl LessonProgress {
@@ -52,6 +54,19 @@ impl LessonProgress {
 
     pub(crate) fn pause(&self) -> Pause {
         self.pauses[self.current]
+    }
+
+    /// How the lesson's own run is played: up to the present pause, unless it has arrived there.
+    pub(crate) fn script(&self) -> Script {
+        let pause = self.pause().position;
+        Script {
+            stop: (!self.arrived).then_some(Position {
+                events: pause.events,
+                at: pause.at,
+            }),
+            reached: self.furthest_at(),
+            pace: Rc::clone(&self.pace),
+        }
     }
 
     /// Records that the present pause is shown. Returns what this means for the student's progress.

@@ -8,6 +8,8 @@ use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
 
 use crate::model::Item;
 
+use crate::model::PageView;
+
 /// The lesson as the app shows it.
 #[derive(Clone, Debug)]
 pub struct LessonView {
@@ -30,6 +32,15 @@ pub struct LessonView {
 }
 
 impl LessonView {
+    /// Whether the lesson lets the user ask why. A beginner who reads it alone has yet to learn the terms that the answers use.
+    pub(crate) fn allows_asking(&self, page: PageView) -> bool {
+        if self.is_plain() {
+            return false;
+        }
+        let is_too_early = self.is_for_beginners() && page != PageView::Presenting;
+        self.left || self.arrived && !self.waits_for_answer() && !is_too_early
+    }
+
     /// Whether the lesson has yet to explain roles, so that the app shows as little as it can.
     pub fn is_plain(&self) -> bool {
         self.focus

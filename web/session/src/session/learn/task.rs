@@ -7,12 +7,11 @@
 use std::rc::Rc;
 
 use glassraft_lessons::task::{PreparedTask, TaskSource, deeds_of};
-use glassraft_run::{BranchId, Branches, MAX_BRANCHES, Recording, RunPosition};
+use glassraft_run::{Branches, Recording, RunPosition};
 use glassraft_share::{Position, RunStart, link};
 
 use crate::model::{Advance, CommandError, Notice, Progress, TaskOwner, TaskToOpen};
-use crate::session::cluster::time::playback::replay_target;
-use crate::session::shared::work::{Deferred, Work};
+use crate::session::shared::work::Deferred;
 use crate::session::state::{FIRST_BRANCH, Session};
 
 impl Session {
@@ -114,25 +113,6 @@ impl Session {
     /// Begins another attempt, and keeps the present one.
     pub(crate) fn restart_task(&mut self) -> Result<(), CommandError> {
         self.fork_at(0, Deferred::Nothing)
-    }
-
-    /// Starts a branch after this many events. In a task, it starts no earlier than the student takes over, and
-    /// replaces the oldest attempt if there are too many.
-    pub(crate) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
-        let first = self
-            .coursework
-            .task()
-            .map(|task| task.prepared.start.events);
-        let ids: Vec<BranchId> = self.branches.list().map(|branch| branch.id).collect();
-        if first.is_some()
-            && ids.len() == MAX_BRANCHES
-            && let Some(oldest) = ids.into_iter().find(|id| *id != self.branch())
-        {
-            self.branches.delete(oldest)?;
-        }
-        let target = replay_target(events.max(first.unwrap_or(0)));
-        self.branches.fork(target, None)?;
-        self.start_work(Work::ActivateBranch(deferred))
     }
 
     /// Lets a new branch of a task complete its preparation, in which time may pass after the last event.

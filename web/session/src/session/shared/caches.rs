@@ -1,6 +1,6 @@
 //! What views and queries remember between two calls, because finding it reads much of the trace.
 
-use std::cell::{RefCell, RefMut};
+use std::cell::RefCell;
 use std::ops::Range;
 use std::rc::Rc;
 
@@ -8,7 +8,6 @@ use glassraft_base::NodeId;
 use glassraft_explanation::knowledge::NodeObserver;
 use glassraft_explanation::outcome::{Outcomes, Standing};
 use glassraft_explanation::sequence::{Chart, Recorder};
-use glassraft_explanation::story::{Stories, Story};
 use glassraft_run::check::{Explanation, RunObserver, explain, to_explain};
 use glassraft_run::{BranchId, Branches, EventFilter, Frame, KeyIndex, Run};
 use glassraft_world::EventId;
@@ -35,9 +34,8 @@ type Observed = ((BranchId, NodeId), Rc<NodeObserver>);
 pub(crate) struct Caches {
     event_list: RefCell<Option<EventList>>,
     explained: RefCell<Option<Explained>>,
-    stories: RefCell<Option<(BranchId, Stories)>>,
     observer: RefCell<Option<Observed>>,
-    insight: RefCell<Option<Rc<Insight>>>,
+    insight: RefCell<Option<(BranchId, Rc<Insight>)>>,
     /// The keys of the last frame whose catalogs were compared.
     keys: RefCell<KeyIndex>,
     /// The recorders of the sequence diagram: one without the heartbeats that change nothing, and one with them.
@@ -114,46 +112,14 @@ impl Caches {
         Rc::clone(observer)
     }
 
-    /// A story of an earlier insight, as it stands after this many events.
-    pub(crate) fn continued(&self, story: &Story, events: u64) -> Option<Story> {
-        self.stories.borrow().as_ref()?.1.continued(story, events)
-    }
-
-    /// The stories of the active branch, which have seen at least its first `events` events.
-    fn stories(&self, branch: BranchId, run: &Run, events: u64) -> RefMut<'_, Stories> {
-        let mut cached = self.stories.borrow_mut();
-        if cached.take_if(|(of, _)| *of != branch).is_some() {
-            self.insight.take();
-        }
-        let mut stories = RefMut::map(cached, |slot| {
-            &mut slot.get_or_insert_with(|| (branch, Stories::new(run))).1
-        });
-        stories.read(run, events);
-        stories
-    }
-
-    /// The outcomes of a branch's stories, which have seen at least its first `events` events.
-    pub(crate) fn outcomes(&mut self, branch: BranchId, run: &Run, events: u64) -> &Outcomes {
-        self.read_stories(branch, run, events).outcomes()
-    }
-
-    /// Where things stand in a frame of the active branch.
-    pub(crate) fn standing(&self, branches: &Branches, frame: &Frame) -> Option<Standing> {
-        let stories = self.stories(branches.active(), branches.run(), frame.events);
-        stories
-            .outcomes()
-            .standing(branches.run(), frame, &mut self.keys.borrow_mut())
-    }
-
-    /// The stories of the active branch, for a caller outside this file.
-    pub(crate) fn read_stories(&mut self, branch: BranchId, run: &Run, events: u64) -> &Stories {
-        drop(self.stories(branch, run, events));
-        let (_, stories) = self
-            .stories
-            .get_mut()
-            .as_ref()
-            .expect("they were just read");
-        stories
+    /// Where things stand in a frame, whose events `outcomes` has read.
+    pub(crate) fn standing(
+        &self,
+        run: &Run,
+        outcomes: &Outcomes,
+        frame: &Frame,
+    ) -> Option<Standing> {
+        outcomes.standing(run, frame, &mut self.keys.borrow_mut())
     }
 
     /// What explains the shown moment. During the animation of a step, it is still about the moment before.
@@ -164,19 +130,26 @@ impl Caches {
         stepping: &SteppingState,
         is_lesson: bool,
     ) -> Rc<Insight> {
-        let (branch, run) = (branches.active(), branches.run());
-        let stories = self.stories(branch, run, playback.frame().events);
+        let branch = branches.active();
+        let run = branches.run();
         let mut last = self.insight.borrow_mut();
+        last.take_if(|(of, _)| *of != branch);
         let previous = last.take_if(|_| !stepping.is_gliding());
-        Rc::clone(last.get_or_insert_with(|| {
-            Rc::new(Insight::new(
+        let (_, insight) = last.get_or_insert_with(|| {
+            let stories = playback
+                .schedule()
+                .recorded(branch, run, playback.frame().events);
+            let earlier = previous.as_ref().map(|(_, insight)| &**insight);
+            let new = Insight::new(
                 run,
                 playback,
                 stepping.has_stepped(),
                 &stories,
-                previous.as_deref(),
+                earlier,
                 is_lesson,
-            ))
-        }))
+            );
+            (branch, Rc::new(new))
+        });
+        Rc::clone(insight)
     }
 }

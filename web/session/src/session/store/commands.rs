@@ -9,6 +9,7 @@ use glassraft_run::StepKind;
 
 use crate::browser;
 use crate::model::{ClassOrder, CommandError, FuturesCommand, Notice, PageView, Tab, Theme};
+use crate::session::cluster::why_state::WhyCommand;
 use crate::session::command::SessionCommand;
 use crate::session::command_properties::Properties;
 use crate::session::shared::work::LessonOpening;
@@ -116,6 +117,7 @@ impl Store {
             SessionCommand::Step => session().step(view.step_by())?,
             SessionCommand::StepBack => session().step_back(view.step_by())?,
             SessionCommand::SkipToOutcome => skip(&mut session(), view),
+            SessionCommand::NextPhase => session().skip_phase(view.speed)?,
             SessionCommand::SetStepKind(kind) => view.step_kind = kind,
             SessionCommand::ShowPicture(picture) => view.picture_choice.choose(Some(picture)),
             SessionCommand::SeeAs(node) => view.picture_choice.see_as(node),
@@ -165,7 +167,7 @@ impl Store {
 
             SessionCommand::SwitchBranch(branch) => {
                 view.notice = None;
-                session().switch_branch(branch)?;
+                session().open_branch(branch)?;
             }
             SessionCommand::ShowBranchAt(branch, at) => session().show_branch_at(branch, at)?,
             SessionCommand::RenameBranch(id, name) => session().branches.rename(id, &name)?,
@@ -178,7 +180,7 @@ impl Store {
             SessionCommand::Act(actions) => session().act(actions)?,
             SessionCommand::Arrange(wanted) => arrange(&mut session(), wanted, view)?,
             SessionCommand::Futures(wanted) => futures(&mut session(), wanted, view)?,
-            SessionCommand::Why(asked) => view.ask_why(asked, &session())?,
+            SessionCommand::Why(asked) => ask_why(&mut session(), asked, view)?,
             SessionCommand::Undo => session().undo()?,
             SessionCommand::Redo => session().redo()?,
             SessionCommand::SwapEndings => session().swap_endings()?,
@@ -227,6 +229,15 @@ fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandErro
 fn begin_stepping(view: &mut View) {
     uncover_panel(view);
     (view.playing, view.step_kind, view.steps_through) = (false, StepKind::Change, true);
+}
+
+fn ask_why(session: &mut Session, asked: WhyCommand, view: &mut View) -> Result<(), CommandError> {
+    view.ask_why(asked, session)?;
+    if view.why.answer().is_some() || view.why.list().is_some() {
+        // A `run` in the console would move on from the moment that the question is about.
+        session.playback.wait_mut().hold_commands(true);
+    }
+    Ok(())
 }
 
 fn skip(session: &mut Session, view: &mut View) {

@@ -28,7 +28,9 @@ impl Store {
     pub(super) fn schedule_frame(&self) {
         let view = self.view();
         let session = self.0.session.borrow();
-        let needs_frames = session.needs_time() || session.follows();
+        let needs_frames = session.needs_time()
+            || session.follows()
+            || session.playback.needs_to_look_ahead(&session.branches);
         // The run waits behind whatever covers it, unless it is that of a process.
         let waits = view.is_covered() && session.remote.is_none();
         drop(session);
@@ -83,7 +85,11 @@ impl Store {
         let has_work = view.busy
             || view.speed == Speed::Max
             || session.needs_time()
-            || session.next_stop().is_some()
+            || session
+                .guidance()
+                .script
+                .is_some_and(|script| script.stop.is_some())
+            || session.playback.needs_to_look_ahead(&session.branches)
             || session.playback.wait().is_at_full_speed();
         let frame = &view.frame;
         let has_clients = frame.workload.clients > 0 || !frame.requests.is_empty();

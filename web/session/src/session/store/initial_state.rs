@@ -12,6 +12,7 @@ use crate::browser;
 use crate::model::{
     CommandError, Notice, PageView, Screen, SessionToOpen, Speed, Tab, TaskOwner, TaskToOpen, Theme,
 };
+use crate::session::cluster::first_run::TEXTBOOK_SEEDS;
 use crate::session::shared::work::LessonOpening;
 use crate::session::state::Session;
 use crate::texts::Voice;
@@ -92,9 +93,14 @@ pub(super) fn served_file() -> Option<String> {
     (is_token && browser::is_served_for_class()).then_some(name)
 }
 
-/// A new run with the default setup, whatever the address says.
+/// The first screen: a new run with the default setup, whatever the address says.
 pub(super) fn new_session(notice: Option<Notice>) -> Opened {
-    Opened::new(fresh_session(), true, notice)
+    let place = browser::random() % TEXTBOOK_SEEDS.len() as u64;
+    let start = RunStart {
+        seed: TEXTBOOK_SEEDS[usize::try_from(place).unwrap_or(0)],
+        ..RunStart::default()
+    };
+    Opened::new(session_of(start), true, notice)
 }
 
 /// Why the app's address cannot be opened.
@@ -183,7 +189,10 @@ fn open_run(fragment: &str, task: Option<TaskToOpen>) -> Result<Opened, AddressE
 }
 
 pub(super) fn fresh_session() -> Session {
-    let start = default_start();
+    session_of(default_start())
+}
+
+fn session_of(start: RunStart) -> Session {
     Session::fresh(start, setup_of(start)).expect("the default setup is valid")
 }
 

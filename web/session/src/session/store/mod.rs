@@ -132,7 +132,7 @@ impl Store {
         let autosave = Autosave::new(storage);
         let key = initial.id.as_ref().and(key_in_history());
         autosave.start_session(initial.id);
-        session.tell(initial.playing.then(|| initial.speed.unwrap_or_default()));
+        session.tell(initial.speed.unwrap_or_default(), initial.playing);
         let mut view = View {
             page: PageView::split(&browser::fragment()).1,
             drawer: initial_state::first_drawer(&session),
@@ -430,22 +430,20 @@ fn update(view: &mut View, session: &mut Session, renew_throttled: bool) {
 /// Returns whether another phase or outcome is told than the view has, which has to appear together with its picture.
 fn update_caption(view: &View, session: &mut Session) -> bool {
     // A command can let time pass while the run is paused.
-    let has_begun =
-        session.playback.now() != view.now || session.playback.picture().told.phase.is_some();
+    let has_begun = session.playback.now() != view.now || session.playback.told().phase.is_some();
     let is_moving = view.playing || session.needs_time() && has_begun;
     session.voice = view.voice;
-    session.tell(is_moving.then_some(view.speed));
+    session.tell(view.speed, is_moving);
     if session.stepping.is_gliding() || view.report().is_some() {
         return false;
     }
-    if session.playback.picture().told.phase.is_none() && session.playback.present_event().is_none()
-    {
-        session.playback.notice_quiet(view.setup.system_kind());
-    }
-    let (told, known) = (&session.playback.picture().told, &view.throttled.insight);
+    session.playback.notice_quiet(view.setup.system_kind());
+    let told = session.playback.told();
+    let known = &view.throttled.insight;
     session.seen_by.is_none()
         && (told.phase.as_ref().map(Rc::as_ptr) != known.phase.as_ref().map(Rc::as_ptr)
-            || told.outcome != known.outcome)
+            || told.outcome != known.outcome
+            || told.coming != known.coming)
 }
 
 fn update_picture(view: &mut View, session: &mut Session) {

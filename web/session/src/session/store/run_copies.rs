@@ -113,7 +113,11 @@ impl RunCopies {
         view.picture_choice.forget_lesson();
         // The phases pass over most writes of simulated clients, one of which may be the subject.
         if is_film && shot.text.is_none() && session.playback.frame().workload.clients == 0 {
-            session.tell(Some(Speed::default()));
+            let directions = session.directions();
+            session
+                .playback
+                .look_ahead(&session.branches, &directions, || false);
+            session.tell(Speed::default(), true);
         }
         update(&mut view, session, true);
         *store.0.view.borrow_mut() = Rc::new(view);

@@ -81,6 +81,12 @@ impl Store {
         });
     }
 
+    /// Goes to the next phase.
+    pub fn skip_phase_still(&self) {
+        let speed = self.view().speed;
+        self.show(|session| session.skip_phase(speed));
+    }
+
     /// Plays one animation frame of this length.
     pub fn play_still(&self, passed_ms: f64) {
         Rc::make_mut(&mut self.0.view.borrow_mut()).playing = true;

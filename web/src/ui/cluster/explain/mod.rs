@@ -1,6 +1,7 @@
 //! The panel beside the cluster: the story so far, the rule that has decided, and where things stand. On request, it also shows the
 //! message and the variables.
 
+mod coming;
 mod node_observations;
 mod standing;
 mod story;

@@ -12,6 +12,8 @@ use crate::texts::{Voice, outcomes, story_lines};
 use crate::ui::shared::widgets::{phrase_html, terms_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
 
+use super::coming::ComingPhases;
+
 #[derive(PartialEq, Properties)]
 pub(super) struct StoryProps {
     pub(super) story: Option<Story>,
@@ -42,6 +44,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             view.phase().map(|phase| phase.stage),
         )
     });
+    let knows_future = use_view(|view| view.throttled.insight.coming.is_some());
     // The user's choice holds until the run turns to another story.
     let (choice, told) = (
         use_state_eq(|| None),
@@ -92,6 +95,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                 } else {
                     <p class="part">{ story_lines::no_story() }</p>
                 }
+                <ComingPhases />
                 { others }
             </div>
         };
@@ -114,7 +118,8 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         }
     };
     let mut outline = whole.outline();
-    if ending.is_some() {
+    // What would happen if all went well gives way to what is known to happen.
+    if ending.is_some() || knows_future {
         outline.retain_mut(|item| {
             item.ahead.clear();
             !item.lines.is_empty()
@@ -143,6 +148,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                 <code class="kubectl">{ words_html(command) }</code>
             }
             <ol ref={list}><>{ for phases }</>{ last_line }</ol>
+            <ComingPhases />
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
             { others }
         </div>

@@ -41,11 +41,17 @@ pub fn caption(
         Content::Acknowledgements { leader, quorum } => acknowledgements(voice, *leader, *quorum),
         Content::Success(subject) => phases::success(voice, entry_name(subject)),
         Content::Catalogs(subject) => followers_apply(voice, system, entry_name(subject)),
+        Content::Series => phases::series(voice).into(),
 
         // The phases of an election.
         Content::Timers { silence, is_random } => election_timers(voice, *silence, *is_random),
         Content::Rival { node, term } => phrase!(phases::Rival, voice, node, term),
-        Content::Votes(ballots) => votes(voice, ballots),
+        Content::Votes { candidate, quorum } => votes(*candidate, *quorum),
+        Content::Refusal { voter, candidate } => {
+            phrase!(phases::RefuseForLog, voice, voter, candidate)
+        }
+        Content::Split(ballots) => split_vote(voice, ballots),
+        Content::Retries => phases::retries(voice).into(),
 
         // The phases that only Redis, ZooKeeper and Consul have.
         Content::Patience(wait_us) => failure_detection(system, *wait_us),
@@ -95,20 +101,23 @@ fn election_timers(voice: Voice, silence: Silence, is_random: bool) -> Phrase {
     })
 }
 
-/// Says who has voted for each candidate, who has refused because of its log, and whether the vote is split.
-fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
-    let granted = ballots.granted.iter().map(|(candidate, voters)| {
+/// Says that the votes for a candidate are being cast, and how many it needs. During joint consensus, `quorum` is `None`.
+fn votes(candidate: NodeId, quorum: Option<Tally>) -> Phrase {
+    match quorum {
+        Some(Tally { count, of }) => phrase!(phases::CollectsMajority, candidate, count, of),
+        None => phases::collects(candidate),
+    }
+}
+
+/// Says who has voted for each candidate, and that the vote is split.
+fn split_vote(voice: Voice, ballots: &Ballots) -> Phrase {
+    let with_votes = ballots
+        .granted
+        .iter()
+        .filter(|(_, voters)| !voters.is_empty());
+    let granted = with_votes.map(|(candidate, voters)| {
         phrase!(
             phases::Vote,
-            count = voters.len(),
-            nodes = list(voters.iter().copied()),
-            candidate
-        )
-    });
-    let refused = ballots.refused.iter().map(|(candidate, voters)| {
-        phrase!(
-            phases::RefuseForLog,
-            voice,
             count = voters.len(),
             nodes = list(voters.iter().copied()),
             candidate
@@ -117,14 +126,9 @@ fn votes(voice: Voice, ballots: &Ballots) -> Phrase {
     let latecomer = ballots
         .latecomer
         .map(|(node, term)| phrase!(phases::Rival, voice, node, term));
-    let split = ballots
-        .split
-        .iter()
-        .map(|candidates| stops::split_vote(list(candidates.iter().copied())));
     granted
-        .chain(refused)
         .chain(latecomer)
-        .chain(split)
+        .chain([stops::split_vote(list(ballots.granted.keys().copied()))])
         .reduce(Phrase::then)
         .unwrap_or_default()
 }

@@ -7,7 +7,6 @@ use glassraft_explanation::stop::Highlight;
 use glassraft_explanation::story::Phase;
 
 use crate::model::PageView;
-use crate::session::learn::lesson_view::LessonView;
 use crate::session::view::View;
 use crate::words::{self, Phrase};
 
@@ -125,11 +124,10 @@ impl View {
         let consequence = words::after(system, cause, situation, has_pre_vote)
             .map(|phrase| keyed(phrase, situation));
         // What follows is often the answer.
-        let scene = self.throttled.lesson.as_ref();
-        let after = consequence.filter(|_| !scene.is_some_and(LessonView::waits_for_answer));
-        let whole = match after {
-            Some(after) => sentence.then(after),
-            None => sentence,
+        let is_asked = matches!(&self.throttled.lesson, Some(scene) if scene.waits_for_answer());
+        let whole = match consequence {
+            Some(after) if !is_asked => sentence.then(after),
+            _ => sentence,
         };
         Some(match cause {
             Sentence::Quiet(quiet) => keyed(whole, quiet),

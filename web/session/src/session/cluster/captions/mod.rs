@@ -1,7 +1,6 @@
 //! What the caption and the story say about the shown moment.
 
 mod caption_text;
-mod current_phase;
 pub(crate) mod latest_sentence;
 pub(crate) mod narration;
 mod outcomes;

@@ -2,6 +2,7 @@
 
 use glassraft_base::Micros;
 use glassraft_explanation::narration::{Narrator, Sentence, Situation, has_terms};
+use glassraft_explanation::outcome::is_at_rest;
 use glassraft_run::{Frame, Run};
 use glassraft_world::{EventId, SystemKind};
 
@@ -51,7 +52,7 @@ pub(crate) fn caption_at(run: &Run, frame: &Frame, now: Micros) -> Option<Captio
     quiet_caption(frame, now, run.setup().system_kind(), last.as_ref()).or(last)
 }
 
-/// A sentence about the whole cluster, if nothing is under way and the last sentence is old.
+/// A sentence about the whole cluster, if it is at rest and the last sentence is old.
 pub(crate) fn quiet_caption(
     frame: &Frame,
     now: Micros,
@@ -60,11 +61,7 @@ pub(crate) fn quiet_caption(
 ) -> Option<Caption> {
     // Long ago, something happened that is worth a sentence.
     let (at, events) = last.map_or((0, frame.events), |last| (last.at, last.events));
-    let is_calm = || {
-        let mut flights = frame.in_flight.iter();
-        frame.workload.clients == 0 && flights.all(|flight| frame.news(&flight.packet).is_none())
-    };
-    if now < at + QUIET_AFTER_US || !is_calm() {
+    if now < at + QUIET_AFTER_US || !is_at_rest(system, frame) {
         return None;
     }
     if system == SystemKind::Maelstrom && !has_terms(frame) {

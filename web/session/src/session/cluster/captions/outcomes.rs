@@ -1,17 +1,17 @@
 //! The outcome of the user's actions: showing it, stepping to it, and skipping to it.
 
+use std::cell::RefMut;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
-use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Outcomes, Standing};
+use glassraft_explanation::outcome::{LONGEST_EPISODE_US, Outcome, Standing};
 use glassraft_explanation::stop::{Finder, MAX_WAIT_US, Stop, has_own_stops, previous_stop};
-use glassraft_explanation::story::Stage;
+use glassraft_explanation::story::{Stage, Stories};
 use glassraft_run::{Run, StepBy};
 use glassraft_world::{Event, EventId};
 
 use crate::model::CommandError;
 use crate::session::cluster::time::step_animation::GlideTarget;
-use crate::session::shared::caches::Caches;
 use crate::session::state::Session;
 
 /// Where a step forwards leads.
@@ -23,16 +23,6 @@ enum Next {
 }
 
 impl Session {
-    /// The outcomes up to the shown moment, and perhaps later ones. `None` until the user has acted, and while a lesson draws its
-    /// own conclusions.
-    pub(crate) fn outcomes(&mut self) -> Option<&Outcomes> {
-        let events = self.playback.frame().events;
-        (self.first_own_event()? < events && self.scripted().is_none()).then(|| {
-            self.caches
-                .outcomes(self.branches.active(), self.branches.run(), events)
-        })
-    }
-
     /// Where things stand at the shown moment. A lesson or a task may ask about just that, one node does not know it, and the app
     /// cannot see the logs and links of a real cluster.
     pub(crate) fn standing(&self) -> Option<Rc<Standing>> {
@@ -40,43 +30,38 @@ impl Session {
             .remote
             .as_ref()
             .is_some_and(|remote| remote.report.is_some());
-        if self.coursework.lesson().is_some()
-            || self.coursework.task().is_some()
-            || self.seen_by.is_some()
-            || is_real
-        {
+        if self.guidance().is_open() || self.seen_by.is_some() || is_real {
             return None;
         }
+        let frame = self.playback.frame();
+        let stories = self.stories();
         self.caches
-            .standing(&self.branches, self.playback.frame())
+            .standing(self.run(), stories.outcomes(), frame)
             .map(Rc::new)
     }
 
-    pub(crate) fn first_own_event(&self) -> Option<u64> {
-        let first = self.run().action(self.origin.prepared())?.1.events.start;
-        Some(
-            self.coursework
-                .task()
-                .map_or(first, |task| task.prepared.start.events),
-        )
+    /// The stories of the active branch, which have seen at least the shown events.
+    pub(crate) fn stories(&self) -> RefMut<'_, Stories> {
+        let events = self.playback.frame().events;
+        self.playback
+            .schedule()
+            .recorded(self.branch(), self.run(), events)
     }
 
-    /// The outcome of the user's own actions that holds at the shown moment. A video ends before it.
-    pub(crate) fn holding_outcome(&mut self) -> Option<Rc<Outcome>> {
-        let (shown, first) = (self.playback.shown(), self.first_own_event());
-        let holding = self.outcomes()?.at(shown.events, shown.at).cloned();
-        holding.filter(|outcome| Some(outcome.events) > first && !self.playback.is_filmed())
+    fn awaits_outcome(&self) -> bool {
+        self.playback
+            .awaits_outcome(&self.branches, &self.directions())
     }
 
-    pub(crate) fn awaits_outcome(&mut self) -> bool {
-        let shown = self.playback.shown();
-        self.outcomes()
-            .is_some_and(|all| all.is_awaited(shown.events, shown.at))
+    fn holding_outcome(&self) -> Option<Rc<Outcome>> {
+        self.playback
+            .holding_outcome(&self.branches, &self.directions())
     }
 
     /// Takes a step towards an outcome, and returns whether there was one.
     pub(crate) fn step_towards_outcome(&mut self, by: StepBy) -> Result<bool, CommandError> {
-        let (shown, branch, trace) = (self.playback.shown(), self.branch(), self.run().trace());
+        let shown = self.playback.shown();
+        let trace = self.run().trace();
         let is_between_steps = shown.events >= trace.dropped()
             && trace
                 .get(EventId(shown.events))
@@ -86,11 +71,11 @@ impl Session {
         }
         self.stepping.begin(&mut self.playback);
         let mut finder = Finder::new(by, self.playback.frame().clone());
-        let next = self.search(|caches, run| {
+        let next = self.search(|stories, run| {
             loop {
                 let stop = finder.next(run.trace(), u64::MAX);
-                let outcomes =
-                    caches.outcomes(branch, run, stop.map_or(run.trace().len(), |id| id.0 + 1));
+                stories.read(run, stop.map_or(run.trace().len(), |id| id.0 + 1));
+                let outcomes = stories.outcomes();
                 let first = outcomes.all().find(|outcome| outcome.at > shown.at);
                 match (first, stop) {
                     (Some(outcome), _) if stop.is_none_or(|id| time_of(run, id) >= outcome.at) => {
@@ -114,12 +99,17 @@ impl Session {
 
     /// Takes a step back if it leaves an outcome or arrives at one, and returns whether it has.
     pub(crate) fn step_back_at_outcome(&mut self, by: StepBy) -> Result<bool, CommandError> {
-        let (shown, first) = (self.playback.shown(), self.first_own_event());
+        let shown = self.playback.shown();
+        let Some(first) = self.directions().first_own_event else {
+            return Ok(false);
+        };
         let last = self
+            .stories()
             .outcomes()
-            .and_then(|all| all.all().rfind(|outcome| outcome.at <= shown.at).cloned());
-        let Some(outcome) =
-            last.filter(|it| Some(it.events) > first && has_own_stops(self.run(), by))
+            .all()
+            .rfind(|it| it.at <= shown.at)
+            .cloned();
+        let Some(outcome) = last.filter(|it| it.events > first && has_own_stops(self.run(), by))
         else {
             return Ok(false);
         };
@@ -127,7 +117,7 @@ impl Session {
         let run = self.run();
         let ends_stop = Stop::around(run, EventId(shown.events - 1))
             .is_some_and(|stop| stop.is_step && stop.events.end == shown.events);
-        let is_shown = self.playback.picture().told.outcome.is_some()
+        let is_shown = self.playback.told().outcome.is_some()
             && !(ends_stop && self.playback.present_event().is_some());
         if is_shown {
             return if ends_stop {
@@ -147,7 +137,7 @@ impl Session {
     /// Shows the next outcome. That of a question comes after all of its actions.
     pub(crate) fn skip_to_outcome(&mut self) {
         self.finish_step();
-        let (shown, branch) = (self.playback.shown(), self.branch());
+        let shown = self.playback.shown();
         let last_action = self
             .run()
             .action_count()
@@ -156,50 +146,57 @@ impl Session {
         let acted = last_action
             .filter(|_| self.is_in_script())
             .map_or(0, |(_, receipt)| receipt.events.end);
-        let Some(all) = self.outcomes() else {
+        if self
+            .directions()
+            .first_own_event
+            .is_none_or(|first| first >= shown.events)
+        {
             return self.skip_first_election();
-        };
-        if !all.is_awaited(shown.events, shown.at) && acted <= shown.events {
-            if let Some(holding) = all.at(shown.events, shown.at).cloned() {
+        }
+        let holding = self.holding_outcome();
+        let is_provisional = holding.as_ref().is_some_and(|it| it.is_provisional());
+        if !self.awaits_outcome() && !is_provisional && acted <= shown.events {
+            if let Some(holding) = holding {
                 // The user has stepped beyond the outcome, through elections that lead nowhere.
                 self.show_just_after(self.playback.frame().at.max(holding.at - 1));
             }
             return;
         }
         self.stepping.begin(&mut self.playback);
-        let next = self.search(|caches, run| {
-            let outcomes = caches.outcomes(branch, run, run.trace().len());
+        let next = self.search(|stories, run| {
+            stories.read(run, run.trace().len());
+            let outcomes = stories.outcomes();
             let first = outcomes
                 .all()
                 .find(|outcome| outcome.at > shown.at && outcome.events >= acted);
             first
                 .cloned()
                 .map(Next::Outcome)
-                .or((!outcomes.is_open()).then_some(Next::Nothing))
+                .or((!outcomes.is_unsettled()).then_some(Next::Nothing))
         });
-        match next {
-            Next::Outcome(outcome) => self.show_outcome(&outcome),
-            _ => self.show_newest(),
+        let Next::Outcome(outcome) = next else {
+            return self.show_newest();
+        };
+        self.show_outcome(&outcome);
+        if outcome.is_provisional() {
+            // The outcome is withdrawn if the election that has just begun brings a lasting leader.
+            self.playback
+                .look_ahead(&self.branches, &self.directions(), || false);
+            if self.holding_outcome().is_none() {
+                self.skip_to_outcome();
+            }
         }
     }
 
     /// The first election is not the user's doing and has no outcome, so skipping leads to the rest that follows it.
     fn skip_first_election(&mut self) {
-        if self.plays_recording()
-            || self.scripted().is_some()
-            || self.follows()
-            || self.run().action_count() > 0
-        {
+        if self.needs_branch() || self.run().action_count() > 0 {
             return;
         }
-        let branch = self.branch();
-        self.search(|caches, run| {
+        self.search(|stories, run| {
             let events = run.trace().len();
-            let latest = caches
-                .read_stories(branch, run, events)
-                .phases()
-                .until(events, run.now())
-                .next();
+            stories.read(run, events);
+            let latest = stories.phases().until(events, run.now()).next();
             latest
                 .is_none_or(|phase| phase.stage == Stage::Rest)
                 .then_some(Next::Nothing)
@@ -208,24 +205,23 @@ impl Session {
     }
 
     /// Looks at the recorded events, and then lets the run continue unless another process drives it.
-    fn search(&mut self, mut find: impl FnMut(&mut Caches, &Run) -> Option<Next>) -> Next {
-        let recorded = find(&mut self.caches, self.branches.run());
+    fn search(&mut self, mut find: impl FnMut(&mut Stories, &Run) -> Option<Next>) -> Next {
+        let recorded = find(&mut self.stories(), self.branches.run());
         if recorded.is_some() || self.follows() {
             return recorded.unwrap_or(Next::Nothing);
         }
         self.playback.drop_copy();
-        let (limit, run) = (
-            self.end()
-                + if self.setup().system_kind().is_alternative() {
-                    LONGEST_EPISODE_US + MAX_WAIT_US
-                } else {
-                    MAX_WAIT_US
-                },
-            self.branches.run_mut(),
-        );
+        let mut limit = self.end() + MAX_WAIT_US;
+        if self.setup().system_kind().is_alternative() {
+            limit += LONGEST_EPISODE_US;
+        }
+        let branch = self.branch();
+        let schedule = self.playback.schedule();
         let found = self
             .console
-            .advance_until_found(run, limit, |later| find(&mut self.caches, later));
+            .advance_until_found(self.branches.run_mut(), limit, |run| {
+                find(&mut schedule.recorded(branch, run, 0), run)
+            });
         self.run_checks();
         found.unwrap_or(Next::Nothing)
     }
@@ -235,8 +231,7 @@ impl Session {
     pub(crate) fn keep_outcome(&mut self) {
         if let Some(at) = self
             .playback
-            .picture()
-            .told
+            .told()
             .outcome
             .as_ref()
             .map(|outcome| outcome.at)

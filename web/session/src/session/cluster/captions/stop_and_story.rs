@@ -6,7 +6,7 @@ use glassraft_explanation::narration::Sentence;
 use glassraft_explanation::outcome::Outcome;
 use glassraft_explanation::roles::Transition;
 use glassraft_explanation::stop::{Acknowledgement, Stop, has_own_stops};
-use glassraft_explanation::story::{Stories, Story};
+use glassraft_explanation::story::{Stage, Stories, Story};
 use glassraft_explanation::survival::NoReturn;
 use glassraft_run::{Run, StepKind};
 use glassraft_world::EventId;
@@ -31,6 +31,8 @@ pub struct Insight {
     pub outcome: Option<Rc<Outcome>>,
     /// Whether there is an outcome to skip to.
     pub awaits_outcome: bool,
+    /// The phases that are still to come; `None` if playback does not look ahead.
+    pub coming: Option<Vec<Stage>>,
     /// How each node has come to its role, the latest first.
     pub transitions: Vec<Transition>,
     /// Whether the nodes were started from a table, and none has taken a step since.
@@ -66,7 +68,7 @@ impl Insight {
         let stop = present
             .and_then(around)
             .filter(|stop| stop.is_step && stop.events.end == events);
-        let told = &playback.picture().told;
+        let told = playback.told();
         let narrated = || {
             if let Some(phase) = &told.phase {
                 return phase.stop.clone();
@@ -86,6 +88,7 @@ impl Insight {
             subject: stop.clone().or_else(narrated).filter(|_| outcome.is_none()),
             awaits_outcome: (told.awaits_outcome || told.outcome.is_some()) && outcome.is_none(),
             phase: told.phase.clone(),
+            coming: told.coming.clone(),
             outcome,
             stop,
             shows_table: playback.picture().shows_table(),

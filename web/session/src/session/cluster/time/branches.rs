@@ -17,10 +17,33 @@ use crate::words;
 
 use super::branch_comparison::{BranchDivergence, BranchTimelines};
 
+use super::playback::replay_target;
+
 impl Session {
     /// Starts a branch at the shown moment, and does `deferred` there.
     pub(crate) fn fork(&mut self, deferred: Deferred) -> Result<(), CommandError> {
         self.fork_at(self.playback.frame().events, deferred)
+    }
+
+    /// Starts a branch after this many events. In a task, it starts no earlier than the student takes over, and
+    /// replaces the oldest attempt if there are too many.
+    pub(crate) fn fork_at(&mut self, events: u64, deferred: Deferred) -> Result<(), CommandError> {
+        let first = self.guidance().task_start;
+        let ids: Vec<BranchId> = self.branches.list().map(|branch| branch.id).collect();
+        if first.is_some()
+            && ids.len() == MAX_BRANCHES
+            && let Some(oldest) = ids.into_iter().find(|id| *id != self.branch())
+        {
+            self.branches.delete(oldest)?;
+        }
+        let target = replay_target(events.max(first.unwrap_or(0)));
+        self.branches.fork(target, None)?;
+        self.start_work(Work::ActivateBranch(deferred))
+    }
+
+    /// Whether an action at the shown moment needs a new branch: in the past, in a lesson, and beside a cluster that is followed.
+    pub(crate) fn needs_branch(&self) -> bool {
+        !self.playback.is_live() || self.guidance().is_scripted() || self.follows()
     }
 
     /// Names the new branch after the action or the line that has started it, and tells the user.
@@ -37,7 +60,7 @@ impl Session {
             }
         }
         // The panels of lessons and tasks have their own way back.
-        if self.coursework.is_open() {
+        if self.guidance().is_open() {
             return;
         }
         let branch = self.branches.get(self.branch());
@@ -53,12 +76,8 @@ impl Session {
         }
     }
 
-    /// Shows the newest moment of another branch, or the present pause of the lesson.
+    /// Shows the newest moment of another branch.
     pub(crate) fn switch_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.coursework.lesson_branch() == Some(branch) {
-            self.playback.wait_mut().request_pause();
-            return self.show_pause();
-        }
         self.branches.switch(branch)?;
         self.start_work(Work::ActivateBranch(Deferred::Nothing))
     }
@@ -78,7 +97,7 @@ impl Session {
 
     /// Deletes a branch. The last deleted one can be restored.
     pub(crate) fn delete_branch(&mut self, branch: BranchId) -> Result<(), CommandError> {
-        if self.coursework.lesson_branch() == Some(branch) {
+        if self.guidance().lesson_branch == Some(branch) {
             let reason = "a lesson is playing on this branch, so leave the lesson first";
             return Err(CommandError::Line(reason.to_owned()));
         }

@@ -3,10 +3,9 @@
 pub(crate) mod branch_comparison;
 pub(crate) mod branch_findings;
 mod branches;
+mod moving;
 pub(crate) mod pace;
-mod paced_play;
 pub(crate) mod playback;
-mod playing;
 pub(crate) mod shown_moment;
 pub(crate) mod step_animation;
 mod stepping;

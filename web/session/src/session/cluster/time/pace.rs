@@ -23,7 +23,7 @@ const LONGEST_WAIT_MS: f64 = 2_000.0;
 const HEARTBEAT_SPEEDUP: f64 = 3.0;
 
 /// The pace at the default speed while a client, a lease or a command waits, or no node leads.
-pub(crate) const PACE_WHILE_WAITING: f64 = 2.5;
+const PACE_WHILE_WAITING: f64 = 2.5;
 
 /// The pace at the default speed while a node writes entries to its disk.
 const PACE_DURING_DISK_WRITE: f64 = 0.4;
@@ -37,8 +37,12 @@ const FLIGHTS_PER_ROUND_TRIP: f64 = 2.5;
 /// The fraction of its election timeout after which a follower counts as waiting for a leader, because heartbeats come earlier.
 const OVERDUE_TIMER_PROGRESS: f64 = 0.35;
 
-/// By how many times its initial value the pace between two phases grows, in the time that one message takes.
-const ACCELERATION: f64 = 6.0;
+/// Once its caption has been read, what is left of a wait shrinks to a third in about this much real time, in ms.
+const END_OF_WAIT_MS: f64 = 400.0;
+
+/// How often the pace doubles after a caption has been read, in the time that a message usually flies, and how far that goes.
+const DOUBLINGS_PER_FLIGHT: f64 = 3.0;
+const MAX_SPEEDUP: f64 = 100_000.0;
 
 /// Notable events with at most this much time between them belong to the same busy period.
 const MAX_BUSY_GAP_US: Micros = 120_000;
@@ -144,11 +148,19 @@ pub(crate) fn after_observation(setup: &Setup, since_us: Micros, flight_ms: f64)
     }
 }
 
-/// The pace in a story of Redis, ZooKeeper or Consul whose latest phase began `since_us` ago. Their waits last
-/// from a fifth of a second to six minutes and are full of messages, so time passes ever faster until there is something to tell.
-pub(crate) fn towards_next_phase(setup: &Setup, since_us: Micros, flight_ms: f64) -> f64 {
-    let flights = since_us as f64 / mean_flight_us(setup);
-    while_flying(setup, flight_ms) * (ACCELERATION * (flights - 1.0)).max(1.0)
+/// The pace at which a wait of `span_us` ends together with its caption, or soon after it if that has been read. Waits last from
+/// a fifth of a second in Raft to six minutes in Redis, and all that there is to see in them is the timers.
+pub(crate) fn through_wait(span_us: Micros, unread_ms: f64, flight_ms: f64) -> f64 {
+    let in_time = span_us as f64 / (unread_ms.max(END_OF_WAIT_MS) * US_PER_MS);
+    in_time.max(PACE_WHILE_WAITING * LONGEST_WAIT_MS / longest_wait_ms(flight_ms))
+}
+
+/// How many times as fast messages fly in a phase whose caption was read `overtime_ms` ago. They gather speed, so that a phase with a
+/// hundred round trips takes only a few seconds longer than one with a single message.
+pub(crate) fn speedup_after_caption(overtime_ms: f64, flight_ms: f64) -> f64 {
+    (DOUBLINGS_PER_FLIGHT * overtime_ms / flight_ms)
+        .exp2()
+        .min(MAX_SPEEDUP)
 }
 
 /// The pace of a recorded run, such as that of a lesson or a video: slow in its busy periods, and fast between them.

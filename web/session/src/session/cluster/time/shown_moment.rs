@@ -5,34 +5,12 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_explanation::narration::Narrator;
-use glassraft_explanation::outcome::Outcome;
-use glassraft_explanation::story::Phase;
 use glassraft_run::{Frame, RaftStep, RaftStepTracker, Trace};
-use glassraft_share::Position;
 use glassraft_world::{Event, EventId, EventKind, SystemKind};
 
 use crate::session::cluster::captions::latest_sentence::Caption;
 use crate::session::cluster::captions::narration::quiet_caption;
-use crate::session::cluster::captions::told_phase::ToldPhase;
 use crate::session::cluster::replies::{ClientReply, MAX_REPLIES, REPLY_SHOWN_US};
-
-/// The phase or the outcome that takes the place of the narrator's sentence.
-#[derive(Default)]
-pub(crate) struct Told {
-    pub(crate) phase: Option<Rc<ToldPhase>>,
-    /// A later phase that has the same words as `phase`, and therefore only prolongs it.
-    pub(crate) prolonged_by: Option<Phase>,
-    /// The outcome of the story, which is the caption unless there is a phase as well.
-    pub(crate) outcome: Option<Rc<Outcome>>,
-    /// Whether an outcome is still to come.
-    pub(crate) awaits_outcome: bool,
-    /// How much longer the caption needs to be read, in ms of real time.
-    pub(crate) unread_ms: f64,
-    /// Whether the run has played to this moment, which then counts as no stop even if an event has just happened.
-    pub(crate) was_played: bool,
-    /// The moment to which the phase and the outcome belong.
-    pub(crate) moment: Option<Position>,
-}
 
 /// The content of the view: the state of the cluster, the time, the caption and recent replies.
 pub(crate) struct Picture {
@@ -42,7 +20,6 @@ pub(crate) struct Picture {
     pub(crate) now: Micros,
     /// The narrator's latest sentence.
     pub(crate) caption: Option<Rc<Caption>>,
-    pub(crate) told: Told,
     /// Replies to clients, oldest first.
     pub(crate) replies: Rc<VecDeque<ClientReply>>,
     pub(crate) steps: RaftStepTracker,
@@ -56,7 +33,6 @@ impl Picture {
             frame: Frame::new(nodes),
             now: 0,
             caption: None,
-            told: Told::default(),
             replies: Rc::default(),
             steps: RaftStepTracker::default(),
             narrator: Narrator::default(),
@@ -145,13 +121,9 @@ impl Picture {
         }
     }
 
-    /// Lets the narrator describe the whole cluster if nothing happens any more, unless an outcome does.
+    /// Lets the narrator describe the whole cluster if it is at rest.
     pub(crate) fn notice_quiet(&mut self, system: SystemKind) {
-        if !self.told.awaits_outcome
-            && self.told.outcome.is_none()
-            && let Some(quiet) =
-                quiet_caption(&self.frame, self.now, system, self.caption.as_deref())
-        {
+        if let Some(quiet) = quiet_caption(&self.frame, self.now, system, self.caption.as_deref()) {
             self.caption = Some(Rc::new(quiet));
         }
     }
@@ -159,7 +131,6 @@ impl Picture {
     /// Shows another moment.
     pub(crate) fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
         self.narrator = Narrator::at(&frame);
-        self.told = Told::default();
         self.frame = frame;
         debug_assert!(self.frame.at <= now);
         self.now = now;

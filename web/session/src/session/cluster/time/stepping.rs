@@ -61,7 +61,7 @@ impl Session {
             // Another process runs this cluster, and its events are yet to come.
             return self.submit(node, line.to_owned());
         }
-        if !self.playback.is_live() || self.scripted().is_some() || self.follows() {
+        if self.needs_branch() {
             self.fork(Deferred::Nothing)?;
             self.finish_opening()?;
             self.announce_branch(&[], line);
@@ -86,7 +86,7 @@ impl Session {
         }
         let driver = if self.follows() {
             Driver::Process
-        } else if self.scripted().is_some() {
+        } else if self.guidance().is_scripted() {
             Driver::Lesson
         } else {
             Driver::Console

@@ -1,4 +1,23 @@
-//! Which moment of the active branch is shown, and how it moves.
+//! The one owner of the shown moment, the schedule of what comes next, the pace and the caption.
+//!
+//! [`Playback`] knows a run and a console, but no session. Whatever a lesson, a task or a live cluster asks of it comes as plain
+//! [`Directions`], and what the session has to do in turn is returned as a [`Halt`].
+//!
+//! - this file: jumps and steps to another moment;
+//! - `schedule.rs`: the phases and outcomes of the run, including those that a copy has found ahead of it;
+//! - `telling.rs`: which of them is the caption;
+//! - `playing.rs`: moving on in real time, so that each phase lasts until its caption has been read.
+
+mod directions;
+mod playing;
+mod schedule;
+mod telling;
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests;
+
+pub(crate) use directions::{Directions, Script};
+pub(crate) use playing::{Halt, Source};
+pub(crate) use telling::Told;
 
 use std::rc::Rc;
 
@@ -9,20 +28,24 @@ use glassraft_explanation::stop::arrival;
 use glassraft_run::{Frame, RaftStepTracker, Replay, ReplayTarget, Run, StepBy, StepKind};
 use glassraft_share::Position;
 use glassraft_world::promises::Promise;
-use glassraft_world::{Event, EventId, SystemKind};
+use glassraft_world::{Event, EventId};
 
 use crate::model::CommandError;
 use crate::session::cluster::captions::latest_sentence::Caption;
 use crate::session::cluster::captions::narration::{caption_at, narrate};
 use crate::session::cluster::replies::REPLY_SHOWN_US;
 
-use super::shown_moment::{Picture, Told};
+use schedule::Schedule;
+
+use super::shown_moment::Picture;
 use super::wait::Wait;
 
-/// The shown moment. Others can read its picture, but only the methods here move it, and they keep track of whether it
-/// is the newest one. Each `run` that they take is that of the active branch, which they never change.
+/// The shown moment with its caption. Others can read both, but only the methods of this type change them. Each `run` that they take
+/// is that of the active branch.
 pub(crate) struct Playback {
     picture: Picture,
+    told: Told,
+    schedule: Schedule,
     /// Whether the newest moment is shown. Events of the last step may still follow.
     live: bool,
     wait: Wait,
@@ -37,6 +60,8 @@ impl Playback {
     pub(crate) fn new(nodes: u8) -> Self {
         Self {
             picture: Picture::new(nodes),
+            told: Told::default(),
+            schedule: Schedule::default(),
             live: true,
             wait: Wait::default(),
             copy: None,
@@ -47,6 +72,7 @@ impl Playback {
     /// Drops all that belongs to a run that was replaced. The picture stays until another moment is shown.
     pub(crate) fn forget_run(&mut self) {
         self.wait = Wait::default();
+        self.schedule = Schedule::default();
         self.copy = None;
     }
 
@@ -83,12 +109,11 @@ impl Playback {
     /// The last event, if no time has passed since. A video or a phase only passes through such moments.
     pub(crate) fn present_event(&self) -> Option<EventId> {
         let last = self.frame().events.checked_sub(1).map(EventId);
-        let told = &self.picture.told;
         last.filter(|_| {
             self.now() == self.frame().at
                 && !self.is_filmed
-                && told.phase.is_none()
-                && !told.was_played
+                && self.told.phase.is_none()
+                && !self.told.was_played
         })
     }
 
@@ -100,26 +125,18 @@ impl Playback {
         &mut self.wait
     }
 
-    pub(crate) fn is_filmed(&self) -> bool {
-        self.is_filmed
+    pub(crate) fn told(&self) -> &Told {
+        &self.told
     }
 
-    pub(crate) fn told_mut(&mut self) -> &mut Told {
-        &mut self.picture.told
+    pub(crate) fn schedule(&self) -> &Schedule {
+        &self.schedule
     }
 
-    /// Lets the narrator describe the whole cluster if nothing happens any more.
-    pub(crate) fn notice_quiet(&mut self, system: SystemKind) {
-        self.picture.notice_quiet(system);
-    }
-
-    /// Lets real time pass, in which the caption is read.
-    pub(crate) fn pass(&mut self, passed_ms: f64) {
-        let told = &mut self.picture.told;
-        // The pace is divided by what is left, so a rounding error must not remain.
-        told.unread_ms = Some(told.unread_ms - passed_ms)
-            .filter(|left| *left > 0.01)
-            .unwrap_or(0.0);
+    /// Shows another moment, about which nothing has been told yet.
+    fn replace(&mut self, frame: Frame, now: Micros, caption: Option<Caption>) {
+        self.picture.replace(frame, now, caption);
+        self.told = Told::default();
     }
 
     /// Jumps to a frame, at its own time if `at` is `None`. This ends any wait.
@@ -128,7 +145,7 @@ impl Playback {
         let now = at.unwrap_or(frame.at);
         let caption = caption_at(run, &frame, now);
         self.picture.steps = RaftStepTracker::at(run, frame.events);
-        self.picture.replace(frame, now, caption);
+        self.replace(frame, now, caption);
         self.picture.recall_replies(run.trace());
         self.live = self.is_at_end(run);
     }
@@ -148,7 +165,7 @@ impl Playback {
         };
         let later = run.trace().since(EventId(frame.events));
         self.picture.steps = RaftStepTracker::at(run, frame.events);
-        self.picture.replace(frame, at, None);
+        self.replace(frame, at, None);
         for (_, event) in later.take_while(|(id, _)| id.0 < events) {
             self.picture.apply(run.trace(), event, false);
         }
@@ -169,7 +186,7 @@ impl Playback {
         if leader(&reported) == leader(&self.picture.frame) {
             self.picture.frame = reported;
         } else {
-            self.picture.replace(reported, 0, caption);
+            self.replace(reported, 0, caption);
         }
     }
 
@@ -178,8 +195,8 @@ impl Playback {
         self.catch_up_until(run, run.now());
     }
 
-    /// Shows the newest events up to a time. The moment stays live, although the world may be a step ahead.
-    pub(crate) fn catch_up_until(&mut self, run: &Run, until: Micros) {
+    /// Shows the newest events up to a time. The moment stays live, although a step may have taken the world further.
+    fn catch_up_until(&mut self, run: &Run, until: Micros) {
         let later = run.trace().since(EventId(self.picture.frame.events));
         for (_, event) in later.take_while(|(_, event)| event.at <= until) {
             self.picture.apply(run.trace(), event, false);
@@ -195,7 +212,7 @@ impl Playback {
 
     /// Shows the next events of the past, and then the time `until`, unless the condition ends the wait earlier.
     /// `violation` is the first one of the run.
-    pub(crate) fn play(
+    fn show_recorded(
         &mut self,
         run: &Run,
         events: &[Event],
@@ -297,7 +314,7 @@ impl Playback {
 
     /// The events after the shown moment up to a time. If they are no longer recorded, the run is
     /// repeated; `None` if that takes more time.
-    pub(crate) fn past_events(
+    fn past_events(
         &mut self,
         run: &Run,
         at: Micros,

@@ -1,0 +1,26 @@
+//! The names of the phases that are still to come. The first of them leads to its phase.
+
+use yew::prelude::*;
+
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts::{playback, story_lines};
+use crate::words::phases::title;
+
+#[component]
+pub(super) fn ComingPhases() -> Html {
+    let store = use_store();
+    let (coming, _) = use_view(|view| (view.throttled.insight.coming.clone(), view.language));
+    let Some((next, later)) = coming.as_deref().and_then(<[_]>::split_first) else {
+        return Html::default();
+    };
+    html! {
+        <p class="coming" data-testid="coming-phases">
+            <span>{ story_lines::ahead() }</span>
+            <button type="button" class="plain" title={playback::next_phase()} data-testid="next-phase"
+                onclick={store.on_click(SessionCommand::NextPhase)}>{ title(*next) }</button>
+            for stage in later {
+                <span class="later">{ title(*stage) }</span>
+            }
+        </p>
+    }
+}

@@ -24,12 +24,13 @@ pub(crate) fn browser_dependencies(sources: &Sources) -> Vec<String> {
 }
 
 /// Complaints about files of the session's `cluster/` that name a part of another destination. They learn of lessons and tasks through
-/// `Guidance` alone.
+/// `Guidance` alone, whereas their tests may set up either.
 pub(crate) fn uses_of_other_destinations(sources: &Sources) -> Vec<String> {
     const OTHERS: [&str; 5] = ["learn", "exam", "teach", "coursework", "scripted"];
-    let files =
-        app(sources).filter(|(file, _)| file.starts_with("web/session/src/session/cluster/"));
-    files
+    app(sources)
+        .filter(|(file, _)| {
+            file.starts_with("web/session/src/session/cluster/") && !file.ends_with("tests.rs")
+        })
         .filter_map(|(file, text)| Some((file, names(text).find(|name| OTHERS.contains(name))?)))
         .map(|(file, name)| format!("{file} must not use {name}"))
         .collect()

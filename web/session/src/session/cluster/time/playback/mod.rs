@@ -5,7 +5,7 @@
 //!
 //! - this file: jumps and steps to another moment;
 //! - `schedule.rs`: the phases and outcomes of the run, including those that a copy has found ahead of it;
-//! - `telling.rs`: which of them is the caption;
+//! - `telling.rs`: which of them is the caption, which `told.rs` holds;
 //! - `playing.rs`: moving on in real time, so that each phase lasts until its caption has been read.
 
 mod directions;
@@ -14,10 +14,11 @@ mod schedule;
 mod telling;
 #[cfg(all(test, not(target_family = "wasm")))]
 mod tests;
+mod told;
 
 pub(crate) use directions::{Directions, Script};
 pub(crate) use playing::{Halt, Source};
-pub(crate) use telling::Told;
+pub(crate) use told::Told;
 
 use std::rc::Rc;
 

@@ -10,7 +10,6 @@ use glassraft_explanation::outcome::{Fate, Finding, Outcome};
 use glassraft_explanation::stop::stop_of;
 use glassraft_explanation::story::{Phase, Rank, Stage, Stories};
 use glassraft_run::{Branches, Run};
-use glassraft_share::Position;
 use glassraft_world::{EventId, SystemKind};
 
 use crate::model::Speed;
@@ -18,52 +17,13 @@ use crate::session::cluster::captions::reading_time::{READING_MS, reading_ms, sl
 use crate::session::cluster::captions::told_phase::ToldPhase;
 use crate::words;
 
-use super::{Directions, Playback};
+use super::{Directions, Playback, Told};
 
 /// The least time for the timers and for the votes, which are worth watching however short their captions are, in ms.
 const ELECTION_MS: f64 = 3_200.0;
 
 /// How many of the coming phases are named.
 const MAX_COMING: usize = 5;
-
-/// The phase or the outcome that takes the place of the narrator's sentence.
-#[derive(Default)]
-pub(crate) struct Told {
-    pub(crate) phase: Option<Rc<ToldPhase>>,
-    /// The outcome of the story, which is the caption unless there is a phase as well.
-    pub(crate) outcome: Option<Rc<Outcome>>,
-    /// Whether an outcome is still to come.
-    pub(crate) awaits_outcome: bool,
-    /// The phases of the story that are still to come, as far as they are known; `None` where playback does not look ahead.
-    pub(crate) coming: Option<Vec<Stage>>,
-    /// The latest phase that has begun. It differs from `phase` if it has the same words, or if an outcome has followed.
-    latest: Option<Phase>,
-    /// How much longer the caption needs to be read, in ms of real time.
-    pub(super) unread_ms: f64,
-    /// How long ago the caption has been read, in ms of real time.
-    pub(super) overtime_ms: f64,
-    /// Whether the run has played to this moment, which then counts as no stop even if an event has just happened.
-    pub(super) was_played: bool,
-    /// The moment to which the phase and the outcome belong.
-    pub(super) moment: Option<Position>,
-}
-
-impl Told {
-    /// Lets real time pass, in which the caption is read.
-    pub(super) fn pass(&mut self, passed_ms: f64) {
-        self.overtime_ms += (passed_ms - self.unread_ms).max(0.0);
-        self.unread_ms -= passed_ms;
-        // The pace is divided by what is left, so a rounding error must not remain.
-        if self.unread_ms < 0.01 {
-            self.unread_ms = 0.0;
-        }
-    }
-
-    fn begin_reading(&mut self, needed_ms: f64) {
-        self.unread_ms = needed_ms;
-        self.overtime_ms = 0.0;
-    }
-}
 
 impl Playback {
     /// Brings the caption up to date with the shown moment, from which the run moves on at a speed or at which it stands still.

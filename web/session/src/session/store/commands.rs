@@ -101,6 +101,10 @@ impl Store {
         Ok(())
     }
 
+    #[expect(
+        clippy::too_many_lines,
+        reason = "it is a table with a row for each command"
+    )]
     fn execute(&self, command: SessionCommand, view: &mut View) -> Result<(), CommandError> {
         let session = || self.0.session.borrow_mut();
         let is_taken = match command {

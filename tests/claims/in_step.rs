@@ -80,9 +80,11 @@ impl Shown {
                             .vote
                             .filter(|node| *node != is.node)
                             .and_then(|node| now.node(node));
+                        // A vote in a term that the candidate has given up belongs to no phase.
                         (was.term, was.vote) != (is.term, is.vote)
                             && candidate.is_some_and(|own| {
-                                own.role() == Some(Role::Candidate) && has_quorum(now, own.node)
+                                (own.role(), own.term) == (Some(Role::Candidate), is.term)
+                                    && has_quorum(now, own.node)
                             })
                     })
                 }
@@ -246,7 +248,13 @@ fn captions_keep_in_step_in_etcd_and_the_papers_raft() {
     // In runs 241 and 738, a voter moves on before its vote is told. In the others, two phases have the same words,
     // or a duplicated rejection is ignored.
     let pinned = [241, 738, 143, 342, 502, 503, 541, 543, 925];
-    for seed in pinned.into_iter().chain(sampled_seeds(10, 0..1_000)) {
+    // A leader is paused before its copies are told, or the user acts among failing elections.
+    let interrupted = [33, 317, 523, 372, 584, 592];
+    for seed in pinned
+        .into_iter()
+        .chain(interrupted)
+        .chain(sampled_seeds(10, 0..1_000))
+    {
         watch(SYSTEMS[(seed % 2) as usize], seed, &mut findings);
     }
     conclude("Phases", findings);

@@ -1,6 +1,6 @@
 //! Which events belong to the story of an election.
 
-use glassraft_base::NodeId;
+use glassraft_base::{NodeId, Role};
 use glassraft_run::{Frame, Trace};
 use glassraft_world::{Event, EventId, EventKind, MessageKind, Packet, SystemKind};
 
@@ -43,6 +43,10 @@ pub(super) fn story_event(
         Fact::TimedOut if is_raft => StoryEvent::TimedOut,
         Fact::Polled => StoryEvent::Polled,
         Fact::Stood { term, .. } => StoryEvent::Stood(is_raft.then_some(term)),
+        // It would be listed under the later candidacy, and take the place of the vote that counts there.
+        Fact::Voted { candidate, term } if is_raft && stands_again(frame, candidate, term) => {
+            return None;
+        }
         Fact::Voted { candidate, .. } => StoryEvent::Voted(candidate),
         Fact::Won { .. } => return Some(victory(trace, node, frame)),
         Fact::Followed {
@@ -54,6 +58,13 @@ pub(super) fn story_event(
         _ => return None,
     };
     Some((node, story_event))
+}
+
+/// Whether a node has become a candidate for a later term than this one.
+fn stands_again(frame: &Frame, node: NodeId, term: u64) -> bool {
+    frame
+        .node(node)
+        .is_some_and(|own| own.role() == Some(Role::Candidate) && own.term > term)
 }
 
 /// The story event of a node that denies or ignores the request for a vote that has just arrived; `None` if it grants the request.

@@ -41,6 +41,7 @@ impl Elections {
     pub(super) fn note_action(&mut self) {
         self.has_tried = false;
         self.first_retry = None;
+        self.is_split = false;
     }
 
     /// Chooses the phase for the news of an election, for which `offer` is the usual one, and revises the phases that have `begun`.
@@ -159,7 +160,11 @@ impl Elections {
                 .find(|(event, _)| phase.event == Some(*event));
             setback.is_none_or(|(_, node)| *node != winner && !is_idle_rival(*node))
         });
-        *self = Self::default();
+        // A latecomer who stands in the winner's term does not begin another election.
+        *self = Self {
+            term: frame.nodes[winner.index()].term,
+            ..Self::default()
+        };
     }
 
     /// How the votes are split, now that `voter` has cast the last one that counts.
@@ -207,7 +212,7 @@ fn merge_retries(begun: &mut VecDeque<Phase>, first: EventId) {
     begun.retain_mut(|phase| {
         let is_retry = phase.events > first.0
             && phase.rank == Rank::Detail
-            && matches!(phase.stage, Stage::Candidate | Stage::Votes);
+            && matches!(phase.stage, Stage::Timers | Stage::Candidate | Stage::Votes);
         if !is_retry {
             return true;
         }

@@ -1,7 +1,7 @@
 //! The phases that the followers share when they answer a leader: the copies of an entry, and their acknowledgements.
 
 use glassraft_base::{NodeId, Role};
-use glassraft_run::Frame;
+use glassraft_run::{Frame, NodeState};
 use glassraft_world::{EventId, MessageKind};
 
 use super::phase::{Content, Phase, Rank, arriving, quorum_of};
@@ -27,10 +27,10 @@ pub(super) struct Replication {
 }
 
 impl Replication {
-    /// Whether no phase of this round is left: the leader is gone, or the entry is committed (in Redis, its copies have been told).
+    /// Whether no phase of this round is left: the leader is gone or paused, or the entry is committed (in Redis, its copies have been told).
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let leader = &frame.nodes[self.leader.index()];
-        leader.role() != Some(Role::Leader)
+        leader.state != NodeState::Up(Role::Leader)
             || if self.needs_majority {
                 leader.commit >= self.index
             } else {

@@ -5,6 +5,7 @@ mod charts;
 mod chosen_views;
 mod focus;
 mod introduction;
+mod invitations;
 mod lectures;
 mod pauses;
 mod questions;

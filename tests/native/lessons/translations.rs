@@ -70,8 +70,8 @@ fn a_scene_lists_each_text_that_is_translated() {
     let listed = Scene::parse(source).unwrap().texts();
     let is_text = |line: &&str| !line.is_empty() && *line != "---";
     let outside = source.split("```").step_by(2).flat_map(str::lines);
-    // `minutes`, `paper`, `nodes` and `seed` are no texts.
-    assert_eq!(listed.len(), outside.filter(is_text).count() - 4);
+    // `minutes`, `paper`, `nodes`, `seed` and `audience` are no texts.
+    assert_eq!(listed.len(), outside.filter(is_text).count() - 5);
 }
 
 #[test]

@@ -39,6 +39,11 @@ impl Command {
         self.after("chart")
     }
 
+    /// Whether the line is `invite`, which offers the next command to the learner.
+    pub(super) fn is_invitation(&self) -> bool {
+        self.after("invite") == Some("")
+    }
+
     /// The rest of a line that has no prompt and begins with this word.
     fn after(&self, word: &str) -> Option<&str> {
         let rest = self.text.strip_prefix(word)?;

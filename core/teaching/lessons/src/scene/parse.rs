@@ -46,6 +46,7 @@ pub struct Scene {
     pub counts_from_zero: bool,
     /// The view at the start.
     pub(super) picture: Option<Picture>,
+    is_for_beginners: bool,
     /// Whether any step has a `focus` line.
     pub(super) has_focus: bool,
     /// The text before the first step.
@@ -167,6 +168,7 @@ impl Scene {
             latency: None,
             counts_from_zero: false,
             picture: None,
+            is_for_beginners: false,
             has_focus: false,
             intro: Vec::new(),
             preparation,
@@ -203,6 +205,13 @@ impl Scene {
     #[must_use]
     pub fn paper_sections(&self) -> &[String] {
         &self.paper
+    }
+
+    /// Whether the lesson says that its readers know only the terms that it and the lessons before it introduce.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_for_beginners(&self) -> bool {
+        self.is_for_beginners
     }
 
     /// The number of steps in the lesson.
@@ -266,6 +275,7 @@ impl Scene {
         self.latency = header.latency;
         self.counts_from_zero = header.counts_from_zero;
         self.picture = header.picture;
+        self.is_for_beginners = header.is_for_beginners;
         self.remember = header.remember;
     }
 

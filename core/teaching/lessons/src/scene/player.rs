@@ -1,5 +1,6 @@
 //! Plays a lesson on a cluster of its own.
 
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_base::Micros;
@@ -11,6 +12,7 @@ use glassraft_world::{Action, ActionError, Setup};
 
 use super::command::Command;
 use super::focus::Named;
+use super::invitation::{self, Invitation};
 use super::markdown::LocatedText;
 use super::opening::Opening;
 use super::parse::{Part, Scene, Step};
@@ -48,6 +50,10 @@ pub struct ScenePlayer {
     steps: Vec<PlayedStep>,
     /// What each pause so far declares.
     focus: Vec<Named>,
+    /// What the learner may do, by the number of the pause.
+    invitations: BTreeMap<usize, Invitation>,
+    /// The line of the `invite` whose command comes next.
+    invited_at: Option<usize>,
     remember: Option<Text>,
     stage: Stage,
     /// How many commands of the present part were started.
@@ -114,6 +120,8 @@ impl ScenePlayer {
             intro: Vec::new(),
             steps: Vec::new(),
             focus: Vec::new(),
+            invitations: BTreeMap::new(),
+            invited_at: None,
             remember: None,
             stage: Stage::Preparation,
             started: 0,
@@ -147,6 +155,13 @@ impl ScenePlayer {
     #[must_use]
     pub fn focus(&self) -> Option<&[Named]> {
         self.scene.has_focus.then_some(&self.focus[..])
+    }
+
+    /// What the learner may do at the pauses so far, by their numbers.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn invitations(&self) -> &BTreeMap<usize, Invitation> {
+        &self.invitations
     }
 
     /// The number of the step that is being played, from 1; 0 for the preparation.
@@ -310,6 +325,10 @@ impl ScenePlayer {
     fn start(&mut self, command: &Command) -> Result<(), SceneError> {
         self.started += 1;
         let error = |reason: String| SceneError::new(command.line, reason);
+        if command.is_invitation() {
+            self.invited_at = Some(command.line);
+            return Ok(());
+        }
         let frame = self.run.frame();
         let drawn = self
             .names
@@ -331,7 +350,9 @@ impl ScenePlayer {
             None => self.names.prompt_node(frame),
         };
         self.console.set_prompt_chosen(command.prompt.is_some());
+        let earlier_actions = self.run.recording().actions.len();
         let id = self.console.submit(&mut self.run, node, &text);
+        self.note_invitation(earlier_actions)?;
         let system = self.run.setup().system_kind();
         if !UNSHOWN.contains(&command.name()) || glassraft_console::is_client_line(system, &text) {
             self.shown.push(id);
@@ -344,6 +365,25 @@ impl ScenePlayer {
             self.waiting = Some((command.line, id));
         }
         Ok(())
+    }
+
+    /// If an `invite` waits for its command, offers the actions after the `earlier` ones at the last pause.
+    fn note_invitation(&mut self, earlier: usize) -> Result<(), SceneError> {
+        let Some(line) = self.invited_at.take() else {
+            return Ok(());
+        };
+        let has_pause = !self.focus.is_empty() && self.stage != Stage::Preparation;
+        if !has_pause || self.again.is_some() {
+            return Err(SceneError::new(line, invitation::NEEDS_PAUSE));
+        }
+        let recorded = &self.run.recording().actions[earlier..];
+        let actions = Vec::from_iter(recorded.iter().map(|taken| &taken.action));
+        let offer = Invitation::to(&actions, self.run.frame().nodes.len())
+            .ok_or_else(|| SceneError::new(line, invitation::NEEDS_DEED))?;
+        match self.invitations.insert(self.focus.len() - 1, offer) {
+            Some(_) => Err(SceneError::new(line, invitation::ONLY_ONE)),
+            None => Ok(()),
+        }
     }
 
     /// Fails if a command failed that has to succeed.
@@ -389,6 +429,7 @@ impl ScenePlayer {
     }
 
     fn end_preparation(&mut self) -> Result<(), SceneError> {
+        self.note_invitation(self.run.recording().actions.len())?;
         let start = RunPosition::of(&self.run);
         if self.earlier.is_empty() {
             self.start = start;
@@ -441,6 +482,8 @@ impl ScenePlayer {
     }
 
     fn note_focus(&mut self, part: &Part) -> Result<(), SceneError> {
+        // An `invite` at the end of a part has no command.
+        self.note_invitation(self.run.recording().actions.len())?;
         let named = Named::declared(&part.focus, &self.names, self.run.frame())?;
         self.focus.push(named);
         Ok(())

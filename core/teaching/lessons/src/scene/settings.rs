@@ -11,8 +11,9 @@ use super::paper;
 use super::text::Text;
 use super::{Picture, SceneError};
 
-const NAMES: [&str; 10] = [
-    "title", "minutes", "paper", "system", "nodes", LOGS, "seed", "settings", "picture", "remember",
+const NAMES: [&str; 11] = [
+    "title", "minutes", "paper", "system", "nodes", LOGS, "seed", "settings", "picture",
+    "audience", "remember",
 ];
 
 /// What the `name: value` lines at the start of a lesson say. [`super::Scene`] explains the fields.
@@ -28,6 +29,7 @@ pub(super) struct Header {
     pub(super) latency: Option<DurationRange>,
     pub(super) counts_from_zero: bool,
     pub(super) picture: Option<Picture>,
+    pub(super) is_for_beginners: bool,
     pub(super) remember: Option<LocatedText>,
 }
 
@@ -108,6 +110,8 @@ impl Header {
                 parse_settings_of(&self.systems, value, options, settings).map_err(located)?;
             }
             "picture" => self.picture = Some(Picture::read(value, &self.systems).map_err(located)?),
+            "audience" if value == "beginners" => self.is_for_beginners = true,
+            "audience" => return Err(error("an audience; the only one is `beginners'")),
             "remember" => {
                 let text = Text::plain(value);
                 self.remember = (!value.is_empty()).then_some(LocatedText { line, text });

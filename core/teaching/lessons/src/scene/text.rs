@@ -76,6 +76,33 @@ impl Text {
         self.written().iter().map(|span| &*span.text).collect()
     }
 
+    /// The first sentence, and all that follows it. Neither can be translated any more.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn split_first_sentence(&self) -> (Self, Self) {
+        let end_in = |span: &Span| {
+            let stops = [". ", "。"].into_iter();
+            let ends = stops.filter_map(|stop| Some(span.text.find(stop)? + stop.len()));
+            ends.min().filter(|_| span.style == SpanStyle::Plain)
+        };
+        let of = |spans| Self {
+            spans,
+            origin: None,
+        };
+        let mut spans = self.spans.iter().enumerate();
+        let Some((index, end)) = spans.find_map(|(index, span)| Some((index, end_in(span)?)))
+        else {
+            return (of(self.spans.clone()), Self::default());
+        };
+        let mut first = self.spans[..=index].to_vec();
+        let mut rest = self.spans[index..].to_vec();
+        self.spans[index].text[..end]
+            .trim_end()
+            .clone_into(&mut first[index].text);
+        rest[0].text.drain(..end);
+        (of(first), of(rest))
+    }
+
     /// The spans as the file has them.
     pub(super) fn written(&self) -> &[Span] {
         self.origin.as_ref().map_or(&self.spans, |it| &it.written)

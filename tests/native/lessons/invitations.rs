@@ -1,0 +1,90 @@
+//! The `invite` lines, with which a lesson lets the learner act, and the setting for beginners.
+
+use glassraft_base::NodeId;
+use glassraft_lessons::scene::{
+    CHECKED_SEEDS, Deed, Invitation, Scene, SceneError, ScenePlayer, built_in_scenes,
+};
+
+/// A lesson of two pauses, in which n1 leads. `first` stands in line 13, and `second` in line 20.
+fn lesson(first: &str, second: &str) -> String {
+    format!(
+        "---\ntitle: Acting\nnodes: 3\n---\n\n```console\ncampaign n1; until leader n1 and quiet\n```\n\n\
+         ## First\n\n```console\n{first}\nexpect leader\n```\n\n\
+         ## Second\n\n```console\n{second}\nexpect no promise is broken\n```\n"
+    )
+}
+
+fn play(scene: Scene) -> Result<ScenePlayer, SceneError> {
+    let mut player = ScenePlayer::new(scene)?;
+    while !player.advance(|| false)? {}
+    Ok(player)
+}
+
+#[test]
+fn the_pause_before_an_invited_command_offers_what_it_does() {
+    for (first, command, deed, node) in [
+        ("", "kill n2", Deed::Crash, 2),
+        ("", "kill all", Deed::PowerFailure, 1),
+        ("kill n3", "restart n3", Deed::Restart, 3),
+        ("", "n2$ etcdctl put x 1 &", Deed::Write, 2),
+        ("", "n3$ etcdctl get x", Deed::Read, 3),
+        ("", "transfer n2", Deed::HandOver, 2),
+    ] {
+        let [invited, plain] = [format!("invite\n{command}"), command.to_owned()]
+            .map(|second| play(Scene::parse(&lesson(first, &second)).unwrap()).unwrap());
+        let node = NodeId::new(node).unwrap();
+        assert_eq!(
+            *invited.invitations(),
+            [(0, Invitation { deed, node })].into(),
+            "{command}"
+        );
+        assert!(plain.invitations().is_empty());
+        assert_eq!(invited.into_played().1, plain.into_played().1, "{command}");
+    }
+}
+
+#[test]
+fn an_invitation_that_the_picture_cannot_offer_is_reported_with_its_line() {
+    for (first, second, line, reason) in [
+        ("invite\nkill n2", "", 13, "needs an earlier pause"),
+        ("", "again\ninvite\nkill n2", 21, "needs an earlier pause"),
+        ("", "invite\nkill n2 n3", 20, "must be followed by"),
+        ("", "invite\npartition n1 | rest", 20, "must be followed by"),
+        ("", "invite", 20, "must be followed by"),
+        (
+            "",
+            "invite\nkill n2\ninvite\nkill n3",
+            22,
+            "only one command",
+        ),
+    ] {
+        let error = play(Scene::parse(&lesson(first, second)).unwrap()).unwrap_err();
+        assert_eq!(error.line, line, "{second}: {error}");
+        assert!(error.to_string().contains(reason), "{second}: {error}");
+    }
+    let error = Scene::parse(&lesson("", "").replace("nodes: 3", "audience: experts")).unwrap_err();
+    assert!(
+        error.line == 3 && error.to_string().contains("beginners"),
+        "{error}"
+    );
+}
+
+#[test]
+fn the_six_lessons_of_the_first_chapter_are_for_beginners_and_let_them_act() {
+    for (place, known) in built_in_scenes().enumerate() {
+        let scene = Scene::parse(known.source).unwrap();
+        assert_eq!(scene.is_for_beginners(), place < 6, "{}", known.name);
+        if scene.is_for_beginners() {
+            let other_run = Scene::parse(known.source)
+                .unwrap()
+                .with_seed(*CHECKED_SEEDS.start());
+            for run in [scene, other_run] {
+                assert!(
+                    !play(run).unwrap().invitations().is_empty(),
+                    "{}",
+                    known.name
+                );
+            }
+        }
+    }
+}

@@ -244,7 +244,7 @@ fn a_doomed_entry_is_usually_deleted_within_eight_steps_of_the_healing() {
             }
             store.type_still(store.view().frame.nodes[0].node, "heal");
             (1..100)
-                .find(|_| step(&store) && caption(&store).contains("deletes y←8"))
+                .find(|_| step(&store) && caption(&store).contains("deletes y = 8"))
                 .unwrap_or(100)
         }));
         println!("{system:?}: {counts:?}");

@@ -198,9 +198,19 @@ fn first_key(txn: &TxnRequest) -> &[u8] {
     }
 }
 
-/// A name such as `x←5` without its key, if that is the right one or its end.
+/// The label of a key and the value in a name such as “x = 5” or “emma on shelf 5”. For a shelf, the label is the end of its key.
+fn key_and_value(name: &str) -> Option<(String, &str)> {
+    match name.rsplit_once(" on shelf ") {
+        Some((title, number)) => Some((format!("…{number}"), title)),
+        None => name
+            .split_once(" = ")
+            .map(|(key, value)| (key.to_owned(), value)),
+    }
+}
+
+/// A name without its key, if that is the right one or its end.
 pub(super) fn without_key(name: &str, subject: &Subject) -> String {
-    let Some((before, value)) = name.split_once('←') else {
+    let Some((before, value)) = key_and_value(name) else {
         return name.to_owned();
     };
     let (words, key) = before.split_at(before.rfind(' ').map_or(0, |space| space + 1));
@@ -214,9 +224,9 @@ pub(super) fn without_key(name: &str, subject: &Subject) -> String {
     }
 }
 
-/// The key and the value in a text such as `x=5`. With a single key, a caption gives only the value.
+/// The key and the value in a name. With a single key, a caption gives only the value.
 pub(super) fn held_value(text: &str) -> (impl Fn(&[u8]) -> bool, &str) {
-    let (named, value) = text.split_once('=').unwrap_or(("…", text));
-    let is_key = move |key: &[u8]| is_part_of(named, key);
+    let (named, value) = key_and_value(text).unwrap_or(("…".to_owned(), text));
+    let is_key = move |key: &[u8]| is_part_of(&named, key);
     (is_key, value)
 }

@@ -26,12 +26,12 @@ pub(super) fn after(system: SystemKind, lines: &str) -> Store {
 #[rustfmt::skip]
 const CAPTIONS: &[(SystemKind, &str, &str)] = &[
     (SystemKind::Etcd, "n2$ etcdctl put x 1 &; etcdctl put x 2 &; skip",
-        "x←2 and x←1 are committed, because a majority has stored them. x←1 wins over x←2, because it reached the leader later."),
+        "x = 2 and x = 1 are committed, because a majority has stored them. x = 1 wins over x = 2, because it reached the leader later."),
     (SystemKind::Etcd, "n2$ etcdctl del x &; etcdctl put x 2 &; skip",
-        "x←2 and the deletion of x are committed, because a majority has stored them. The deletion of x wins over x←2, because it \
+        "x = 2 and the deletion of x are committed, because a majority has stored them. The deletion of x wins over x = 2, because it \
         reached the leader later."),
     (SystemKind::Etcd, "kill n3 n4 n5; etcdctl put x 1 &; n3$ etcdctl put x 2 &; skip",
-        "x←2 is lost: it was sent to n3, which is down, and no log has it. With 2 of 5 voters running, nothing can be committed, \
+        "x = 2 is lost: it was sent to n3, which is down, and no log has it. With 2 of 5 voters running, nothing can be committed, \
         because a quorum needs one more."),
     (SystemKind::Etcd, "kill n1; put a; skip",
         "a is lost: it was sent to n1, which is down, and no log has it. n2 now leads the cluster."),
@@ -65,9 +65,9 @@ const CAPTIONS: &[(SystemKind, &str, &str)] = &[
         "n3 restarts with what its disk has kept: term 1 and its log up to entry 3. Its catalog lags behind until it learns what is \
         committed."),
     (SystemKind::Etcd, "n2$ etcdctl put /shelf/4 1 &",
-        "A client asks n2 to write /shelf/4←1. n2 is not the leader, so it forwards the request to n1."),
+        "A client asks n2 to write /shelf/4 = 1. n2 is not the leader, so it forwards the request to n1."),
     (SystemKind::Etcd, "n2$ etcdctl put y b &",
-        "A client asks n2 to write y←b. n2 is not the leader, so it forwards the request to n1."),
+        "A client asks n2 to write y = b. n2 is not the leader, so it forwards the request to n1."),
 ];
 
 #[test]

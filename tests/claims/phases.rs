@@ -327,8 +327,8 @@ fn a_series_ends_at_a_read_and_at_a_write_that_fails() {
         Vec::from_iter(story(&store, line, FRAME_MS).into_iter().map(|it| it.text)).join(" ");
     let points = [
         "Each further write",
-        "reads a=3",
-        "sends copies of a←4",
+        "reads a = 3",
+        "sends copies of a = 4",
         "key is not provided",
     ];
     let rest = points

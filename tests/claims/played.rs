@@ -5,7 +5,7 @@ use std::mem::discriminant;
 
 use glassraft_base::Micros;
 use glassraft_explanation::narration::{Sentence, writes_need_keys};
-use glassraft_explanation::outcome::Finding;
+use glassraft_explanation::outcome::{Finding, Outcome};
 use glassraft_explanation::stop::{Highlight, ReadResult};
 use glassraft_explanation::story::Content;
 use glassraft_lessons::scene::{Scene, ScenePlayer, built_in_scenes};
@@ -199,31 +199,7 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
         );
     }
     if let Some(outcome) = view.outcome().filter(|_| phase.is_none()) {
-        let reasons = outcome
-            .findings
-            .iter()
-            .filter(|found| has_second_sentence(found));
-        let whole = plain(&text);
-        if whole.matches(". ").count() > 1 + reasons.count() {
-            findings.add(&whole, format!("{at}: “{whole}” has more than two facts"));
-        }
-        for finding in &outcome.findings {
-            let part = words::outcome::finding(
-                view.voice,
-                view.setup.system_kind(),
-                finding,
-                writes_need_keys(&view.frame),
-            )
-            .text();
-            let events = event_of(finding).map_or(outcome.events, |event| event.0 + 1);
-            check_text(store, &part, events, at, findings);
-            let remark = words::outcome::remark(view.voice, finding);
-            let detail = words::outcome::detail(view.voice, view.setup.system_kind(), finding);
-            for addition in remark.into_iter().chain(detail) {
-                check_text(store, &addition.text(), events, at, findings);
-            }
-        }
-        return;
+        return check_outcome(store, outcome, &text, at, findings);
     }
     let subject = view.stop().or_else(|| phase?.stop.as_deref());
     let told = subject.and_then(|stop| {
@@ -282,6 +258,34 @@ fn check_caption(store: &Store, at: &str, findings: &mut Findings) {
     }) {
         let narrated = words::sentence(view.voice, view.setup.system_kind(), &shown.sentence);
         check_text(store, &narrated.text(), shown.events, at, findings);
+    }
+}
+
+fn check_outcome(store: &Store, outcome: &Outcome, text: &str, at: &str, findings: &mut Findings) {
+    let view = store.view();
+    let reasons = outcome
+        .findings
+        .iter()
+        .filter(|found| has_second_sentence(found));
+    let whole = plain(text);
+    if whole.matches(". ").count() > 1 + reasons.count() {
+        findings.add(&whole, format!("{at}: “{whole}” has more than two facts"));
+    }
+    for finding in &outcome.findings {
+        let part = words::outcome::finding(
+            view.voice,
+            view.setup.system_kind(),
+            finding,
+            writes_need_keys(&view.frame),
+        )
+        .text();
+        let events = event_of(finding).map_or(outcome.events, |event| event.0 + 1);
+        check_text(store, &part, events, at, findings);
+        let remark = words::outcome::remark(view.voice, finding);
+        let detail = words::outcome::detail(view.voice, view.setup.system_kind(), finding);
+        for addition in remark.into_iter().chain(detail) {
+            check_text(store, &addition.text(), events, at, findings);
+        }
     }
 }
 

@@ -110,7 +110,7 @@ fn write(store: &Store, key: &str, value: &str) {
     store.skip_still();
     assert_eq!(
         caption(store),
-        format!("{key}←{value} is committed, because a majority has stored it.")
+        format!("{key} = {value} is committed, because a majority has stored it.")
     );
 }
 
@@ -213,7 +213,7 @@ fn an_action_at_an_outcome_begins_a_new_story_also_in_the_past() {
         }
         let has_returned = (0..60).any(|_| {
             store.step_still(false);
-            store.view().outcome().is_some() && caption(&store).starts_with("e←1")
+            store.view().outcome().is_some() && caption(&store).starts_with("e = 1")
         });
         assert!(has_returned, "seed {seed}");
         write(&store, "g", "1");

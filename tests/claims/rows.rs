@@ -120,7 +120,7 @@ fn a_stale_read_names_its_key_and_brings_it_into_the_catalogs() {
         }
     }
     assert!(
-        caption().contains("reads b=2. That is stale: n1 already holds b=1."),
+        caption().contains("reads b = 2. That is stale: n1 already holds b = 1."),
         "{}",
         caption()
     );

@@ -51,3 +51,4 @@ pub use question::{Moment, Question, UnknownSubject};
 pub use reason::{Candidacy, Reason, Unknown};
 pub use refusal::{Refusal, refusal};
 pub use tally::Tally;
+pub use text::{is_book, value_with_key};

@@ -1,6 +1,6 @@
 //! The clients: what they wait for, and what they have heard.
 
-use glassraft_base::etcd_api::Response;
+use glassraft_base::etcd_api::{Error, Response};
 use glassraft_base::{NodeId, RequestId};
 use glassraft_run::{Asked, Exchange, NodeFrame, Told};
 use glassraft_world::{ClientMove, EventId, EventKind, SystemKind};
@@ -103,8 +103,17 @@ fn check_box(
         (None, "waiting …") => waits == 1,
         (None, says) if says.ends_with(" pending") => says == format!("{waits} pending"),
         (None, "✓ OK") => waits == 0 && matches!(response, Some((Ok(_), _))),
-        (None, "gave up") => waits == 0 && matches!(response, Some((Err(_), true))),
-        (None, "✕ error") => waits == 0 && matches!(response, Some((Err(_), false))),
+        (None, "no answer") => {
+            waits == 0
+                && matches!(
+                    response,
+                    Some((Err(_), true) | (Err(Error::DeadlineExceeded), _))
+                )
+        }
+        (None, "✕ error") => {
+            waits == 0
+                && matches!(response, Some((Err(error), false)) if *error != Error::DeadlineExceeded)
+        }
         (None, "no such key") => read.is_some_and(|read| read.kvs.is_empty()),
         (None, "reconnecting …") => rendered
             .frame

@@ -113,6 +113,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     },
     Claim {
+        says: &["clients/no-answer(node)"],
+        holds: |moment, args| {
+            failure(moment, args.node(0)).is_some_and(|(error, unknown)| {
+                !unknown && error.message() == "context deadline exceeded"
+            })
+        },
+    },
+    Claim {
         says: &["clients/gives-up(node)"],
         holds: |moment, args| failure(moment, args.node(0)).is_some_and(|(_, unknown)| unknown),
     },

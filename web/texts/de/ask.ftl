@@ -13,23 +13,23 @@ read-own = { $key } lokal bei { $node } lesen
 # delete = Delete
 delete = Löschen
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = linearisierbar: Eine Mehrheit bestätigt den Leader
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = Nie veraltet, weil erst eine Mehrheit den Leader bestätigt (linearisierbar).
 
-# by-log = linearizable: it goes through the leader's log
-by-log = linearisierbar: läuft über das Log des Leaders
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = Nie veraltet, weil es über das Log des Leaders läuft (linearisierbar).
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = Der Leader vertraut seiner Lease und fragt keine Mehrheit
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = Der Leader antwortet, ohne eine Mehrheit zu fragen, weil er eben erst bestätigt wurde (Lease).
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = wegen einer geänderten Regel vielleicht nicht linearisierbar
+# unsure = It may be out of date, because a rule was changed.
+unsure = Vielleicht veraltet, weil eine Regel geändert wurde.
 
-# serializable = serializable: quick, but may be stale
-serializable = serialisierbar: schnell, aber vielleicht veraltet
+# serializable = Quick, but it may be out of date (serializable).
+serializable = Schnell, aber vielleicht veraltet (serialisierbar).
 
-# local = quick, but may be stale
-local = schnell, aber vielleicht veraltet
+# local = Quick, but it may be out of date.
+local = Schnell, aber vielleicht veraltet.
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node } läuft nicht und kann daher nicht antworten.

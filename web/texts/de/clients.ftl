@@ -52,11 +52,11 @@ hears-failure = Der Client bei { $node } erhält FAILURE: Die Bedingung der Tran
 # failed = The request to { $node } failed: { $error }.
 failed = Die Anfrage an { $node } scheitert: { $error }.
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = Der Client bei { $node } gibt auf. Der Ausgang ist ungewiss: Die Anfrage kann trotzdem wirksam werden.
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = Der Client bei { $node } erhält keine Antwort. Der Ausgang ist ungewiss: Die Anfrage kann trotzdem wirksam werden.
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node } gibt auf: { $error }. Die Anfrage kann trotzdem wirksam werden.
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node } hat keine Antwort für seinen Client: { $error }. Die Anfrage kann trotzdem wirksam werden.
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = Lease { $lease } ist abgelaufen, also schlägt { $node } vor, sie zu widerrufen.
@@ -105,3 +105,6 @@ moves-watch = Der Client wechselt zu { $node } und setzt seinen Watch dort fort.
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = Der Client wechselt zu { $node }, um seine Lease dort zu verlängern.
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = Der Client bei { $node } erhält nicht rechtzeitig eine Antwort.

@@ -58,8 +58,8 @@ members = Die Mitgliederänderung ist committet, ein Quorum sind jetzt { $needed
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = Es zählt { $nodes } nicht mit, denn Learner haben keine Stimme.
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = etcd lehnt die Mitgliederänderung ab, weil zu wenige Voter verbunden waren, um ein Quorum zu behalten.
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = etcd lehnt die Mitgliedschaftsänderung ab, weil erst genügend Stimmberechtigte fünf Sekunden lang verbunden sein müssen.
 
 # each-of = each of { $entries }
 each-of = jeder der Einträge { $entries }
@@ -148,8 +148,8 @@ dropped = Der Cluster ist ohne das Verworfene ausgekommen.
 # majority = Only the side with { $nodes } can commit.
 majority = Nur die Seite mit { $nodes } kann committen.
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = Ohne Quorum scheitert jede Wahl bei { $nodes }, doch jede Wahl erhöht den Term.
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Ohne Quorum scheitert jede Wahl bei { $nodes }.
 
 # elections = That took { SPELL($count) } elections.
 elections = Dazu waren { $count } Wahlen nötig.

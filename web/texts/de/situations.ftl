@@ -13,10 +13,16 @@ no-other-node = Kein anderer Knoten läuft.
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = Sein Katalog ist leer.
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = Alle { SPELL($count) } Kataloge sind leer.
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = Alle { SPELL($count) } Kataloge sind gleich.
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node } hält sich für den Leader.
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = Alle { $count } Kataloge sind gleich.
 
 # identical = The catalogs of { $nodes } are identical.
@@ -76,8 +79,8 @@ requests = Anfragen in Log-Reihenfolge
 # told = client was told
 told = Antwort
 
-# write = { $key }←{ $value } at { $node }
-write = { $key }←{ $value } bei { $node }
+# write = { $write } at { $node }
+write = { $write } bei { $node }
 
 # read = read of { $key } at { $node }
 read = { $key } bei { $node } lesen

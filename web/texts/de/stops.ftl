@@ -112,8 +112,8 @@ read-is-logged = Der Commit des Reads wird beweisen, dass er noch Leader ist.
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = Die Kopie von { $node } kann veraltet sein, also fragt er { $leader }, wie viel committet ist.
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node } nimmt seinen Commit-Index { $index } als Read-Index und prüft mit Heartbeats, ob er noch Leader ist.
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node } hat bis Eintrag { $index } committet. Vor der Antwort prüft er mit Heartbeats, ob er noch Leader ist.
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = Die Antwort von { $from } bestätigt { $node } als Leader.
@@ -124,14 +124,14 @@ few-confirm = Das macht { $count } von { $of }, doch der Read braucht { $needed 
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = Das ist eine Mehrheit, also hat { $node } keinen Write verpasst.
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node } sendet { $to } den Read-Index { $index }.
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node } teilt { $to } mit, dass der Read Eintrag { $index } enthalten muss (Read-Index).
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node } erhält den Read-Index { $index } und hat sein Log schon so weit angewendet.
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node } erfährt, dass der Read Eintrag { $index } enthalten muss, den er schon angewendet hat.
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node } erhält den Read-Index { $index }, muss aber warten, bis er diesen Eintrag angewendet hat.
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node } erfährt, dass der Read Eintrag { $index } enthalten muss, und wartet, bis er ihn angewendet hat.
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = Das ist veraltet: { $node } hat schon { $value }.

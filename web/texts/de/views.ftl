@@ -196,9 +196,6 @@ reconnects = verbindet …
 # answered = ✓ OK
 answered = ✓ OK
 
-# gives-up = gave up
-gives-up = gab auf
-
 # failed = ✕ error
 failed = ✕ Fehler
 

@@ -8,12 +8,12 @@ read-own = Read { $node }'s own copy of { $key }
 delete = Delete
 
 # Below a read: how it is answered.
-by-majority = linearizable: a majority confirms the leader
-by-log = linearizable: it goes through the leader's log
-by-lease = the leader trusts its lease, and asks no majority
-unsure = may not be linearizable, because a rule was changed
-serializable = serializable: quick, but may be stale
-local = quick, but may be stale
+by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+unsure = It may be out of date, because a rule was changed.
+serializable = Quick, but it may be out of date (serializable).
+local = Quick, but it may be out of date.
 
 # What to expect of the node.
 down = { $node } is not running, so it cannot answer.

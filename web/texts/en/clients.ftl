@@ -29,8 +29,8 @@ hears-failure = The client at { $node } receives FAILURE: the transaction's cond
 # Errors.
 failed = The request to { $node } failed: { $error }.
 # After a timeout the outcome is unknown: the request may have taken effect already, may do so later, or may never.
-gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
+gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
 
 # Leases.
 lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
@@ -56,3 +56,4 @@ left-after-error = { $node } could not serve a client.
 moves-request = The client moves to { $node } and sends its request there.
 moves-watch = The client moves to { $node }, where its watch continues.
 moves-lease = The client moves to { $node } to renew its lease there.
+no-answer = The client at { $node } gets no answer in time.

@@ -37,7 +37,7 @@ unsettled = After { $time }, the cluster had not come to rest. Restoring its nod
 # Membership changes.
 members = The membership change is committed, so a quorum is now { SPELL($needed) } of { SPELL($of) }.
 learners = It does not count { $nodes }, because learners have no vote.
-unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
+unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
 
 # The fate of a write. $entry is its value, a phrase from entries.ftl, or one of the next three messages.
 each-of = each of { $entries }
@@ -79,7 +79,7 @@ dropped = The cluster has carried on without what was dropped.
 
 # These add to the sentences above.
 majority = Only the side with { $nodes } can commit.
-minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
+minority = Without a quorum, { $nodes } can win no election.
 elections = That took { SPELL($count) } elections.
 unaware = { $node } still believes that it leads.
 snapshot = It sent a snapshot in place of the entries that it had discarded.

@@ -7,8 +7,14 @@ leads = { $leader } is the leader.
 # After the sentence about the leader: the catalogs of the nodes that are up.
 no-other-node = No other node is running.
 only-catalog-is-empty = Its catalog is empty.
-all-are-empty = All { SPELL($count) } catalogs are empty.
-all-are-same = All { SPELL($count) } catalogs are identical.
+all-are-empty = { $count ->
+    [2] Both catalogs are empty.
+   *[other] All { SPELL($count) } catalogs are empty.
+}
+all-are-same = { $count ->
+    [2] Both catalogs are identical.
+   *[other] All { SPELL($count) } catalogs are identical.
+}
 running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.
 running-are-same = The { SPELL($count) } nodes that are up have identical catalogs.
 

@@ -28,7 +28,10 @@ claims = { $system ->
 }
 
 # Whether the catalogs agree. $newest is the node that has applied the most.
-all-identical = All { SPELL($count) } catalogs are identical.
+all-identical = { $count ->
+    [2] Both catalogs are identical.
+   *[other] All { SPELL($count) } catalogs are identical.
+}
 identical = The catalogs of { $nodes } are identical.
 differ = { $count ->
     [one] { $nodes }'s catalog differs from { $newest }'s.
@@ -39,7 +42,7 @@ differ = { $count ->
 no-requests = Your writes, reads and deletions will be listed here.
 requests = Requests, in log order
 told = client was told
-write = { $key }←{ $value } at { $node }
+write = { $write } at { $node }
 read = read of { $key } at { $node }
 deletion = deletion of { $key } at { $node }
 

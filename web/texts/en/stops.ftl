@@ -56,13 +56,13 @@ abandoned = The request to { $node } times out. Its client never got an OK, and 
 reads-locally = { $node } answers a read from its own copy, without asking any other node.
 read-is-logged = Committing the read will prove that it still leads.
 asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
-checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
+checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
 confirms = { $from }'s reply confirms { $node } as the leader.
 few-confirm = That makes { SPELL($count) } of { SPELL($of) }, but the read needs { SPELL($needed) }.
 most-confirm = That makes a majority, so { $node } has missed no write.
-grants-index = { $node } sends { $to } the read index, { $index }.
-has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
+grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
 stale = That is stale: { $node } already holds { $value }.
 stale-deleted = That is stale: { $node } has already deleted the key.
 

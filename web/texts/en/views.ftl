@@ -115,7 +115,6 @@ client-paused = paused
 a-lease = a lease
 reconnects = reconnecting …
 answered = ✓ OK
-gives-up = gave up
 failed = ✕ error
 
 # The same where there is no room for it.

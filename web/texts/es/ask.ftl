@@ -13,23 +13,23 @@ read-own = Leer la copia de { $key } en { $node }
 # delete = Delete
 delete = Borrar
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = linealizable: una mayoría ratifica al líder
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = Nunca obsoleta, porque antes una mayoría ratifica al líder (linealizable).
 
-# by-log = linearizable: it goes through the leader's log
-by-log = linealizable: pasa por el log del líder
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = Nunca obsoleta, porque pasa por el log del líder (linealizable).
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = el líder confía en su lease y no consulta a la mayoría
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = El líder responde sin preguntar a una mayoría, porque acaba de ser ratificado (un lease).
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = puede no ser linealizable, porque se cambió una regla
+# unsure = It may be out of date, because a rule was changed.
+unsure = Puede ser obsoleta, porque se cambió una regla.
 
-# serializable = serializable: quick, but may be stale
-serializable = serializable: rápida, pero puede ser obsoleta
+# serializable = Quick, but it may be out of date (serializable).
+serializable = Rápida, pero puede ser obsoleta (serializable).
 
-# local = quick, but may be stale
-local = rápida, pero puede ser obsoleta
+# local = Quick, but it may be out of date.
+local = Rápida, pero puede ser obsoleta.
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node } no está en marcha, así que no puede responder.

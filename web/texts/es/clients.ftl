@@ -52,11 +52,11 @@ hears-failure = El cliente de { $node } recibe FAILURE: la condición de la tran
 # failed = The request to { $node } failed: { $error }.
 failed = La petición a { $node } falló: { $error }.
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = El cliente de { $node } desiste sin conocer el resultado: la petición puede surtir efecto de todos modos.
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = El cliente de { $node } se queda sin respuesta y no conoce el resultado: la petición puede surtir efecto de todos modos.
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node } desiste: { $error }. La petición puede surtir efecto de todos modos.
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node } deja a su cliente sin respuesta: { $error }. La petición puede surtir efecto de todos modos.
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = El lease { $lease } ha expirado, así que { $node } propone revocarlo.
@@ -105,3 +105,6 @@ moves-watch = El cliente pasa a { $node }, donde sigue observando.
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = El cliente pasa a { $node } para renovar allí su lease.
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = El cliente de { $node } no recibe respuesta a tiempo.

@@ -58,8 +58,8 @@ members = El cambio de miembros está confirmado, y el quórum es ahora { $neede
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = No cuenta a { $nodes }, porque los aprendices no votan.
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = etcd rechaza el cambio de miembros, porque había pocos votantes conectados para conservar el quórum.
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = etcd rechaza el cambio de miembros, porque antes exige que suficientes votantes lleven cinco segundos conectados.
 
 # each-of = each of { $entries }
 each-of = cada una de las entradas { $entries }
@@ -148,8 +148,8 @@ dropped = El clúster ha seguido adelante sin lo descartado.
 # majority = Only the side with { $nodes } can commit.
 majority = Solo el lado de { $nodes } puede confirmar.
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = Sin quórum, toda elección de { $nodes } fracasa, aunque cada una aumenta el mandato.
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Sin quórum, toda elección de { $nodes } fracasa.
 
 # elections = That took { SPELL($count) } elections.
 elections = Hicieron falta { $count } elecciones.

@@ -13,10 +13,16 @@ no-other-node = No hay ningún otro nodo activo.
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = Su catálogo está vacío.
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = Los { SPELL($count) } catálogos están vacíos.
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = Los { SPELL($count) } catálogos son idénticos.
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node } se considera el líder.
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = Los { $count } catálogos son idénticos.
 
 # identical = The catalogs of { $nodes } are identical.
@@ -76,8 +79,8 @@ requests = Peticiones, en el orden del log
 # told = client was told
 told = respuesta
 
-# write = { $key }←{ $value } at { $node }
-write = { $key }←{ $value } en { $node }
+# write = { $write } at { $node }
+write = { $write } vía { $node }
 
 # read = read of { $key } at { $node }
 read = leer { $key } en { $node }

@@ -112,8 +112,8 @@ read-is-logged = Confirmar la lectura demostrará que sigue siendo el líder.
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = { $node } puede tener una copia obsoleta, así que pregunta a { $leader } hasta dónde se ha confirmado.
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node } toma su índice de commit, { $index }, como índice de lectura y comprueba con latidos que aún es líder.
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node } ha confirmado hasta la entrada { $index }. Antes de responder, comprueba con latidos que aún es líder.
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = La respuesta de { $from } ratifica a { $node } como líder.
@@ -124,14 +124,14 @@ few-confirm = Con eso suma { $count } de { $of }, pero la lectura necesita { $ne
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = Ya hay mayoría, así que a { $node } no le falta ninguna escritura.
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node } envía a { $to } el índice de lectura, { $index }.
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node } dice a { $to } que la lectura debe incluir la entrada { $index } (el índice de lectura).
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node } recibe el índice de lectura, { $index }, y ya ha aplicado su log hasta ahí.
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node } se entera de que la lectura debe incluir la entrada { $index }, que ya ha aplicado.
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node } recibe el índice de lectura, { $index }, pero debe esperar hasta haber aplicado esa entrada.
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node } se entera de que la lectura debe incluir la entrada { $index }, así que espera a haberla aplicado.
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = Es un dato obsoleto: { $node } ya tiene { $value }.

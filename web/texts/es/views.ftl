@@ -199,9 +199,6 @@ reconnects = reconecta…
 # answered = ✓ OK
 answered = ✓ OK
 
-# gives-up = gave up
-gives-up = desiste
-
 # failed = ✕ error
 failed = ✕ error
 

@@ -13,23 +13,23 @@ read-own = Lire la copie de { $key } sur { $node }
 # delete = Delete
 delete = Supprimer
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = linéarisable : une majorité confirme le leader
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = Jamais périmée, car une majorité confirme d’abord le leader (linéarisable).
 
-# by-log = linearizable: it goes through the leader's log
-by-log = linéarisable : passe par le journal du leader
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = Jamais périmée, car elle passe par le journal du leader (linéarisable).
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = le leader se fie à son bail, sans consulter de majorité
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = Le leader répond sans consulter de majorité, car il vient d’être confirmé (un bail).
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = peut ne pas être linéarisable, car une règle a été modifiée
+# unsure = It may be out of date, because a rule was changed.
+unsure = Elle peut être périmée, car une règle a été modifiée.
 
-# serializable = serializable: quick, but may be stale
-serializable = sérialisable : rapide, mais peut être périmée
+# serializable = Quick, but it may be out of date (serializable).
+serializable = Rapide, mais peut-être périmée (sérialisable).
 
-# local = quick, but may be stale
-local = rapide, mais peut être périmée
+# local = Quick, but it may be out of date.
+local = Rapide, mais peut-être périmée.
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node } est arrêté et ne peut donc pas répondre.

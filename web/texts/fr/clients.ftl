@@ -52,11 +52,11 @@ hears-failure = Le client de { $node } reçoit FAILURE : la condition de la tra
 # failed = The request to { $node } failed: { $error }.
 failed = La requête à { $node } a échoué : { $error }.
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = Le client de { $node } abandonne sans connaître l’issue : la requête peut tout de même prendre effet.
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = Le client de { $node } ne reçoit pas de réponse et ignore l’issue : la requête peut tout de même prendre effet.
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node } abandonne : { $error }. La requête peut tout de même prendre effet.
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node } n’a pas de réponse pour son client : { $error }. La requête peut tout de même prendre effet.
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = Le bail { $lease } a expiré, donc { $node } propose de le révoquer.
@@ -105,3 +105,6 @@ moves-watch = Le client passe à { $node }, où son watch continue.
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = Le client passe à { $node } pour y renouveler son bail.
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = Le client de { $node } ne reçoit pas de réponse à temps.

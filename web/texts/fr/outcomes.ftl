@@ -58,8 +58,8 @@ members = Le changement de membres est validé, et le quorum est désormais de {
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = Il ne compte pas { $nodes }, faute de droit de vote.
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = etcd refuse le changement de membres, car trop peu de votants étaient connectés pour garder un quorum.
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = etcd refuse le changement de membres, car il exige d’abord qu’assez de votants soient connectés depuis cinq secondes.
 
 # each-of = each of { $entries }
 each-of = chacune des entrées { $entries }
@@ -148,8 +148,8 @@ dropped = Le cluster a continué sans ce qui a été perdu.
 # majority = Only the side with { $nodes } can commit.
 majority = Seul le côté de { $nodes } peut valider.
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = Sans quorum, toute élection de { $nodes } échoue, mais chacune augmente le mandat.
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Sans quorum, toute élection de { $nodes } échoue.
 
 # elections = That took { SPELL($count) } elections.
 elections = Il a fallu { $count } élections.

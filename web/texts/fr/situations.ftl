@@ -13,10 +13,16 @@ no-other-node = Aucun autre nœud n’est en marche.
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = Son catalogue est vide.
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = Les { SPELL($count) } catalogues sont vides.
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = Les { SPELL($count) } catalogues sont identiques.
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

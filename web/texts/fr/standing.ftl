@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node } se considère comme le leader.
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = Les { $count } catalogues sont identiques.
 
 # identical = The catalogs of { $nodes } are identical.
@@ -76,8 +79,8 @@ requests = Requêtes, dans l’ordre du journal
 # told = client was told
 told = réponse
 
-# write = { $key }←{ $value } at { $node }
-write = { $key }←{ $value } sur { $node }
+# write = { $write } at { $node }
+write = { $write } via { $node }
 
 # read = read of { $key } at { $node }
 read = lire { $key } sur { $node }

@@ -112,8 +112,8 @@ read-is-logged = Valider la lecture prouvera qu’il est toujours leader.
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = La copie de { $node } peut être périmée, donc il demande à { $leader } ce qui est validé.
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node } prend son index de commit, { $index }, comme index de lecture et vérifie par des heartbeats qu’il est encore leader.
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node } a validé jusqu’à l’entrée { $index }. Avant de répondre, il vérifie par des heartbeats qu’il est encore leader.
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = La réponse de { $from } confirme { $node } comme leader.
@@ -124,14 +124,14 @@ few-confirm = Cela fait { $count } sur { $of }, mais il en faut { $needed } pour
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = Cela fait une majorité, donc { $node } n’a manqué aucune écriture.
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node } envoie à { $to } l’index de lecture, { $index }.
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node } indique à { $to } que la lecture doit inclure l’entrée { $index } (l’index de lecture).
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node } reçoit l’index de lecture, { $index }, et a déjà appliqué son journal jusque-là.
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node } apprend que la lecture doit inclure l’entrée { $index }, qu’il a déjà appliquée.
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node } reçoit l’index de lecture, { $index }, mais doit attendre d’avoir appliqué cette entrée.
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node } apprend que la lecture doit inclure l’entrée { $index }, et attend donc de l’avoir appliquée.
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = C’est périmé : { $node } détient déjà { $value }.

@@ -202,9 +202,6 @@ reconnects = reconnexion…
 # answered = ✓ OK
 answered = ✓ OK
 
-# gives-up = gave up
-gives-up = abandon
-
 # failed = ✕ error
 failed = ✕ erreur
 

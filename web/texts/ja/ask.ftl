@@ -13,23 +13,23 @@ read-own = { $node }の手元の{ $key }を読む
 # delete = Delete
 delete = 削除
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = 線形化可能：過半数がリーダーを承認
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = 先に過半数がリーダーを承認するので、必ず最新です（線形化可能）。
 
-# by-log = linearizable: it goes through the leader's log
-by-log = 線形化可能：リーダーのログを経由
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = リーダーのログを経由するので、必ず最新です（線形化可能）。
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = リーダーはリースを信頼し、過半数に確認しない
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = リーダーは承認されたばかりなので、過半数に尋ねずに答えます（リース）。
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = ルールが変更されたため、線形化可能とは限らない
+# unsure = It may be out of date, because a rule was changed.
+unsure = ルールが変更されたため、古い値の場合があります。
 
-# serializable = serializable: quick, but may be stale
-serializable = 直列化可能：速いが、古い値の場合がある
+# serializable = Quick, but it may be out of date (serializable).
+serializable = 速いものの、古い値の場合があります（直列化可能）。
 
-# local = quick, but may be stale
-local = 速いが、古い値の場合がある
+# local = Quick, but it may be out of date.
+local = 速いものの、古い値の場合があります。
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node }は動いていないため、応答できません。

@@ -52,11 +52,11 @@ hears-failure = トランザクションの条件が成立せず、{ $node }の�
 # failed = The request to { $node } failed: { $error }.
 failed = { $node }への要求が失敗しました：{ $error }。
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = { $node }のクライアントが待つのを諦めます。結果は不明で、要求は反映されるかもしれません。
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = { $node }のクライアントは応答なしに終わります。結果は不明で、要求は反映されるかもしれません。
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node }が処理を諦めます：{ $error }。それでも要求は反映されるかもしれません。
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node }のクライアントは応答なしに終わります：{ $error }。それでも要求は反映されるかもしれません。
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = リース{ $lease }が失効したため、{ $node }が取り消しを提案します。
@@ -102,3 +102,6 @@ moves-watch = クライアントは{ $node }に移り、そこでウォッチを
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = クライアントは{ $node }に移り、そこでリースを更新します。
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = { $node }のクライアントは時間内に応答を得られません。

@@ -58,8 +58,8 @@ members = メンバー変更がコミットされ、過半数は{ $of }台中{ $
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = { $nodes }には投票権がないので、数に入りません。
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = 過半数を保つには接続済みの投票ノードが足りないため、etcdはメンバー変更を拒否します。
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = etcdはメンバー変更を拒否します。十分な数の投票者が5秒間つながっていることが先に必要だからです。
 
 # each-of = each of { $entries }
 each-of = { $entries }
@@ -148,8 +148,8 @@ dropped = クラスタは、破棄されたメッセージなしで動き続け�
 # majority = Only the side with { $nodes } can commit.
 majority = コミットできるのは{ $nodes }の側だけです。
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = 過半数のない{ $nodes }は選挙に勝てませんが、選挙のたびに任期は増えます。
+# minority = Without a quorum, { $nodes } can win no election.
+minority = 過半数のない{ $nodes }は選挙に勝てません。
 
 # elections = That took { SPELL($count) } elections.
 elections = 選挙は{ $count }回かかりました。

@@ -13,10 +13,16 @@ no-other-node = 他に稼働中のノードはありません。
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = カタログは空です。
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = カタログは{ $count }台とも空です。
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = カタログは{ $count }台とも同じです。
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node }は自分がリーダーだと思っています。
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = { $count }台のカタログはすべて同じです。
 
 # identical = The catalogs of { $nodes } are identical.
@@ -73,8 +76,8 @@ requests = 要求（ログの順）
 # told = client was told
 told = 応答
 
-# write = { $key }←{ $value } at { $node }
-write = { $node }で{ $key }←{ $value }
+# write = { $write } at { $node }
+write = { $node }で{ $write }
 
 # read = read of { $key } at { $node }
 read = { $node }で{ $key }を読み取り

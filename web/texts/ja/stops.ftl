@@ -112,8 +112,8 @@ read-is-logged = この読み取りをコミットできれば、今もリーダ
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = { $node }のコピーは古いかもしれないので、どこまでコミット済みかを{ $leader }に尋ねます。
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node }はコミットインデックス{ $index }を読み取りインデックスとし、今もリーダーかをハートビートで確認します。
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node }はエントリ{ $index }までコミット済みです。答える前に、今もリーダーかをハートビートで確認します。
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = { $from }が応答し、{ $node }をリーダーと承認します。
@@ -124,14 +124,14 @@ few-confirm = これで{ $of }台中{ $count }台ですが、読み取りには{
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = これで過半数なので、{ $node }が見逃した書き込みはありません。
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node }が{ $to }に読み取りインデックス{ $index }を送ります。
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node }は{ $to }に、読み取りにはエントリ{ $index }まで必要だと伝えます（読み取りインデックス）。
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node }が読み取りインデックス{ $index }を受け取ります。ログはそこまで適用済みです。
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node }は、読み取りにエントリ{ $index }まで必要だと知ります。そこまでは適用済みです。
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node }は読み取りインデックス{ $index }を受け取りますが、そのエントリを適用するまで待つ必要があります。
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node }は、読み取りにエントリ{ $index }まで必要だと知り、それを適用するまで待ちます。
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = これは古い結果です。{ $node }にはすでに{ $value }があります。

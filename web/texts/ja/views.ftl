@@ -187,9 +187,6 @@ reconnects = 再接続中…
 # answered = ✓ OK
 answered = ✓ OK
 
-# gives-up = gave up
-gives-up = 断念
-
 # failed = ✕ error
 failed = ✕ エラー
 

@@ -13,23 +13,23 @@ read-own = Ler a cópia de { $key } em { $node }
 # delete = Delete
 delete = Excluir
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = linearizável: uma maioria confirma o líder
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = Nunca obsoleta, pois antes uma maioria confirma o líder (linearizável).
 
-# by-log = linearizable: it goes through the leader's log
-by-log = linearizável: passa pelo log do líder
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = Nunca obsoleta, pois passa pelo log do líder (linearizável).
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = o líder confia no lease e não consulta a maioria
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = O líder responde sem consultar uma maioria, pois acabou de ser confirmado (um lease).
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = pode não ser linearizável, pois uma regra foi alterada
+# unsure = It may be out of date, because a rule was changed.
+unsure = Pode ser obsoleta, pois uma regra foi alterada.
 
-# serializable = serializable: quick, but may be stale
-serializable = serializável: rápida, mas pode ser obsoleta
+# serializable = Quick, but it may be out of date (serializable).
+serializable = Rápida, mas pode ser obsoleta (serializável).
 
-# local = quick, but may be stale
-local = rápida, mas pode ser obsoleta
+# local = Quick, but it may be out of date.
+local = Rápida, mas pode ser obsoleta.
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node } não está em execução, então não pode responder.

@@ -52,11 +52,11 @@ hears-failure = O cliente em { $node } recebe FAILURE: a condição da transaç�
 # failed = The request to { $node } failed: { $error }.
 failed = A requisição a { $node } falhou: { $error }.
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = O cliente em { $node } desiste sem saber o resultado: mesmo assim, a requisição pode ter efeito.
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = O cliente em { $node } fica sem resposta e não sabe o resultado: mesmo assim, a requisição pode ter efeito.
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node } desiste: { $error }. Mesmo assim, a requisição pode ter efeito.
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node } deixa seu cliente sem resposta: { $error }. Mesmo assim, a requisição pode ter efeito.
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = O lease { $lease } expirou, então { $node } propõe revogá-lo.
@@ -105,3 +105,6 @@ moves-watch = O cliente passa para { $node }, onde continua observando.
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = O cliente passa para { $node } para renovar seu lease ali.
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = O cliente em { $node } não recebe resposta a tempo.

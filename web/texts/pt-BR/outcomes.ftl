@@ -58,8 +58,8 @@ members = A mudança de membros foi efetivada, e o quórum agora é { $needed } 
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = Ele não conta { $nodes }, pois aprendizes não votam.
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = O etcd recusa a mudança de membros, pois havia poucos votantes conectados para manter o quórum.
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = O etcd recusa a mudança de membros, pois antes exige que votantes suficientes estejam conectados há cinco segundos.
 
 # each-of = each of { $entries }
 each-of = cada uma das entradas { $entries }
@@ -148,8 +148,8 @@ dropped = O cluster seguiu adiante sem o que foi descartado.
 # majority = Only the side with { $nodes } can commit.
 majority = Só o lado de { $nodes } pode efetivar.
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = Sem quórum, toda eleição de { $nodes } fracassa, embora cada uma aumente o mandato.
+# minority = Without a quorum, { $nodes } can win no election.
+minority = Sem quórum, toda eleição de { $nodes } fracassa.
 
 # elections = That took { SPELL($count) } elections.
 elections = Foram necessárias { $count } eleições.

@@ -13,10 +13,16 @@ no-other-node = Nenhum outro nó está no ar.
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = Seu catálogo está vazio.
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = Os { SPELL($count) } catálogos estão vazios.
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = Os { SPELL($count) } catálogos são idênticos.
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node } se considera o líder.
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = Os { $count } catálogos são idênticos.
 
 # identical = The catalogs of { $nodes } are identical.
@@ -76,8 +79,8 @@ requests = Requisições, na ordem do log
 # told = client was told
 told = resposta
 
-# write = { $key }←{ $value } at { $node }
-write = { $key }←{ $value } em { $node }
+# write = { $write } at { $node }
+write = { $write } via { $node }
 
 # read = read of { $key } at { $node }
 read = ler { $key } em { $node }

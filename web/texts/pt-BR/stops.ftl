@@ -112,8 +112,8 @@ read-is-logged = Efetivar a leitura provará que ele ainda lidera.
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = A cópia de { $node } pode estar obsoleta, então ele pergunta a { $leader } quanto já foi efetivado.
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node } usa seu índice de commit, { $index }, como índice de leitura e envia heartbeats para verificar se ainda lidera.
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node } efetivou até a entrada { $index }. Antes de responder, envia heartbeats para verificar se ainda lidera.
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = A resposta de { $from } confirma { $node } como líder.
@@ -124,14 +124,14 @@ few-confirm = Isso dá { $count } de { $of }, mas a leitura precisa de { $needed
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = Isso forma a maioria, então não falta nenhuma escrita a { $node }.
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node } envia a { $to } o índice de leitura, { $index }.
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node } diz a { $to } que a leitura deve incluir a entrada { $index } (o índice de leitura).
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node } recebe o índice de leitura, { $index }, e já aplicou o log até ali.
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node } fica sabendo que a leitura deve incluir a entrada { $index }, que já aplicou.
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node } recebe o índice de leitura, { $index }, mas precisa esperar até aplicar essa entrada.
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node } fica sabendo que a leitura deve incluir a entrada { $index }, e por isso espera até aplicá-la.
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = Isso está obsoleto: { $node } já tem { $value }.

@@ -13,23 +13,23 @@ read-own = 读取 { $node } 本地的 { $key }
 # delete = Delete
 delete = 删除
 
-# by-majority = linearizable: a majority confirms the leader
-by-majority = 线性一致读：由多数派确认领导者
+# by-majority = Never out of date, because a majority confirms the leader first (linearizable).
+by-majority = 先由多数派确认领导者，所以绝不会过时（线性一致）。
 
-# by-log = linearizable: it goes through the leader's log
-by-log = 线性一致读：经过领导者的日志
+# by-log = Never out of date, because it goes through the leader's log (linearizable).
+by-log = 经过领导者的日志，所以绝不会过时（线性一致）。
 
-# by-lease = the leader trusts its lease, and asks no majority
-by-lease = 领导者依赖租约，不向多数派确认
+# by-lease = The leader answers without asking a majority, because it was confirmed a moment ago (a lease).
+by-lease = 领导者刚被确认过，所以不询问多数派就作答（租约）。
 
-# unsure = may not be linearizable, because a rule was changed
-unsure = 规则已被修改，不一定线性一致
+# unsure = It may be out of date, because a rule was changed.
+unsure = 规则已被修改，所以可能过时。
 
-# serializable = serializable: quick, but may be stale
-serializable = 串行读：快，但可能陈旧
+# serializable = Quick, but it may be out of date (serializable).
+serializable = 快，但可能过时（串行读）。
 
-# local = quick, but may be stale
-local = 快，但可能陈旧
+# local = Quick, but it may be out of date.
+local = 快，但可能过时。
 
 # down = { $node } is not running, so it cannot answer.
 down = { $node } 没有运行，无法响应。

@@ -52,11 +52,11 @@ hears-failure = { $node } 的客户端收到 FAILURE：事务的条件不成立�
 # failed = The request to { $node } failed: { $error }.
 failed = 发往 { $node } 的请求失败：{ $error }。
 
-# gives-up = The client at { $node } gives up, so the outcome is unknown: the request may take effect anyway.
-gives-up = { $node } 的客户端放弃等待，因此结果未知：请求仍有可能生效。
+# gives-up = The client at { $node } gets no answer, so the outcome is unknown: the request may take effect anyway.
+gives-up = { $node } 的客户端没有得到答复，因此结果未知：请求仍有可能生效。
 
-# node-gives-up = { $node } gives up: { $error }. The request may take effect anyway.
-node-gives-up = { $node } 放弃等待：{ $error }。请求仍有可能生效。
+# node-gives-up = { $node } has no answer for its client: { $error }. The request may take effect anyway.
+node-gives-up = { $node } 没有答复可给客户端：{ $error }。请求仍有可能生效。
 
 # lease-expired = Lease { $lease } has expired, so { $node } proposes revoking it.
 lease-expired = 租约 { $lease } 已过期，于是 { $node } 提议撤销它。
@@ -102,3 +102,6 @@ moves-watch = 客户端转到 { $node }，在那里继续监听。
 
 # moves-lease = The client moves to { $node } to renew its lease there.
 moves-lease = 客户端转到 { $node }，在那里续约。
+
+# no-answer = The client at { $node } gets no answer in time.
+no-answer = { $node } 的客户端没有及时得到答复。

@@ -58,8 +58,8 @@ members = 成员变更已提交，多数现在是 { $of } 个中的 { $needed } 
 # learners = It does not count { $nodes }, because learners have no vote.
 learners = 学习者没有投票权，因此不计入 { $nodes }。
 
-# unhealthy = etcd refuses the membership change, because too few voters have been connected to keep a quorum.
-unhealthy = 已连接的投票节点太少，无法保住多数，etcd 拒绝了成员变更。
+# unhealthy = etcd refuses the membership change, because it first wants enough voters to have been connected for five seconds.
+unhealthy = etcd 拒绝了成员变更，因为它要求先有足够的投票者已连接满五秒。
 
 # each-of = each of { $entries }
 each-of = { $entries }
@@ -148,8 +148,8 @@ dropped = 没有被丢弃的那些消息，集群照样继续运行。
 # majority = Only the side with { $nodes } can commit.
 majority = 只有 { $nodes } 一侧能提交。
 
-# minority = Without a quorum, { $nodes } can win no election, although every election raises the term.
-minority = { $nodes } 没有多数，无法赢得选举，但每次选举都会增加任期。
+# minority = Without a quorum, { $nodes } can win no election.
+minority = { $nodes } 没有多数，无法赢得选举。
 
 # elections = That took { SPELL($count) } elections.
 elections = 为此进行了 { $count } 次选举。

@@ -13,10 +13,16 @@ no-other-node = 没有其他节点在运行。
 # only-catalog-is-empty = Its catalog is empty.
 only-catalog-is-empty = 它的目录是空的。
 
-# all-are-empty = All { SPELL($count) } catalogs are empty.
+# all-are-empty = { $count ->
+#     [2] Both catalogs are empty.
+#    *[other] All { SPELL($count) } catalogs are empty.
+# }
 all-are-empty = { SPELL($count) }份目录都是空的。
 
-# all-are-same = All { SPELL($count) } catalogs are identical.
+# all-are-same = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-are-same = { SPELL($count) }份目录完全一致。
 
 # running-are-empty = The { SPELL($count) } nodes that are up have empty catalogs.

@@ -52,7 +52,10 @@ claims = { $system ->
    *[other] { $node } 认为自己是领导者。
 }
 
-# all-identical = All { SPELL($count) } catalogs are identical.
+# all-identical = { $count ->
+#     [2] Both catalogs are identical.
+#    *[other] All { SPELL($count) } catalogs are identical.
+# }
 all-identical = { $count } 份目录完全一致。
 
 # identical = The catalogs of { $nodes } are identical.
@@ -73,8 +76,8 @@ requests = 请求（按日志顺序）
 # told = client was told
 told = 答复
 
-# write = { $key }←{ $value } at { $node }
-write = 在 { $node } 写入 { $key }←{ $value }
+# write = { $write } at { $node }
+write = 在 { $node } 写入 { $write }
 
 # read = read of { $key } at { $node }
 read = 在 { $node } 读取 { $key }

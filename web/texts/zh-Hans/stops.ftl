@@ -112,8 +112,8 @@ read-is-logged = 提交这次读取就能证明它仍是领导者。
 # asks-for-index = { $node }'s copy may be stale, so it asks { $leader } how much is committed.
 asks-for-index = { $node } 的副本可能已陈旧，所以它询问 { $leader } 提交到了哪里。
 
-# checks = { $node } takes its commit index, { $index }, as the read index, and sends heartbeats to check that it still leads.
-checks = { $node } 以自己的提交索引 { $index } 为读索引，并发送心跳确认自己仍是领导者。
+# checks = { $node } has committed up to entry { $index }. Before it answers, it sends heartbeats to check that it still leads.
+checks = { $node } 已提交到条目 { $index }。作答之前，它先发送心跳确认自己仍是领导者。
 
 # confirms = { $from }'s reply confirms { $node } as the leader.
 confirms = { $from } 的回复确认 { $node } 是领导者。
@@ -124,14 +124,14 @@ few-confirm = 现在 { $of } 个中有 { $count } 个，但读取需要 { $neede
 # most-confirm = That makes a majority, so { $node } has missed no write.
 most-confirm = 这已构成多数派，所以 { $node } 没有漏掉任何写入。
 
-# grants-index = { $node } sends { $to } the read index, { $index }.
-grants-index = { $node } 把读索引 { $index } 发给 { $to }。
+# grants-index = { $node } tells { $to } that the read must include entry { $index } (the read index).
+grants-index = { $node } 告诉 { $to }，这次读必须包含条目 { $index }（读索引）。
 
-# has-index = { $node } receives the read index, { $index }, and has applied its log that far.
-has-index = { $node } 收到读索引 { $index }，它的日志已应用到该处。
+# has-index = { $node } learns that the read must include entry { $index }, which it has already applied.
+has-index = { $node } 得知这次读必须包含条目 { $index }，而它已经应用了该条目。
 
-# awaits-index = { $node } receives the read index, { $index }, but has to wait until it has applied that entry.
-awaits-index = { $node } 收到读索引 { $index }，但必须等到自己应用了该条目。
+# awaits-index = { $node } learns that the read must include entry { $index }, so it waits until it has applied that entry.
+awaits-index = { $node } 得知这次读必须包含条目 { $index }，所以要等到自己应用了该条目。
 
 # stale = That is stale: { $node } already holds { $value }.
 stale = 这是陈旧的结果：{ $node } 上已是 { $value }。

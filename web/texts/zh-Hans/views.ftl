@@ -193,9 +193,6 @@ reconnects = 重连中…
 # answered = ✓ OK
 answered = ✓ OK
 
-# gives-up = gave up
-gives-up = 放弃
-
 # failed = ✕ error
 failed = ✕ 错误
 

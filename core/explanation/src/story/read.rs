@@ -92,13 +92,13 @@ impl Read {
             }
             Fact::Answered { client, reply } if *client == self.client => Some(reply.into()),
             Fact::Left { client, .. } if *client == self.client => {
-                Some(StoryEvent::Failed(String::new()))
+                Some(StoryEvent::Unanswered(String::new()))
             }
             _ => self.at_node(node, fact, frame),
         };
         self.has_ended = matches!(
             story_event,
-            Some(StoryEvent::Responded | StoryEvent::Failed(_))
+            Some(StoryEvent::Responded | StoryEvent::Failed(_) | StoryEvent::Unanswered(_))
         );
         let found = self
             .has_ended

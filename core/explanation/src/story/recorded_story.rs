@@ -98,6 +98,7 @@ impl RecordedStory {
                     | StoryEvent::CaughtUp
                     | StoryEvent::Found(_)
                     | StoryEvent::Failed(_)
+                    | StoryEvent::Unanswered(_)
             );
         let is_link = matches!(
             story_event,

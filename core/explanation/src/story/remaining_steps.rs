@@ -85,7 +85,10 @@ pub(super) fn ahead(
             if lacks(lines, |story_event| {
                 matches!(
                     story_event,
-                    StoryEvent::Found(_) | StoryEvent::Failed(_) | StoryEvent::Responded
+                    StoryEvent::Found(_)
+                        | StoryEvent::Failed(_)
+                        | StoryEvent::Unanswered(_)
+                        | StoryEvent::Responded
                 )
             }) =>
         {
@@ -153,7 +156,10 @@ fn of_entry(lines: &[Line], has_followers: bool) -> Vec<(Ahead, bool)> {
         return vec![(
             Ahead::Response,
             lacks(lines, |story_event| {
-                matches!(story_event, StoryEvent::Responded | StoryEvent::Failed(_))
+                matches!(
+                    story_event,
+                    StoryEvent::Responded | StoryEvent::Failed(_) | StoryEvent::Unanswered(_)
+                )
             }),
         )];
     };

@@ -66,6 +66,7 @@ impl Stage {
             | E::AppliedAndResponded
             | E::Responded
             | E::Failed(_)
+            | E::Unanswered(_)
             | E::Found(_) => Self::Answer,
             E::Read(_) | E::Confirmed | E::Convinced => Self::Confirmation,
             E::Applied

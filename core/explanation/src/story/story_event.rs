@@ -64,6 +64,8 @@ pub enum StoryEvent {
     Responded,
     /// The node's client receives this error.
     Failed(String),
+    /// The client gets no answer, because its request has timed out or its connection has broken. It may have printed why.
+    Unanswered(String),
     /// The node crashes, and keeps the entry if it had it.
     Crashed,
     /// The node crashes before the entry is on its disk.
@@ -146,7 +148,8 @@ impl From<&Reply> for StoryEvent {
     fn from(reply: &Reply) -> Self {
         match reply {
             Reply::Done => Self::Responded,
-            Reply::Refused(error) | Reply::Missing(error) => Self::Failed(error.clone()),
+            Reply::Refused(error) => Self::Failed(error.clone()),
+            Reply::Missing(error) => Self::Unanswered(error.clone()),
         }
     }
 }

@@ -165,7 +165,7 @@ impl Write {
                 _,
             ) if self.client == Some(*client) => {
                 self.client = None;
-                Some(StoryEvent::Failed(String::new()))
+                Some(StoryEvent::Unanswered(String::new()))
             }
             (Fact::Crashed { .. }, _) if self.lacks_leader() => Some(StoryEvent::Crashed),
             (Fact::Stood { .. }, _) if self.lacks_leader() => Some(StoryEvent::Stood(None)),

@@ -123,7 +123,6 @@ pub(super) fn claim(claim: &Claim) -> Wording {
     }
 }
 
-/// A write as the log shows it.
-fn write(key: &[u8], value: &[u8]) -> String {
-    format!("{}←{}", shown(key), shown(value))
+fn write(key: &[u8], value: &[u8]) -> Wording {
+    super::value_with_key(&shown(key).to_string(), &shown(value).to_string())
 }

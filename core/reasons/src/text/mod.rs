@@ -9,6 +9,9 @@ mod nodes;
 mod obstacles;
 mod outlooks;
 mod reasons;
+mod writes;
+
+pub use writes::{is_book, value_with_key};
 
 use glassraft_base::{Wording, wording};
 

@@ -84,7 +84,9 @@ pub(super) const CLAIMS: &[Claim] = &[
 
 /// The beginning of a value that a caption has shortened, or has named with its key.
 fn beginning(name: &str) -> &str {
-    name.rsplit(['←', '='])
+    let title = name.split(" on shelf ").next().unwrap_or(name);
+    title
+        .rsplit(" = ")
         .next()
         .and_then(|value| value.split('…').next())
         .unwrap_or(name)

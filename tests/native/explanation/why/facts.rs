@@ -164,3 +164,21 @@ fn exists(obstacle: Obstacle, frame: &Frame) -> bool {
         _ => true,
     }
 }
+
+#[test]
+fn only_a_title_on_a_numbered_shelf_is_named_as_a_book() {
+    for (key, value, said) in [
+        ("/shelf/5", "emma", "emma on shelf 5"),
+        ("shelf:12", "emma", "emma on shelf 12"),
+        ("/shelf-5", "Émile", "Émile on shelf 5"),
+        ("/shelf/5", "1984", "/shelf/5 = 1984"),
+        ("/shelf/top", "emma", "/shelf/top = emma"),
+        ("/shelf/", "emma", "/shelf/ = emma"),
+        ("x", "1", "x = 1"),
+    ] {
+        assert_eq!(
+            glassraft_reasons::value_with_key(key, value).to_string(),
+            said
+        );
+    }
+}

@@ -162,3 +162,6 @@ ahead-contact = Ein Leiter meldet sich
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = Der Assistent ordnet alle gültigen Karten ein
+
+# unanswered = The reader gets no answer
+unanswered = Der Leser erhält keine Antwort

@@ -58,3 +58,4 @@ ahead-confirmation = A majority confirms the head librarian
 ahead-result = The reader receives a value or an error
 ahead-contact = A head librarian makes contact
 ahead-catching-up = The assistant files all final cards
+unanswered = The reader gets no answer

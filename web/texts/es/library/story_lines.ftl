@@ -162,3 +162,6 @@ ahead-contact = Un jefe se pone en contacto
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = El ayudante archiva todas las fichas definitivas
+
+# unanswered = The reader gets no answer
+unanswered = El lector se queda sin respuesta

@@ -162,3 +162,6 @@ ahead-contact = Un chef prend contact
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = L’adjoint classe toutes les fiches définitives
+
+# unanswered = The reader gets no answer
+unanswered = Le lecteur ne reçoit pas de réponse

@@ -153,3 +153,6 @@ ahead-contact = 館長から連絡が来る
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = 司書が確定したカードをすべて綴じる
+
+# unanswered = The reader gets no answer
+unanswered = 利用者は応答なしで終了

@@ -162,3 +162,6 @@ ahead-contact = Um chefe entra em contato
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = O auxiliar arquiva todas as fichas definitivas
+
+# unanswered = The reader gets no answer
+unanswered = O leitor fica sem resposta

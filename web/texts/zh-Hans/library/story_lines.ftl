@@ -153,3 +153,6 @@ ahead-contact = 馆长前来联系
 
 # ahead-catching-up = The assistant files all final cards
 ahead-catching-up = 助理把生效的卡片都编入目录
+
+# unanswered = The reader gets no answer
+unanswered = 读者没有得到答复

@@ -191,7 +191,9 @@ impl Offer {
             (_, E::Responded, Some(_)) if !step.iter().any(|it| it.story_event.is_decision()) => {
                 offer(Rank::Result).saying(Content::Sentence)
             }
-            (_, E::Responded | E::Failed(_) | E::Found(_), _) => offer(Rank::Result),
+            (_, E::Responded | E::Failed(_) | E::Unanswered(_) | E::Found(_), _) => {
+                offer(Rank::Result)
+            }
             _ => return None,
         })
     }

@@ -6,6 +6,7 @@ use glassraft_explanation::outcome::{Catalogs, Leader, RequestFate, RequestRow, 
 use glassraft_run::{Asked, Exchange, Told};
 use glassraft_world::SystemKind;
 
+use crate::cluster::captions::keyed_writes;
 use crate::shared::known_keys::KnownKeys;
 use crate::shared::user_text::beginning;
 use crate::texts::{Phrase, list, phrase, standing, told, views};
@@ -90,7 +91,10 @@ pub fn request(exchange: &Exchange, known: &KnownKeys) -> Phrase {
     let key = known.label(&exchange.key, MAX_KEY_CHARS);
     let node = exchange.node;
     match &exchange.asked {
-        Asked::Write(written) => phrase!(standing::Write, key, value = value(written), node),
+        Asked::Write(written) => {
+            let write = keyed_writes::in_full(&key, &value(written));
+            phrase!(standing::Write, write, node)
+        }
         Asked::Read => phrase!(standing::Read, key, node),
         Asked::Delete => phrase!(standing::Deletion, key, node),
     }

@@ -11,7 +11,7 @@ use crate::model::{DisplayState, LinkFault, MessageFlag};
 use crate::shared::key_labels::key_label;
 use crate::shared::user_text::{beginning, readable};
 use crate::texts::{
-    self, Phrase, Voice, consul, flights, list, messages, nodes, phrase, views, zookeeper,
+    self, Phrase, Voice, consul, flights, list, messages, nodes, phrase, standing, views, zookeeper,
 };
 use crate::{ClientStatus, NodeFacts};
 
@@ -220,7 +220,7 @@ pub fn client_status(status: &ClientStatus) -> String {
             StreamUse::Reconnects => views::reconnects(),
         },
         ClientStatus::Answered => views::answered(),
-        ClientStatus::GaveUp => views::gives_up(),
+        ClientStatus::GaveUp => standing::no_answer(),
         ClientStatus::Failed => views::failed(),
     };
     status.to_owned()

@@ -1,5 +1,6 @@
 //! What clients have heard lately.
 
+use glassraft_base::etcd_api::Error;
 use glassraft_base::{Micros, NodeId};
 use glassraft_explanation::stop::ReadResult;
 use glassraft_run::{Frame, Trace};
@@ -20,8 +21,8 @@ pub struct ClientReply {
     pub event: EventId,
     /// Whether the request succeeded.
     pub ok: bool,
-    /// Whether the request failed, but may have been executed or may still be.
-    pub unknown: bool,
+    /// Whether the client got no answer, rather than a refusal.
+    pub is_unanswered: bool,
     /// Whether the client belongs to the workload, and not to the user.
     pub workload: bool,
     /// What the request has read, if it asked for one key.
@@ -36,10 +37,13 @@ impl ClientReply {
         frame: &Frame,
         workload: bool,
     ) -> Option<Self> {
-        let (ok, unknown) = match &event.kind {
+        let (ok, is_unanswered) = match &event.kind {
             EventKind::Responded {
                 result, unknown, ..
-            } => (result.is_ok(), *unknown),
+            } => (
+                result.is_ok(),
+                *unknown || matches!(**result, Err(Error::DeadlineExceeded)),
+            ),
             EventKind::Program {
                 event: ProgramEvent::Printed(output),
                 ..
@@ -57,7 +61,7 @@ impl ClientReply {
             at: event.at,
             event: id,
             ok,
-            unknown,
+            is_unanswered,
             workload,
             read,
         })

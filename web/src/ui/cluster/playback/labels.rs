@@ -7,7 +7,7 @@ use glassraft_world::EventId;
 use crate::session::ShownMark;
 use crate::texts::{self, Phrase, phrase};
 use crate::words::ask::MAX_KEY_CHARS;
-use crate::words::{KnownKeys, beginning};
+use crate::words::{beginning, key_label, keyed_writes};
 
 /// The approximate width of a letter, in CSS pixels.
 const LETTER_PX: f64 = 7.2;
@@ -95,11 +95,13 @@ fn label(shown: &ShownMark) -> (Option<String>, &'static str) {
         MarkKind::Action(action) => (action_label(action, node), "fault"),
         MarkKind::Committed { .. } => {
             let value = shown.value.as_ref().map(|value| {
-                KnownKeys::default().with_key(
-                    shown.key.as_deref(),
-                    MAX_KEY_CHARS,
-                    &beginning(value, MAX_VALUE_CHARS),
-                )
+                let text = beginning(value, MAX_VALUE_CHARS);
+                match &shown.key {
+                    Some(key) if !text.is_empty() => {
+                        keyed_writes::briefly(&key_label(key, MAX_KEY_CHARS), &text)
+                    }
+                    _ => text,
+                }
             });
             (value.map(texts::playback::committed), COMMIT)
         }

@@ -273,7 +273,7 @@ fn status(view: &View, node: NodeId, workload: bool) -> Option<(ClientStatus, Op
             };
             let status = if reply.ok {
                 ClientStatus::Answered
-            } else if reply.unknown {
+            } else if reply.is_unanswered {
                 ClientStatus::GaveUp
             } else {
                 ClientStatus::Failed

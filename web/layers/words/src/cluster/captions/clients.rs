@@ -116,6 +116,7 @@ fn requested(voice: Voice, node: NodeId, subject: &Subject, down: bool) -> Phras
 fn failed(node: NodeId, error: &Error, is_unknown: bool) -> Phrase {
     let message = Piece::Code(error.message());
     match error {
+        Error::DeadlineExceeded if !is_unknown => clients::no_answer(node),
         _ if !is_unknown => phrase!(clients::Failed, node, error = message),
         Error::Timeout | Error::TimeoutDueToLeaderFail | Error::TimeoutDueToConnectionLost => {
             phrase!(clients::NodeGivesUp, node, error = message)

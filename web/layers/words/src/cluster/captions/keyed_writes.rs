@@ -1,20 +1,45 @@
-//! With several keys, a sentence names a write as `x←5`, because its value alone would not tell.
+//! With several keys, a value alone would not tell what is written. A sentence then says “x = 5”. A book keeps its plain title, and
+//! gets its shelf only where a client asks for it.
 
 use glassraft_explanation::narration::{Sentence, Situation, Subject, recent_keys};
+use glassraft_reasons::{is_book, value_with_key};
 use glassraft_run::{Frame, RaftStep};
 
 use crate::shared::key_labels::key_label;
-use crate::shared::known_keys::KnownKeys;
 use crate::shared::names::value;
-use crate::texts::{Phrase, Piece};
+use crate::texts::{Phrase, Piece, told};
 
 const MAX_KEY_CHARS: usize = 32;
 
 /// A sentence about a step names only entries among this many at the end of a log.
 const MAX_ENTRIES: usize = 16;
 
-/// Puts the key before each value of these writes, unless several keys get the same value.
-pub fn writes(mut phrase: Phrase, subjects: &[Subject]) -> Phrase {
+/// A value with the label of its key: “emma on shelf 5”, or “x = 1”.
+pub fn in_full(key: &str, value: &str) -> String {
+    told(&value_with_key(key, value))
+}
+
+/// Like [`in_full`], but a book has only its title.
+pub fn briefly(key: &str, value: &str) -> String {
+    if is_book(key, value) {
+        value.to_owned()
+    } else {
+        in_full(key, value)
+    }
+}
+
+/// Names each of these writes [`briefly`].
+pub fn writes(phrase: Phrase, subjects: &[Subject]) -> Phrase {
+    with_keys(phrase, subjects, briefly)
+}
+
+/// Names a write [`in_full`], in the sentence that introduces it.
+pub fn introduced(phrase: Phrase, subject: &Subject) -> Phrase {
+    with_keys(phrase, std::slice::from_ref(subject), in_full)
+}
+
+/// Gives each value of these writes the name that `name` makes of it and its key, unless several keys get the same value.
+fn with_keys(mut phrase: Phrase, subjects: &[Subject], name: fn(&str, &str) -> String) -> Phrase {
     for piece in &mut phrase.0 {
         let plain = subjects
             .iter()
@@ -30,17 +55,17 @@ pub fn writes(mut phrase: Phrase, subjects: &[Subject]) -> Phrase {
         );
         keys.dedup();
         if let ([key], Piece::Strong(text)) = (&keys[..], piece) {
-            *text = KnownKeys::default().with_key(Some(key), MAX_KEY_CHARS, text);
+            *text = name(&key_label(key, MAX_KEY_CHARS), text);
         }
     }
     phrase
 }
 
-/// Puts the key before the value of the write that one of the narrator's sentences is about.
+/// Adds the key to the value of the write that one of the narrator's sentences is about.
 pub fn sentence(phrase: Phrase, about: &Sentence) -> Phrase {
     match about {
-        Sentence::Requested { subject, .. }
-        | Sentence::Proposed { subject, .. }
+        Sentence::Requested { subject, .. } => introduced(phrase, subject),
+        Sentence::Proposed { subject, .. }
         | Sentence::Persisted { subject, .. }
         | Sentence::TruncatedLog { subject, .. }
         | Sentence::Committed { subject, .. }
@@ -49,7 +74,7 @@ pub fn sentence(phrase: Phrase, about: &Sentence) -> Phrase {
     }
 }
 
-/// Puts the key before each value of the entries in a step of Raft.
+/// Adds the key to each value of the entries in a step of Raft.
 pub fn step(phrase: Phrase, about: &RaftStep) -> Phrase {
     let entries = [&about.before, &about.after]
         .into_iter()
@@ -57,7 +82,7 @@ pub fn step(phrase: Phrase, about: &RaftStep) -> Phrase {
     writes(phrase, &Vec::from_iter(entries.map(Subject::of_entry)))
 }
 
-/// Puts the key before each of these values that a catalog holds or a client reads, as in `x=5`.
+/// Adds the key to each of these values that a catalog holds or a client reads.
 pub fn held(mut phrase: Phrase, key: &[u8], values: &[&[u8]]) -> Phrase {
     for piece in &mut phrase.0 {
         if values
@@ -65,13 +90,13 @@ pub fn held(mut phrase: Phrase, key: &[u8], values: &[&[u8]]) -> Phrase {
             .any(|own| !own.is_empty() && value(own) == *piece)
             && let Piece::Strong(text) = piece
         {
-            *text = format!("{}={text}", key_label(key, MAX_KEY_CHARS));
+            *text = in_full(&key_label(key, MAX_KEY_CHARS), text);
         }
     }
     phrase
 }
 
-/// Puts the key before the stale value in a sentence about the situation. The value belongs to the key that was written last.
+/// Adds the key to the stale value in a sentence about the situation. The value belongs to the key that was written last.
 pub fn situation(phrase: Phrase, about: &Situation, frame: &Frame) -> Phrase {
     if let Situation::Behind {
         nodes,

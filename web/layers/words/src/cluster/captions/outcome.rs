@@ -58,8 +58,29 @@ pub fn caption(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: 
     second.into_iter().fold(told(first), Phrase::then)
 }
 
-/// All that an outcome says, for the panel. The facts about the cluster stay together, and so do those about requests.
+/// All that an outcome says.
 pub fn in_full(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Phrase {
+    let all = sentences(voice, system, outcome, names_keys).into_iter();
+    all.reduce(Phrase::then).unwrap_or_default()
+}
+
+/// What the panel adds to the caption that is shown; `None` if that says it all.
+pub fn beyond(
+    caption: &Phrase,
+    voice: Voice,
+    system: SystemKind,
+    outcome: &Outcome,
+    names_keys: bool,
+) -> Option<Phrase> {
+    let said = caption.text();
+    sentences(voice, system, outcome, names_keys)
+        .into_iter()
+        .filter(|sentence| !said.contains(&sentence.text()))
+        .reduce(Phrase::then)
+}
+
+/// The sentences of an outcome. The facts about the cluster stay together, and so do those about requests.
+fn sentences(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: bool) -> Vec<Phrase> {
     let mut ranked = by_importance(outcome);
     let begins_with_request = ranked.first().is_some_and(|first| first.is_about_request());
     ranked.sort_by_key(|found| found.is_about_request() != begins_with_request);
@@ -71,10 +92,7 @@ pub fn in_full(voice: Voice, system: SystemKind, outcome: &Outcome, names_keys: 
         .findings
         .iter()
         .filter_map(|found| detail(voice, system, found));
-    facts
-        .chain(details)
-        .reduce(Phrase::then)
-        .unwrap_or_default()
+    facts.chain(details).collect()
 }
 
 fn by_importance(outcome: &Outcome) -> Vec<&Finding> {

@@ -85,10 +85,12 @@ pub fn highlighted(voice: Voice, setup: &Setup, stop: &Stop, highlight: &Highlig
                 subject: subject.clone(),
                 down: stop.is.role().is_none(),
             };
-            keyed_writes::writes(
-                sentence(voice, setup.system_kind(), &asked),
-                stop.names_keys.then(|| subject.clone()).as_slice(),
-            )
+            let told = sentence(voice, setup.system_kind(), &asked);
+            if stop.names_keys {
+                keyed_writes::introduced(told, subject)
+            } else {
+                told
+            }
         }
         Highlight::Executed {
             write,

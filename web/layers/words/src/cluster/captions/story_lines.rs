@@ -60,8 +60,11 @@ pub fn line(voice: Voice, system: SystemKind, topic: &Topic, line: &Line) -> Phr
         StoryEvent::Responded => kubectl
             .and_then(printed)
             .map_or_else(|| story::responded(voice).into(), prints),
-        StoryEvent::Failed(ref error) if kubectl.is_some() => prints(error),
+        StoryEvent::Failed(ref error) | StoryEvent::Unanswered(ref error) if kubectl.is_some() => {
+            prints(error)
+        }
         StoryEvent::Failed(_) => story::failed(voice).into(),
+        StoryEvent::Unanswered(_) => story::unanswered(voice).into(),
         StoryEvent::Crashed => story::crashed(nodes),
         StoryEvent::Lost => story::lost(nodes),
         StoryEvent::CutOff(leader) => phrase!(story::CutOff, leader, nodes),

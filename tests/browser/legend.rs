@@ -9,12 +9,12 @@ use crate::pause;
 use crate::scenes::wait_for_pause;
 use crate::viewports::{PHONE, resize};
 
-/// Whether the card is inside the window, and beside the ring around its mark.
+/// Whether the card is inside the window, and covers neither the ring around its mark nor the caption.
 const IS_BESIDE: &str = "(() => {
     const [card, ring] = ['card', 'ring'].map(part => document.querySelector(`[data-testid=mark-${part}]`).getBoundingClientRect());
     const isInside = card.left >= 0 && card.top >= 0 && card.right <= innerWidth && card.bottom <= innerHeight;
-    const isApart = card.right <= ring.left || ring.right <= card.left || card.bottom <= ring.top || ring.bottom <= card.top;
-    return isInside && isApart && ring.width + ring.height > 0;
+    const isApart = other => card.right <= other.left || other.right <= card.left || card.bottom <= other.top || other.bottom <= card.top;
+    return isInside && isApart(ring) && isApart(document.querySelector('.sentence').getBoundingClientRect()) && ring.width + ring.height > 0;
 })()";
 
 fn wait_for_card(page: &Page, id: &str) -> Result<()> {
@@ -48,7 +48,7 @@ fn resting_the_pointer_explains_a_mark_and_a_click_still_crashes_a_node() -> Res
         page.wait_for_text("mark-card", "Lesson: The parts of a cluster")?;
         page.click(&format!("node-{leader}"))?;
         page.wait_until_crashed(leader, true)?;
-        ensure!(page.count("mark-card")? == 0 && page.count("start-here")? == 1);
+        ensure!(page.count("mark-card")? == 0);
         point_at(page, ".chip.no-op")?;
         wait_for_card(page, "no-op")
     })
@@ -81,6 +81,40 @@ fn the_keyboard_reaches_the_explanation_of_every_mark_on_a_small_first_screen() 
         press(page, "Escape")?;
         ensure!(page.count("mark-card")? == 0 && page.event()? == moment);
         Ok(())
+    })
+}
+
+#[test]
+fn the_tour_counts_its_cards_and_explains_the_other_views_with_their_legends() -> Result<()> {
+    with_page("legend-views", "", |page| {
+        page.leader_after(0)?;
+        pause(page)?;
+        for (picture, expected) in [
+            ("roles", "station transition"),
+            ("logs", "entry-term next-index"),
+            ("sequence", "lane term"),
+        ] {
+            page.click(&format!("picture-{picture}"))?;
+            page.click("explain-marks")?;
+            wait_for_card(page, "etcd")?;
+            let mut seen = Vec::new();
+            while page.count("mark-card")? > 0 {
+                let id = page.attribute("mark-card", "data-explained")?;
+                wait_for_card(page, &id)?;
+                seen.push(id);
+                page.wait_for_text("mark-place", &format!("{} of ", seen.len()))?;
+                press(page, "ArrowRight")?;
+                page.two_frames()?;
+            }
+            for id in expected.split(' ') {
+                ensure!(
+                    seen.iter().any(|known| known == id),
+                    "{id} is not in {seen:?}"
+                );
+            }
+        }
+        point_at(page, ".sequence-legend [data-mark=term] .meaning")?;
+        wait_for_card(page, "term")
     })
 }
 

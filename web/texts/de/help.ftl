@@ -111,3 +111,6 @@ other-system = Das beschreibt ein anderes System als das gezeigte.
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter lässt diesen Knoten abstürzen oder neu starten, ↓ liest oder schreibt bei ihm, und Umschalt+Enter öffnet sein Menü.
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } von { $all }

@@ -334,8 +334,8 @@ index-forms = Index
 # entry = Entry
 entry = Eintrag
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = Ein Eintrag hält eine Änderung fest, etwa einen neuen Titel für ein Regal. Sein Kästchen ist gefüllt, sobald dieser Knoten weiß, dass der Eintrag committet, also endgültig ist.
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = Ein Eintrag hält eine Änderung fest, etwa /shelf/4←dune, was dune in Regal 4 stellt. Sein Kästchen ist gefüllt, sobald dieser Knoten weiß, dass der Eintrag committet, also endgültig ist.
 
 # entry-forms = entry, entries, appends
 entry-forms = Eintrag, Eintrags, Einträge, Einträgen
@@ -597,3 +597,51 @@ tools = Konsole und Tools
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = Diese Schaltfläche öffnet eine Konsole für Befehle sowie Tools für Fehler, Ereignisse und Details.
+
+# station = A role
+station = Eine Rolle
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = Jeder Kasten steht für eine Rolle und enthält die Knoten, die sie gerade haben. Wechselt ein Knoten die Rolle, wandert er in einen anderen Kasten.
+
+# configuration = Membership entry
+configuration = Mitgliedschaftseintrag
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = Ein runder Eintrag ändert, welche Knoten zum Cluster gehören, und damit, wie viele eine Mehrheit bilden.
+
+# program-node = A node that runs your program
+program-node = Ein Knoten mit deinem Programm
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = Jeder Kreis ist ein Prozess deines Programms, und ein Klick lässt ihn abstürzen oder startet ihn neu. Bei einem Broadcast zeigen Farbe und Zahl, ob und wann er die Nachricht erhielt.
+
+# service = Service
+service = Dienst
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = Ein Dienst ist ein Speicher, den Glassraft deinem Programm bereitstellt, etwa lin-kv. Deine Knoten nutzen ihn, indem sie ihm Nachrichten senden.
+
+# neighbours = Link between two programs
+neighbours = Verbindung zwischen zwei Programmen
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = Eine durchgezogene Linie verbindet zwei Nachbarn, eine gestrichelte andere Knoten, die Nachrichten ausgetauscht haben. Bei einem Broadcast zeigen Breite und Zahl, wie viele Nachrichten sie trägt.
+
+# program-message = Your program's message
+program-message = Nachricht deines Programms
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = Ein Punkt ist eine Anfrage, die einer deiner Knoten gesendet hat, und ein Ring ist eine Antwort.
+
+# stray = Message to nobody
+stray = Nachricht an niemanden
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = Dein Programm hat diese Nachricht an einen Empfänger gesendet, den es nicht gibt. Sie kommt daher nie an.
+
+# program-end = A program that has ended
+program-end = Ein beendetes Programm
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = Diese Zeilen sagen, wie dein Programm auf diesem Knoten geendet hat.

@@ -44,3 +44,4 @@ lesson = Lesson: { $title }
 not-on-screen = It is not on the screen at the moment.
 other-system = This describes a different system from the one on the screen.
 node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
+tour-place = { $place } of { $all }

@@ -127,7 +127,7 @@ index = Index
 index-about = The index is the position of an entry in the log, counted from 1.
 index-forms = index
 entry = Entry
-entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
+entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
 entry-forms = entry, entries, appends
 entry-term = An entry's term
 entry-term-about = The label t1 means that the leader of term 1, the period that began with the first election, created the entry. Each term has its own colour.
@@ -227,3 +227,22 @@ run-menu = Number of nodes
 run-menu-about = This menu adds a node, or starts a new run with another number of nodes, another system or another random seed.
 tools = Console and tools
 tools-about = This button opens a console for commands, and tools for faults, events and details.
+
+## Roles, members and students' own programs
+
+station = A role
+station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+configuration = Membership entry
+configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+program-node = A node that runs your program
+program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+service = Service
+service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+neighbours = Link between two programs
+neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+program-message = Your program's message
+program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+stray = Message to nobody
+stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+program-end = A program that has ended
+program-end-about = These lines say how your program has ended on this node.

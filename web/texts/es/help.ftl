@@ -111,3 +111,6 @@ other-system = Esto describe un sistema distinto del que está en pantalla.
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter tumba o reinicia este nodo, ↓ lee o escribe en él y Mayús+Enter abre su menú.
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } de { $all }

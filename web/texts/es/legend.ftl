@@ -334,8 +334,8 @@ index-forms = índice, índices
 # entry = Entry
 entry = Entrada
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = Una entrada registra un cambio, como un título nuevo para un estante. Su casilla se rellena cuando este nodo sabe que está confirmada, es decir, que es definitiva.
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = Una entrada registra un cambio, como /shelf/4←dune, que pone dune en el estante 4. Su casilla se rellena cuando este nodo sabe que está confirmada, es decir, que es definitiva.
 
 # entry-forms = entry, entries, appends
 entry-forms = entrada, entradas
@@ -597,3 +597,51 @@ tools = Consola y herramientas
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = Este botón abre una consola de comandos y herramientas para fallos, eventos y detalles.
+
+# station = A role
+station = Un rol
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = Cada recuadro representa un rol y contiene los nodos que lo tienen ahora. Un nodo pasa a otro recuadro cuando cambia de rol.
+
+# configuration = Membership entry
+configuration = Entrada de miembros
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = Una entrada redonda cambia qué nodos pertenecen al clúster y, por tanto, cuántos forman una mayoría.
+
+# program-node = A node that runs your program
+program-node = Un nodo con tu programa
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = Cada círculo es un proceso de tu programa, y un clic lo tumba o lo reinicia. En una difusión, su color y su número dicen si recibió el mensaje y cuándo.
+
+# service = Service
+service = Servicio
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = Un servicio es un almacén que Glassraft ofrece a tu programa, como lin-kv. Tus nodos lo usan enviándole mensajes.
+
+# neighbours = Link between two programs
+neighbours = Enlace entre dos programas
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = Una línea continua une a dos vecinos, y una discontinua, a otros nodos que han intercambiado mensajes. En una difusión, su grosor y su número indican cuántos mensajes lleva.
+
+# program-message = Your program's message
+program-message = Mensaje de tu programa
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = Un punto es una petición que ha enviado uno de tus nodos, y un anillo es una respuesta.
+
+# stray = Message to nobody
+stray = Mensaje a nadie
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = Tu programa ha enviado este mensaje a un destinatario que no existe, así que nunca llega.
+
+# program-end = A program that has ended
+program-end = Un programa que ha terminado
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = Estas líneas dicen cómo ha terminado tu programa en este nodo.

@@ -111,3 +111,6 @@ other-system = Ceci décrit un autre système que celui à l’écran.
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Entrée met ce nœud en panne ou le redémarre, ↓ permet d’y lire ou d’y écrire, et Maj+Entrée ouvre son menu.
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } sur { $all }

@@ -334,8 +334,8 @@ index-forms = index
 # entry = Entry
 entry = Entrée
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = Une entrée consigne une modification, comme un nouveau titre pour une étagère. Sa case est pleine dès que ce nœud la sait validée, donc définitive.
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = Une entrée consigne une modification, comme /shelf/4←dune, qui place dune sur l’étagère 4. Sa case est pleine dès que ce nœud la sait validée, donc définitive.
 
 # entry-forms = entry, entries, appends
 entry-forms = entrée, entrées
@@ -597,3 +597,51 @@ tools = Console et outils
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = Ce bouton ouvre une console pour les commandes, et des outils pour les pannes, les événements et les détails.
+
+# station = A role
+station = Un rôle
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = Chaque case représente un rôle et contient les nœuds qui l’ont en ce moment. Un nœud change de case quand il change de rôle.
+
+# configuration = Membership entry
+configuration = Entrée de composition
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = Une entrée ronde change les nœuds qui font partie du cluster, et donc combien il en faut pour une majorité.
+
+# program-node = A node that runs your program
+program-node = Un nœud qui exécute votre programme
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = Chaque cercle est un processus de votre programme, et un clic le tue ou le relance. Lors d’une diffusion, sa couleur et son nombre disent s’il a reçu le message, et quand.
+
+# service = Service
+service = Service
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = Un service est un stockage que Glassraft fournit à votre programme, comme lin-kv. Vos nœuds l’utilisent en lui envoyant des messages.
+
+# neighbours = Link between two programs
+neighbours = Lien entre deux programmes
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = Un trait plein relie deux voisins, et un trait pointillé d’autres nœuds qui ont échangé des messages. Lors d’une diffusion, son épaisseur et son nombre indiquent combien de messages il porte.
+
+# program-message = Your program's message
+program-message = Message de votre programme
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = Un point est une requête envoyée par l’un de vos nœuds, et un anneau est une réponse.
+
+# stray = Message to nobody
+stray = Message sans destinataire
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = Votre programme a envoyé ce message à un destinataire qui n’existe pas ; il n’arrive donc jamais.
+
+# program-end = A program that has ended
+program-end = Un programme terminé
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = Ces lignes disent comment votre programme s’est terminé sur ce nœud.

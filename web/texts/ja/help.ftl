@@ -111,3 +111,6 @@ other-system = これは、表示中のものとは別のシステムについ�
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enterでこのノードをクラッシュまたは再起動、↓で読み書き、Shift+Enterでメニューを開きます。
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } / { $all }

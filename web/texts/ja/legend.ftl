@@ -334,8 +334,8 @@ index-forms = インデックス
 # entry = Entry
 entry = エントリ
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = エントリは、棚の新しい書名など、1つの変更を記録します。コミット済み（確定）だとこのノードが知ると、箱が塗りつぶされます。
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = エントリは1つの変更を記録し、たとえば/shelf/4←duneは棚4にduneを置きます。コミット済み（確定）だとこのノードが知ると、箱が塗りつぶされます。
 
 # entry-forms = entry, entries, appends
 entry-forms = エントリ
@@ -597,3 +597,51 @@ tools = コンソールとツール
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = このボタンで、コマンド用のコンソールと、障害、イベント、詳細のツールを開きます。
+
+# station = A role
+station = 役割
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = 箱はそれぞれ1つの役割を表し、今その役割を持つノードが入っています。役割が変わると、ノードは別の箱へ移ります。
+
+# configuration = Membership entry
+configuration = メンバー変更のエントリ
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = 丸いエントリはクラスタに属するノードを変更し、過半数に必要な台数も変わります。
+
+# program-node = A node that runs your program
+program-node = 自作プログラムのノード
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = 円はそれぞれプログラムの1プロセスで、押すとクラッシュまたは再起動します。ブロードキャストでは、色と数字がメッセージを受け取ったかどうかと、その時刻を示します。
+
+# service = Service
+service = サービス
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = サービスは、lin-kvなど、Glassraftがプログラムに提供するストアです。ノードはメッセージを送って利用します。
+
+# neighbours = Link between two programs
+neighbours = プログラム間のリンク
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = 実線は隣接ノード同士を、破線はメッセージをやり取りしたそれ以外のノードを結びます。ブロードキャストでは、太さと数字がメッセージの量を示します。
+
+# program-message = Your program's message
+program-message = 自作プログラムのメッセージ
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = 点はノードが送ったリクエスト、輪はその応答です。
+
+# stray = Message to nobody
+stray = 宛先のないメッセージ
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = プログラムが存在しない宛先に送ったメッセージなので、届くことはありません。
+
+# program-end = A program that has ended
+program-end = 終了したプログラム
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = このノードでプログラムがどのように終了したかを示します。

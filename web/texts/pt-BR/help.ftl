@@ -111,3 +111,6 @@ other-system = Isto descreve um sistema diferente do que está na tela.
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = Enter derruba ou reinicia este nó, ↓ lê ou escreve nele e Shift+Enter abre seu menu.
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } de { $all }

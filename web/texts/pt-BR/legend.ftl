@@ -334,8 +334,8 @@ index-forms = índice, índices
 # entry = Entry
 entry = Entrada
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = Uma entrada registra uma mudança, como um novo título para uma estante. Sua caixa é preenchida quando este nó sabe que ela foi efetivada, ou seja, é definitiva.
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = Uma entrada registra uma mudança, como /shelf/4←dune, que põe dune na estante 4. Sua caixa é preenchida quando este nó sabe que ela foi efetivada, ou seja, é definitiva.
 
 # entry-forms = entry, entries, appends
 entry-forms = entrada, entradas, anexa
@@ -597,3 +597,51 @@ tools = Console e ferramentas
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = Este botão abre um console de comandos e ferramentas para falhas, eventos e detalhes.
+
+# station = A role
+station = Um papel
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = Cada caixa representa um papel e contém os nós que o têm agora. Um nó passa para outra caixa quando muda de papel.
+
+# configuration = Membership entry
+configuration = Entrada de membros
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = Uma entrada redonda muda quais nós pertencem ao cluster e, portanto, quantos formam uma maioria.
+
+# program-node = A node that runs your program
+program-node = Um nó com o seu programa
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = Cada círculo é um processo do seu programa, e um clique o derruba ou reinicia. Em um broadcast, a cor e o número dizem se e quando ele recebeu a mensagem.
+
+# service = Service
+service = Serviço
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = Um serviço é um armazenamento que o Glassraft oferece ao seu programa, como lin-kv. Seus nós o usam enviando mensagens a ele.
+
+# neighbours = Link between two programs
+neighbours = Ligação entre dois programas
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = Uma linha contínua une dois vizinhos, e uma tracejada une outros nós que trocaram mensagens. Em um broadcast, a largura e o número mostram quantas mensagens ela leva.
+
+# program-message = Your program's message
+program-message = Mensagem do seu programa
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = Um ponto é uma requisição que um dos seus nós enviou, e um anel é uma resposta.
+
+# stray = Message to nobody
+stray = Mensagem para ninguém
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = Seu programa enviou esta mensagem a um destinatário que não existe, por isso ela nunca chega.
+
+# program-end = A program that has ended
+program-end = Um programa que terminou
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = Estas linhas dizem como o seu programa terminou neste nó.

@@ -111,3 +111,6 @@ other-system = 这里说的不是画面上的这个系统。
 
 # node-keys = Enter crashes or restarts this node, ↓ reads or writes at it, and Shift+Enter opens its menu.
 node-keys = 按 Enter 使此节点崩溃或重启，按 ↓ 在此读写，按 Shift+Enter 打开菜单。
+
+# tour-place = { $place } of { $all }
+tour-place = { $place } / { $all }

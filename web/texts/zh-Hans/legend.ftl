@@ -334,8 +334,8 @@ index-forms = 索引
 # entry = Entry
 entry = 条目
 
-# entry-about = An entry records one change, such as a new title for a shelf. Its box is filled once this node knows that it is committed, which means final.
-entry-about = 条目记录一次变更，如书架上的新书名。节点得知它已提交（不会再变）后，方框就会填上颜色。
+# entry-about = An entry records one change, such as /shelf/4←dune, which puts dune on shelf 4. Its box is filled once this node knows that it is committed, which means final.
+entry-about = 条目记录一次变更，如 /shelf/4←dune 表示把 dune 放上 4 号书架。节点得知它已提交（不会再变）后，方框就会填上颜色。
 
 # entry-forms = entry, entries, appends
 entry-forms = 条目
@@ -597,3 +597,51 @@ tools = 控制台和工具
 
 # tools-about = This button opens a console for commands, and tools for faults, events and details.
 tools-about = 这个按钮打开输入命令的控制台，以及故障、事件和详情工具。
+
+# station = A role
+station = 角色
+
+# station-about = Each box stands for one role, and holds the nodes that have it now. A node moves to another box when its role changes.
+station-about = 每个方框代表一种角色，里面是当前担任该角色的节点。角色改变时，节点会移到另一个方框。
+
+# configuration = Membership entry
+configuration = 成员变更条目
+
+# configuration-about = A round entry changes which nodes belong to the cluster, and so how many make a majority.
+configuration-about = 圆形条目会改变集群包含哪些节点，因而也改变多数派所需的数量。
+
+# program-node = A node that runs your program
+program-node = 运行你的程序的节点
+
+# program-node-about = Each circle is one process of your program, and a click crashes or restarts it. In a broadcast, its colour and number tell whether and when it received the message.
+program-node-about = 每个圆是你的程序的一个进程，点击可让它崩溃或重启。广播时，颜色和数字表示它是否以及何时收到了消息。
+
+# service = Service
+service = 服务
+
+# service-about = A service is a store that Glassraft provides for your program, such as lin-kv. Your nodes use it by sending it messages.
+service-about = 服务是 Glassraft 为你的程序提供的存储，如 lin-kv。节点通过向它发送消息来使用它。
+
+# neighbours = Link between two programs
+neighbours = 两个程序之间的链路
+
+# neighbours-about = A solid line joins two neighbours, and a dashed one joins other nodes that have exchanged messages. In a broadcast, its width and number show how many messages it carries.
+neighbours-about = 实线连接两个邻居，虚线连接交换过消息的其他节点。广播时，线宽和数字表示它承载了多少消息。
+
+# program-message = Your program's message
+program-message = 你的程序的消息
+
+# program-message-about = A dot is a request that one of your nodes has sent, and a ring is a reply.
+program-message-about = 圆点是某个节点发出的请求，圆环是回复。
+
+# stray = Message to nobody
+stray = 没有接收者的消息
+
+# stray-about = Your program has sent this message to a receiver that does not exist, so it never arrives.
+stray-about = 你的程序把这条消息发给了不存在的接收者，所以它永远不会到达。
+
+# program-end = A program that has ended
+program-end = 已结束的程序
+
+# program-end-about = These lines say how your program has ended on this node.
+program-end-about = 这几行说明你的程序在此节点上是如何结束的。

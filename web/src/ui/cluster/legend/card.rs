@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::{self, Size, set_style};
 use crate::session::use_view;
-use crate::texts::{self, help};
+use crate::texts::{self, help, phrase};
 use crate::ui::cluster::views::Area;
 use crate::ui::shared::widgets::Button;
 use crate::words::legend::{Group, Mark};
@@ -18,7 +18,7 @@ use super::placement::place;
 
 /// What a card avoids covering, because the user is likely to need it next.
 const IMPORTANT: &str = ".picture :is(.node, .chip, .value), .inspector, .quick-actions, \
-    .client-form, .question, .scene-buttons, .start-here, .answers .sentence, .node-reason, .repair, .reason-list";
+    .client-form, .question, .scene-buttons, .start-here, .node-reason, .repair, .reason-list";
 
 /// How the user has asked for an explanation.
 #[derive(Clone, Copy, PartialEq)]
@@ -94,8 +94,14 @@ pub(super) fn Card(props: &CardProps) -> Html {
         }
     });
     let system = use_view(|view| view.setup.system_kind());
-    let is_last =
-        *trigger == Trigger::Tour && Explained::on_tour(Some(*mark), true, system).is_none();
+    let stops = if *trigger == Trigger::Tour {
+        marks_on_screen(system)
+    } else {
+        Vec::new()
+    };
+    let place = 1 + stops.iter().filter(|stop| *stop < mark).count();
+    let all = place + stops.iter().filter(|stop| *stop > mark).count();
+    let is_last = place == all;
     let onwards = if is_last {
         texts::common::close()
     } else {
@@ -104,7 +110,12 @@ pub(super) fn Card(props: &CardProps) -> Html {
     html! {
         <aside class="mark-card" ref={card} data-testid="mark-card" data-explained={mark.id()} aria-label={help::explain()}>
             <div aria-live="polite">
-                <strong>{ mark.name() }</strong>
+                <strong>
+                    { mark.name() }
+                    if *trigger == Trigger::Tour {
+                        { " " }<small data-testid="mark-place">{ phrase!(help::TourPlace, place, all).text() }</small>
+                    }
+                </strong>
                 <p>{ mark.about(system) }</p>
                 if !mark.holds_in(system) {
                     <p class="aside">{ help::other_system() }</p>
@@ -195,7 +206,8 @@ fn move_beside(card: &NodeRef, explained: &Explained) {
         },
     };
     let important = Vec::from_iter(visible(IMPORTANT).iter().map(area_of));
-    let Area { x, y, .. } = place(Size { width, height }, mark, &important, window);
+    let caption = visible(".headline .sentence").first().map(area_of);
+    let Area { x, y, .. } = place(Size { width, height }, mark, caption, &important, window);
     set_lengths(card, &[("left", x), ("top", y)]);
 }
 

@@ -46,6 +46,10 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
         "[data-testid=client], .exchange, .arrow.of-client, .guest-name",
     ),
     (Mark::NodeMenu, ".dots"),
+    (Mark::Station, ".station"),
+    (Mark::ProgramNode, ".mesh-node"),
+    (Mark::Service, ".mesh-service"),
+    (Mark::ProgramEnd, ".ends > *"),
     (Mark::Messages, ".link-place, .message"),
     (Mark::Arrow, ".sequence .arrow"),
     (
@@ -75,6 +79,12 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     ),
     (Mark::ReadIndex, ".on-wire.of-question, .message:has(.read)"),
     (Mark::OutsideRaft, ".outside-raft"),
+    (Mark::Neighbours, ".mesh-link"),
+    (
+        Mark::ProgramMessage,
+        ".mesh-message, .message:has(.dot, .ring)",
+    ),
+    (Mark::Stray, ".stray"),
     (Mark::Lost, ".message.lost, .arrow .loss"),
     (Mark::Flagged, ".message:has(.flag)"),
     (Mark::Queue, ".message.waiting"),
@@ -82,7 +92,10 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
         Mark::ChangedLink,
         ".link-place.changed, .fault-sign.changed",
     ),
-    (Mark::CutLink, ".link-place.cut, .fault-sign.cut"),
+    (
+        Mark::CutLink,
+        ".link-place.cut, .fault-sign.cut, .mesh-link.cut",
+    ),
     (Mark::Partition, ".side, .cut-line"),
     (Mark::Arrival, "g.arrival, .message-card"),
     (Mark::NetworkChange, ".network-change"),
@@ -92,6 +105,7 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
     (Mark::EntryTerm, ".chip .term, .cell .number"),
     (Mark::Uncommitted, ":is(.log-line, .logs-view) .uncommitted"),
     (Mark::NoOp, ".no-op"),
+    (Mark::Configuration, ".logs-view .chip.members"),
     (
         Mark::Unsynced,
         ":is(.log-line, .logs-view) .chip:has(.unsynced)",
@@ -140,8 +154,13 @@ pub(crate) const SELECTORS: &[(Mark, &str)] = &[
 
 /// The mark of which an element is a part, with the element that shows all of it.
 pub(super) fn mark_at(target: &Element, system: SystemKind) -> Option<(Mark, Element)> {
-    if let Some(id) = target.get_attribute("data-mark") {
-        return Some((Mark::from_id(&id)?, target.clone()));
+    // A term in a text and an item of a view's own legend say what they stand for.
+    if let Ok(Some(named)) = target.closest("[data-mark]")
+        && let Some(mark) = named
+            .get_attribute("data-mark")
+            .and_then(|id| Mark::from_id(&id))
+    {
+        return Some((mark, named));
     }
     let place = target.closest(PLACES).ok()??;
     let outwards = std::iter::successors(Some(target.clone()), |inner| inner.parent_element());

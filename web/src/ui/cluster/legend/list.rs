@@ -1,6 +1,7 @@
 //! The legend of the shown view.
 
 use glassraft_lessons::scene::Picture;
+use glassraft_world::SystemKind;
 use yew::prelude::*;
 
 use crate::session::use_view;
@@ -12,27 +13,54 @@ use crate::ui::shared::widgets::{manual_link, phrase_html};
 use crate::words;
 use crate::words::legend::{Group, Mark, Reading};
 
-/// The terms that every view needs, although they have no shape.
-const WITHOUT_SAMPLE: [Mark; 13] = [
-    Mark::Etcd,
-    Mark::Raft,
-    Mark::Majority,
-    Mark::Committed,
-    Mark::Node,
-    Mark::Term,
-    Mark::OutsideRaft,
-    Mark::Log,
-    Mark::NoOp,
-    Mark::Catalog,
-    Mark::Key,
-    Mark::Timeline,
-    Mark::Election,
-];
+/// The marks that the legend of a view lists without a sample.
+fn without_sample(picture: Picture) -> Vec<Mark> {
+    use Mark as M;
 
-#[component]
-pub(crate) fn Legend() -> Html {
-    let (picture, system) = use_view(|view| (view.picture, view.setup.system_kind()));
-    let samples = match picture {
+    let terms = [
+        M::Etcd,
+        M::Raft,
+        M::Majority,
+        M::Committed,
+        M::Node,
+        M::Term,
+        M::Log,
+        M::NoOp,
+        M::Catalog,
+        M::Key,
+    ];
+    let around = [
+        M::OutsideRaft,
+        M::Timeline,
+        M::Election,
+        M::Milestone,
+        M::Views,
+    ];
+    let own: &[Mark] = match picture {
+        Picture::Sequence => &[M::Lane],
+        Picture::Logs => &[M::Index, M::Variables, M::NodeMenu, M::ProgramMessage],
+        Picture::Roles => &[M::Station, M::Transition, M::Timer, M::Partition],
+        _ => &[
+            M::Index,
+            M::RefusedVote,
+            M::Faulty,
+            M::NodeMenu,
+            M::Partition,
+            M::Lease,
+            M::ProgramNode,
+            M::Service,
+            M::Neighbours,
+            M::ProgramMessage,
+            M::Stray,
+            M::ProgramEnd,
+        ],
+    };
+    [&terms[..], &around, own].concat()
+}
+
+/// The samples of the shapes in a view.
+fn samples(picture: Picture, system: SystemKind) -> Vec<(Mark, Html)> {
+    match picture {
         Picture::Sequence => marks_of_sequence(),
         Picture::Logs => [
             marks_of_nodes(),
@@ -42,13 +70,20 @@ pub(crate) fn Legend() -> Html {
         .concat(),
         Picture::Roles => [marks_of_nodes(), marks_of_message_shapes(system)].concat(),
         _ => [marks_of_nodes(), marks_of_cluster()].concat(),
-    };
+    }
+}
+
+#[component]
+pub(crate) fn Legend() -> Html {
+    let (picture, system) = use_view(|view| (view.picture, view.setup.system_kind()));
+    let samples = samples(picture, system);
+    let without_sample = without_sample(picture);
     let item = |mark: &Mark| {
         let shapes = Vec::from_iter(samples.iter().filter(|(of, _)| of == mark).map(|(_, shape)| {
             html! { <svg class="sample" viewBox="-18 -18 36 36" width="36" height="36" aria-hidden="true">{ shape.clone() }</svg> }
         }));
         let is_listed =
-            mark.holds_in(system) && (!shapes.is_empty() || WITHOUT_SAMPLE.contains(mark));
+            mark.holds_in(system) && (!shapes.is_empty() || without_sample.contains(mark));
         is_listed.then(|| html! {
             <div><dt>{ for shapes }{ mark.name() }</dt><dd>{ mark.about(system) }{ " " }{ reading_link(*mark) }</dd></div>
         })
@@ -74,5 +109,37 @@ pub(super) fn reading_link(mark: Mark) -> Html {
             phrase_html(&Piece::Scene(label, lesson.name().to_owned()).into())
         }
         Reading::Manual(page) => manual_link(page),
+    }
+}
+
+#[cfg(all(test, not(target_family = "wasm")))]
+mod tests {
+    use super::*;
+    use crate::ui::cluster::legend::elements::SELECTORS;
+
+    #[test]
+    fn every_explanation_is_in_a_legend_and_can_be_reached_from_the_picture_or_a_text() {
+        let pictures = [
+            Picture::Cluster,
+            Picture::Logs,
+            Picture::Sequence,
+            Picture::Roles,
+        ];
+        let is_listed = |mark: &Mark| {
+            pictures.into_iter().any(|picture| {
+                let drawn = samples(picture, SystemKind::Etcd);
+                without_sample(picture).contains(mark) || drawn.iter().any(|(of, _)| of == mark)
+            })
+        };
+        let texts = include_str!("../../../../texts/en/legend.ftl");
+        for mark in Mark::ALL {
+            assert!(
+                is_listed(mark) || mark.group() == Group::Controls,
+                "{mark:?} is in no legend"
+            );
+            let has_shape = SELECTORS.iter().any(|(of, _)| of == mark);
+            let has_word = texts.contains(&format!("\n{}-forms =", mark.id()));
+            assert!(has_shape || has_word, "nothing leads to {mark:?}");
+        }
     }
 }

@@ -6,9 +6,15 @@ use crate::ui::cluster::views::Area;
 /// The space between the card and its mark, and between the card and the edge of the window.
 const GAP_PX: f64 = 8.0;
 
-/// Places a card below, above or beside its mark. It leaves the mark free if the window allows that at all, and then covers as little
-/// of `important` as it can.
-pub(super) fn place(card: Size, mark: Area, important: &[Area], window: Size) -> Area {
+/// Places a card below, above or beside its mark. It leaves the mark and the caption free if the window allows that at all, and then
+/// covers as little of `important` as it can.
+pub(super) fn place(
+    card: Size,
+    mark: Area,
+    caption: Option<Area>,
+    important: &[Area],
+    window: Size,
+) -> Area {
     let Size { width, height } = card;
     let (centred_x, centred_y) = (
         mark.middle().x - width / 2.0,
@@ -20,27 +26,34 @@ pub(super) fn place(card: Size, mark: Area, important: &[Area], window: Size) ->
         (mark.x + mark.width + GAP_PX, centred_y),
         (mark.x - GAP_PX - width, centred_y),
     ];
-    let [below, others @ ..] = sides.map(|(x, y)| Area {
+    // A card slides down rather than cover the caption.
+    let top = caption.map_or(0.0, |line| line.y + line.height + GAP_PX);
+    let lowered = sides.map(|(x, y)| (x, y.max(top)));
+    let in_window = |(x, y): (f64, f64)| Area {
         x: x.min(window.width - width - GAP_PX).max(GAP_PX),
         y: y.min(window.height - height - GAP_PX).max(GAP_PX),
         width,
         height,
-    });
+    };
     // A mark that is a mere line has no area of its own.
     let ring = Area::around(mark.middle(), mark.width + GAP_PX, mark.height + GAP_PX);
     let cost = |area: Area| {
         (
             overlap(area, ring),
+            caption.map_or(0.0, |line| overlap(area, line)),
             important
                 .iter()
                 .map(|other| overlap(area, *other))
                 .sum::<f64>(),
         )
     };
-    others.into_iter().fold(
-        below,
-        |best, area| if cost(area) < cost(best) { area } else { best },
-    )
+    sides
+        .into_iter()
+        .chain(lowered)
+        .map(in_window)
+        .fold(in_window(sides[0]), |best, area| {
+            if cost(area) < cost(best) { area } else { best }
+        })
 }
 
 /// The number of pixels that two areas share.
@@ -72,11 +85,11 @@ mod tests {
             width: 0.0,
             height: 6.0,
         };
-        assert!(place(card, line, &[], window).y + card.height < line.y);
+        assert!(place(card, line, None, &[], window).y + card.height < line.y);
     }
 
     #[test]
-    fn a_card_stays_in_a_small_window_and_off_its_mark() {
+    fn a_card_stays_in_a_small_window_and_off_its_mark_and_the_caption() {
         let card = Size {
             width: 300.0,
             height: 210.0,
@@ -91,7 +104,14 @@ mod tests {
                     width: 36.0,
                     height: 30.0,
                 };
-                let placed = place(card, mark, &[], Size { width, height });
+                let caption = Area {
+                    x: 0.0,
+                    y: 48.0,
+                    width,
+                    height: 56.0,
+                };
+                let placed = place(card, mark, Some(caption), &[], Size { width, height });
+                assert!(overlap(placed, caption) <= 0.0, "{mark:?}");
                 assert!(overlap(placed, mark) <= 0.0, "{mark:?}");
                 assert!(
                     placed.x + card.width <= width && placed.y + card.height <= height,

@@ -46,6 +46,8 @@ enum Scope {
     WithRoles,
     Redis,
     ZooKeeper,
+    /// Students' own programs.
+    Program,
 }
 
 /// Where the user can learn more about a mark.
@@ -128,6 +130,10 @@ marks! {
     Faulty: "faulty", faulty, faulty_about, Nodes, Any, lesson("a-stalled-disk");
     Client: "client", client, client_about, Nodes, Any, lesson("parts-of-a-cluster");
     NodeMenu: "node-menu", node_menu, node_menu_about, Nodes, Any, Reading::Manual(ManualPage::Faults);
+    Station: "station", station, station_about, Nodes, WithRoles, lesson("an-election");
+    ProgramNode: "program-node", program_node, program_node_about, Nodes, Program, Reading::Manual(ManualPage::OwnNodes);
+    Service: "service", service, service_about, Nodes, Program, Reading::Manual(ManualPage::OwnNodes);
+    ProgramEnd: "program-end", program_end, program_end_about, Nodes, Program, Reading::Manual(ManualPage::OwnNodes);
     Messages: "messages", messages, messages_about, Network, Any, lesson("parts-of-a-cluster");
     Arrow: "arrow", arrow, arrow_about, Network, Any, Reading::Manual(ManualPage::Views);
     Heartbeat: "heartbeat", heartbeat, heartbeat_about, Network, Raft, lesson("an-election");
@@ -147,12 +153,16 @@ marks! {
     Partition: "partition", partition, partition_about, Network, Any, lesson("minority-cannot-write");
     Arrival: "arrival", arrival, arrival_about, Network, Any, Reading::Manual(ManualPage::Views);
     NetworkChange: "network-change", network_change, network_change_about, Network, Any, lesson("minority-cannot-write");
+    Neighbours: "neighbours", neighbours, neighbours_about, Network, Program, Reading::Manual(ManualPage::OwnNodes);
+    ProgramMessage: "program-message", program_message, program_message_about, Network, Program, Reading::Manual(ManualPage::OwnNodes);
+    Stray: "stray", stray, stray_about, Network, Program, Reading::Manual(ManualPage::OwnNodes);
     Log: "log", log, log_about, Logs, Quorum, lesson("parts-of-a-cluster");
     Index: "index", index, index_about, Logs, Raft, lesson("figure-6");
     Entry: "entry", entry, entry_about, Logs, Quorum, lesson("parts-of-a-cluster");
     EntryTerm: "entry-term", entry_term, entry_term_about, Logs, Raft, lesson("an-election");
     Uncommitted: "uncommitted", uncommitted, uncommitted_about, Logs, Quorum, lesson("parts-of-a-cluster");
     NoOp: "no-op", no_op, no_op_about, Logs, Raft, lesson("an-election");
+    Configuration: "configuration", configuration, configuration_about, Logs, Raft, lesson("a-node-joins");
     Unsynced: "unsynced", unsynced, unsynced_about, Logs, Any, lesson("a-write-becomes-durable");
     Doomed: "doomed", doomed, doomed_about, Logs, Raft, lesson("an-entry-is-overwritten");
     Missing: "missing", missing, missing_about, Logs, Any, lesson("a-slow-follower");
@@ -214,6 +224,7 @@ impl Mark {
             Scope::EtcdOrConsul => matches!(system, SystemKind::Etcd | SystemKind::Consul),
             Scope::Raft => system.has_raft_log(),
             Scope::Quorum => system.has_raft_log() || system == SystemKind::ZooKeeper,
+            Scope::Program => system == SystemKind::Maelstrom,
             Scope::Redis => system == SystemKind::Redis,
             Scope::ZooKeeper => system == SystemKind::ZooKeeper,
         }

@@ -30,6 +30,23 @@ enum Sign {
     Saved,
 }
 
+impl Sign {
+    /// The explanation of the sign.
+    fn mark(self) -> Mark {
+        match self {
+            Self::Next => Mark::NextIndex,
+            Self::Match => Mark::MatchIndex,
+            Self::Committed => Mark::Entry,
+            Self::Contradicted => Mark::Doomed,
+            Self::Unsynced => Mark::Unsynced,
+            Self::Applied => Mark::Applied,
+            Self::Term => Mark::EntryTerm,
+            Self::Members => Mark::Configuration,
+            Self::Saved => Mark::Snapshot,
+        }
+    }
+}
+
 pub(super) fn draw(layout: &Layout) -> Html {
     let heights = &layout.heights;
     let Some(y) = heights.legend.filter(|_| !layout.is_blank()) else {
@@ -53,7 +70,7 @@ pub(super) fn draw(layout: &Layout) -> Html {
         }
         x += width(item);
         Some(html! {
-            <g transform={format!("translate({left:.1} {y:.1})")}>
+            <g transform={format!("translate({left:.1} {y:.1})")} data-mark={item.0.mark().id()}>
                 { sign(item.0, font) }
                 <text class="start" x={px(SIGN_EM * font)} dy="0.36em">{ &item.1 }</text>
             </g>
@@ -81,6 +98,11 @@ pub(crate) fn marks_of_logs() -> Vec<(Mark, Html)> {
         (Mark::Applied, centred(Sign::Applied)),
         (Mark::EntryTerm, centred(Sign::Term)),
         (Mark::Entry, centred(Sign::Committed)),
+        (
+            Mark::Uncommitted,
+            html! { <g class="chip uncommitted">{ body(square(22.0), true, false) }</g> },
+        ),
+        (Mark::Configuration, centred(Sign::Members)),
         (Mark::Unsynced, centred(Sign::Unsynced)),
         (Mark::Doomed, centred(Sign::Contradicted)),
         (

@@ -39,6 +39,29 @@ enum Sample {
     Lane(Role),
 }
 
+impl Sample {
+    /// The explanation of the sample. The arrows of a system that lacks Raft's messages share the general one.
+    fn mark(self, system: SystemKind) -> Option<Mark> {
+        let choices = match self {
+            Self::None => return None,
+            Self::Arrow(Tone::Vote) => [Mark::VoteRequest, Mark::Arrow],
+            Self::Arrow(Tone::Entries) => [Mark::Append, Mark::Arrow],
+            Self::Arrow(Tone::Yes) => [Mark::Acknowledgement, Mark::Arrow],
+            Self::Arrow(Tone::No) => [Mark::Refusal, Mark::Arrow],
+            Self::Arrow(Tone::Heartbeat) => [Mark::Heartbeat, Mark::Arrow],
+            Self::Arrow(Tone::Client) => [Mark::Client; 2],
+            Self::Arrow(_) => [Mark::Arrow; 2],
+            Self::Cross => [Mark::Lost; 2],
+            Self::Chip(_) => [Mark::Term, Mark::Lane],
+            Self::Lane(Role::Leader) => [Mark::Leader, Mark::Lane],
+            Self::Lane(Role::Candidate) => [Mark::Candidate, Mark::Lane],
+            Self::Lane(Role::PreCandidate) => [Mark::PreVote, Mark::Lane],
+            Self::Lane(Role::Follower) => [Mark::Follower, Mark::Lane],
+        };
+        choices.into_iter().find(|mark| mark.holds_in(system))
+    }
+}
+
 #[component]
 pub(super) fn Legend(LayerProps { drawing, layout }: &LayerProps) -> Html {
     let (voice, system) = use_view(|view| (view.voice, view.setup.system_kind()));
@@ -67,7 +90,7 @@ pub(super) fn Legend(LayerProps { drawing, layout }: &LayerProps) -> Html {
             let (row, end) = rows.find(|(_, end)| **end + width <= layout.size.width)?;
             let at = Point::new(*end, layout.bottom + layout.em * (1.2 + 1.4 * row as f64));
             *end += width + GAP_EM * font;
-            Some(entry(sample, &text, at, layout))
+            Some(html! { <g data-mark={sample.mark(system).map(Mark::id)}>{ entry(sample, &text, at, layout) }</g> })
         });
     html! { <>{ notice }<g class="sequence-legend" font-size={px(font)} aria-hidden="true">{ for placed }</g></> }
 }
@@ -205,5 +228,5 @@ fn entry(sample: Sample, text: &str, at: Point, layout: &Layout) -> Html {
                 stroke-width={px(font * 0.7)} />
         },
     };
-    html! { <g>{ drawn }<text class="meaning" x={px(right(SAMPLE_EM).x)} y={px(at.y)} dy="0.36em">{ text }</text></g> }
+    html! { <>{ drawn }<text class="meaning" x={px(right(SAMPLE_EM).x)} y={px(at.y)} dy="0.36em">{ text }</text></> }
 }

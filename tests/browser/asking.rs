@@ -25,6 +25,7 @@ fn a_catalog_is_asked_by_pointer_and_by_keyboard() -> Result<()> {
         page.click("catalog-4")?;
         page.wait_for_attribute("try-put", "title", "etcdctl put /shelf/4 solaris")?;
         page.click("ask-own")?;
+        page.click("to-standing")?;
         page.wait_for_text("standing-requests", "read of /shelf/4 at n4")?;
 
         page.click("picture-cluster")?;
@@ -57,7 +58,7 @@ fn a_refused_write_keeps_its_text_and_a_new_run_offers_the_way_back() -> Result<
         page.wait_for_text("ask-status", "key is not provided")?;
         retype(page, "k")?;
         press(page, "Enter")?;
-        page.wait_for_text("standing-requests", "k←<b>Alice's</b> at n")?;
+        page.wait_for_text("standing-requests", "k = <b>Alice's</b> at n")?;
         page.wait_for_text("standing-requests", "committed OK")?;
         page.choose_in_menu("run-menu", "nodes", "7")?;
         page.wait_for_text("notice", "A new run has begun")?;

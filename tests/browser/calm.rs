@@ -27,14 +27,15 @@ fn ensure_at_most(page: &Page, limit: usize, script: &str) -> Result<()> {
 }
 
 #[test]
-fn the_first_screen_has_at_most_28_controls_besides_the_nodes_the_wires_and_the_form() -> Result<()>
-{
+fn the_first_screen_has_at_most_27_controls_besides_the_nodes_the_keys_the_wires_and_the_form()
+-> Result<()> {
     with_page("first-screen", "", |page| {
         page.leader_after(0)?;
         for view in VIEWS {
             resize(page, view)?;
             let form = if page.count("ask")? > 0 { 7 } else { 0 };
-            ensure_at_most(page, 28 + form + page.nodes()?.len(), CONTROLS).context(view.name)?;
+            let in_picture = page.nodes()?.len() + usize::try_from(page.count("key-history")?)?;
+            ensure_at_most(page, 27 + form + in_picture, CONTROLS).context(view.name)?;
         }
         Ok(())
     })

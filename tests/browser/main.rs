@@ -21,6 +21,7 @@ mod etcd;
 mod exams;
 mod experiments;
 mod explore;
+mod first_minutes;
 mod focus;
 mod hand_ins;
 mod handout;

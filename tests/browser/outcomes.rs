@@ -13,7 +13,7 @@ fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Resul
         open_after(page, Setup::default(), "until leader; run 101ms", "")?;
         page.click("step-write")?;
         page.click("skip-to-outcome")?;
-        page.wait_for_text("outcome", "is committed")?;
+        page.wait_for_outcome("is committed")?;
         page.set_pace(2)?;
         let status = "document.querySelector('.headline [role=status]')";
         page.wait_for(
@@ -33,7 +33,7 @@ fn a_screen_reader_hears_the_timeout_and_the_outcome_but_no_heartbeat() -> Resul
         ] {
             page.wait_for(words, &format!("heard.includes('{words}')"))?;
         }
-        page.wait_for_text("outcome", "now leads")?;
+        page.wait_for_outcome("now leads")?;
         page.wait_for(
             "hidden heartbeats",
             "!!document.querySelector('.of-heartbeat[aria-hidden]')
@@ -69,12 +69,16 @@ fn the_panel_lists_a_deletion_and_the_node_that_missed_it_does_not_light_up() ->
     with_page("standing", "", |page| {
         let lines = "until leader; etcdctl put x 1; run 50ms; kill n3; run 10ms";
         open_after(page, Setup::default(), lines, "")?;
+        page.click("to-standing")?;
         page.wait_for_text("standing-cluster", "but cannot reach n3")?;
         page.wait_for_text("catalogs", "missing")?;
         page.click("catalog-1")?;
         page.click("ask-delete")?;
         page.click("skip-to-outcome")?;
-        page.wait_for_text("standing-requests", "x←1 at n1 committed, then deleted OK")?;
+        page.wait_for_text(
+            "standing-requests",
+            "x = 1 at n1 committed, then deleted OK",
+        )?;
         page.wait_for_text("standing-requests", "deletion of x")?;
         page.wait_for(
             "no highlight",
@@ -150,14 +154,14 @@ fn one_click_asks_the_same_question_of_another_system() -> Result<()> {
     with_page("outcome-elsewhere", "#system=zookeeper&seed=7", |page| {
         page.click("offer-crash-mid-write")?;
         page.click("skip-to-outcome")?;
-        page.wait_for_text("outcome", "is committed")?;
+        page.wait_for_outcome("is committed")?;
         page.click("ask-redis")?;
         page.wait_for_text("sentence", "primary")?;
         page.click("skip-to-outcome")?;
-        page.wait_for_text("outcome", "is lost, although Redis had told")?;
+        page.wait_for_outcome("is lost, although Redis had told")?;
         page.wait_for_text("client", "OK")?;
         page.click("ask-etcd")?;
         page.click("skip-to-outcome")?;
-        page.wait_for_text("outcome", "is committed").map(drop)
+        page.wait_for_outcome("is committed").map(drop)
     })
 }

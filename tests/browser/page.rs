@@ -264,6 +264,17 @@ impl Page {
             .map(drop)
     }
 
+    /// Waits until the outcome contains a part, in the caption or in what the panel adds to it.
+    pub(crate) fn wait_for_outcome(&self, part: &str) -> Result<()> {
+        let condition = format!(
+            "!!document.querySelector('[data-testid=standing], [data-testid=outcome]')
+            && [...document.querySelectorAll('[data-testid=sentence], [data-testid=outcome]')].some(it => it.textContent.includes({}))",
+            json!(part)
+        );
+        self.wait_for(&format!("{part} in the outcome"), &condition)
+            .map(drop)
+    }
+
     /// Opens a scene from a topic of the path.
     pub(crate) fn open_scene(&self, topic: &str, name: &str) -> Result<()> {
         if topic == "rules" {

@@ -169,7 +169,7 @@ fn sweep_every_text_of_a_lesson_can_be_read() -> Result<()> {
 #[test]
 fn sweep_a_planted_fault_is_found_at_just_its_pause_and_view() -> Result<()> {
     let planted = [
-        (1, "sequence", ".name { font-size: 10px }", "of 10.0 px"),
+        (5, "sequence", ".name { font-size: 10px }", "of 10.0 px"),
         (2, "logs", "[data-row='2'] { scale: 0.4 }", "has letters of"),
         (
             2,

@@ -7,8 +7,8 @@ number = Frage { $number } von { $questions }
 # before = The story so far
 before = Was bisher geschah
 
-# comes-back = question saved under Learn
-comes-back = Frage unter „Lernen“ gemerkt
+# comes-back = This question will come back on a later day.
+comes-back = Diese Frage kommt an einem späteren Tag wieder.
 
 # to-question = Back to question
 to-question = Zurück zur Frage

@@ -18,8 +18,8 @@ recovery = Die Wiederherstellung von { $node }
 # members = The membership change
 members = Die Mitgliederänderung
 
-# others = Other stories
-others = Weitere Abläufe
+# others = Recent stories:
+others = Letzte Abläufe:
 
 # no-story = The next write or election will appear here, step by step.
 no-story = Der nächste Write oder die nächste Wahl wird hier Schritt für Schritt erzählt.
@@ -264,8 +264,8 @@ read-locally = { $nodes } antwortet aus der eigenen Kopie
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes } hängt den Read als Eintrag { $index } an
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes } fragt { $leader } nach dem Read-Index
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes } fragt { $leader }, wie viel committet ist
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes } muss erst im eigenen Term committen
@@ -279,8 +279,8 @@ confirmed = Der Leader wird von { $nodes } bestätigt
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = Mit der Bestätigung von { $nodes } steht die Mehrheit
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes } sendet den Read-Index { $index }
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes } antwortet, dass Eintrag { $index } committet ist
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes } hat Eintrag { $index } angewendet
@@ -389,3 +389,21 @@ timed-out = Der Timer von { $nodes } läuft zuerst ab
 
 # deletion = Deleting { $key }
 deletion = { $key } löschen
+
+# unanswered = The client gets no answer
+unanswered = Der Client erhält keine Antwort
+
+# end = This is the end of the story.
+end = Hier endet der Ablauf.
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = Hier endet der Ablauf. Die Leertaste spielt weiter.
+
+# play-on = Play on
+play-on = Weiter abspielen
+
+# rafts-rule = Raft's rule
+rafts-rule = Die Regel von Raft
+
+# details = Details
+details = Details

@@ -3,7 +3,7 @@
 again = Review
 number = Question { $number } of { $questions }
 before = The story so far
-comes-back = question saved under Learn
+comes-back = This question will come back on a later day.
 
 # Its buttons
 to-question = Back to question

@@ -20,3 +20,5 @@ command-running = Running until “{ $command }” finishes on { $node } …
 command-paused = Paused while “{ $command }” is waiting on { $node }. Press Play to continue
 run-until-done = Run until done
 run-until-done-hint = Run until all commands have finished, then pause
+paused = The run is paused.
+paused-on-projector = The run is paused. The space bar plays on, and → takes a step.

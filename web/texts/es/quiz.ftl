@@ -7,8 +7,8 @@ number = Pregunta { $number } de { $questions }
 # before = The story so far
 before = Lo ocurrido hasta ahora
 
-# comes-back = question saved under Learn
-comes-back = pregunta guardada en Aprender
+# comes-back = This question will come back on a later day.
+comes-back = Esta pregunta volverá otro día.
 
 # to-question = Back to question
 to-question = Volver a la pregunta

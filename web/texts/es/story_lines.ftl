@@ -18,8 +18,8 @@ recovery = La recuperación de { $node }
 # members = The membership change
 members = El cambio de miembros
 
-# others = Other stories
-others = Otras historias
+# others = Recent stories:
+others = Historias recientes:
 
 # no-story = The next write or election will appear here, step by step.
 no-story = La próxima escritura o elección se contará aquí paso a paso.
@@ -264,8 +264,8 @@ read-locally = { $nodes } responde con su propia copia
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes } añade la lectura como entrada { $index }
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes } pide a { $leader } el índice de lectura
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes } pregunta a { $leader } cuánto está confirmado
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes } necesita antes un commit en su mandato
@@ -279,8 +279,8 @@ confirmed = El líder es ratificado por { $nodes }
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = La ratificación de { $nodes } completa la mayoría
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes } envía el índice de lectura, { $index }
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes } responde que la entrada { $index } está confirmada
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes } ya ha aplicado la entrada { $index }
@@ -389,3 +389,21 @@ timed-out = El temporizador de { $nodes } vence primero
 
 # deletion = Deleting { $key }
 deletion = Borrado de { $key }
+
+# unanswered = The client gets no answer
+unanswered = El cliente se queda sin respuesta
+
+# end = This is the end of the story.
+end = Aquí termina la historia.
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = Aquí termina la historia. La barra espaciadora reanuda.
+
+# play-on = Play on
+play-on = Reanudar
+
+# rafts-rule = Raft's rule
+rafts-rule = La regla de Raft
+
+# details = Details
+details = Detalles

@@ -39,3 +39,9 @@ run-until-done = Hasta terminar
 
 # run-until-done-hint = Run until all commands have finished, then pause
 run-until-done-hint = Ejecutar hasta que terminen todos los comandos y después pausar
+
+# paused = The run is paused.
+paused = La ejecución está en pausa.
+
+# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
+paused-on-projector = La ejecución está en pausa. La barra espaciadora reanuda y → avanza un paso.

@@ -7,8 +7,8 @@ number = Question { $number } sur { $questions }
 # before = The story so far
 before = Ce qui précède
 
-# comes-back = question saved under Learn
-comes-back = question gardée dans Apprendre
+# comes-back = This question will come back on a later day.
+comes-back = Cette question reviendra un autre jour.
 
 # to-question = Back to question
 to-question = Retour à la question

@@ -18,8 +18,8 @@ recovery = La reprise de { $node }
 # members = The membership change
 members = Le changement de membres
 
-# others = Other stories
-others = Autres récits
+# others = Recent stories:
+others = Récits récents :
 
 # no-story = The next write or election will appear here, step by step.
 no-story = La prochaine écriture ou élection sera racontée ici pas à pas.
@@ -264,8 +264,8 @@ read-locally = { $nodes } répond avec sa propre copie
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes } ajoute la lecture comme entrée { $index }
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes } demande l’index de lecture à { $leader }
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes } demande à { $leader } ce qui est validé
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes } doit d’abord valider une entrée de son mandat
@@ -279,8 +279,8 @@ confirmed = Le leader est confirmé par { $nodes }
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = La confirmation de { $nodes } complète la majorité
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes } envoie l’index de lecture, { $index }
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes } répond que l’entrée { $index } est validée
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes } a appliqué l’entrée { $index }
@@ -389,3 +389,21 @@ timed-out = Le délai de { $nodes } expire en premier
 
 # deletion = Deleting { $key }
 deletion = Supprimer { $key }
+
+# unanswered = The client gets no answer
+unanswered = Le client ne reçoit pas de réponse
+
+# end = This is the end of the story.
+end = Le récit s’arrête ici.
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = Le récit s’arrête ici. La barre d’espace reprend la lecture.
+
+# play-on = Play on
+play-on = Reprendre la lecture
+
+# rafts-rule = Raft's rule
+rafts-rule = La règle de Raft
+
+# details = Details
+details = Détails

@@ -39,3 +39,9 @@ run-until-done = Aller au bout
 
 # run-until-done-hint = Run until all commands have finished, then pause
 run-until-done-hint = Exécuter jusqu’à la fin de toutes les commandes, puis mettre en pause
+
+# paused = The run is paused.
+paused = L’exécution est en pause.
+
+# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
+paused-on-projector = L’exécution est en pause. La barre d’espace reprend la lecture, et → avance d’un pas.

@@ -7,8 +7,8 @@ number = 問題{ $number }/{ $questions }
 # before = The story so far
 before = ここまでの経緯
 
-# comes-back = question saved under Learn
-comes-back = 問題を「学ぶ」に保存
+# comes-back = This question will come back on a later day.
+comes-back = この問題は後日もう一度出題されます。
 
 # to-question = Back to question
 to-question = 問題に戻る

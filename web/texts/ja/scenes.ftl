@@ -55,3 +55,51 @@ space-key = Space
 
 # wrong = ✕ Not quite
 wrong = ✕ 残念
+
+# click-node = Click { $node }
+click-node = { $node }を押すと
+
+# tap-node = Tap { $node }
+tap-node = { $node }をタップで
+
+# it-restarts = to restart it.
+it-restarts = 再起動します。
+
+# send-write = Send the write
+send-write = 書き込みを送る
+
+# send-read = Send the read
+send-read = 読み取りを送る
+
+# hand-over = Hand over
+hand-over = 交代する
+
+# to-node = to { $node }.
+to-node = （{ $node }へ）
+
+# cut-power = Cut the power
+cut-power = 電源を切る
+
+# to-all = to all nodes.
+to-all = （全ノード）
+
+# finish-chapter = Finish the chapter
+finish-chapter = この章を終える
+
+# chapter-done = You have finished the first chapter
+chapter-done = 最初の章が終わりました
+
+# learned-order = One leader puts all writes in order, and every node applies them to its catalog in that order.
+learned-order = 1台のリーダーがすべての書き込みの順序を決め、各ノードはその順にカタログへ適用します。
+
+# learned-commit = A write is committed once the leader knows that a majority has it on disk, and then no crash can lose it.
+learned-commit = 過半数がディスクに保存したとリーダーが知ると書き込みはコミットされ、クラッシュしても失われません。
+
+# learned-election = When the leader fails, a majority elects a new one, which has every committed write.
+learned-election = リーダーが故障すると、コミット済みの書き込みをすべて持つノードを過半数が新たに選びます。
+
+# learned-read = A node's own catalog may be stale, so a careful read checks with a majority first.
+learned-read = ノード自身のカタログは古い場合があるので、慎重な読み取りは先に過半数に確認します。
+
+# try-yourself = Try it on a cluster of your own
+try-yourself = 自分のクラスタで試す

@@ -18,8 +18,8 @@ recovery = { $node }の復旧
 # members = The membership change
 members = メンバー変更
 
-# others = Other stories
-others = ほかの経過
+# others = Recent stories:
+others = 最近の経過：
 
 # no-story = The next write or election will appear here, step by step.
 no-story = 次の書き込みや選挙の経過が、ここに順に表示されます。
@@ -219,8 +219,8 @@ read-locally = { $nodes }が自身のコピーで応答
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes }が読み取りをエントリ{ $index }として追加
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes }が{ $leader }に読み取りインデックスを要求
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes }が{ $leader }にコミット済みの範囲を質問
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes }はまず自身の任期でコミットが必要
@@ -234,8 +234,8 @@ confirmed = { $nodes }がリーダーを承認
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = { $nodes }の承認で過半数に到達
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes }が読み取りインデックス{ $index }を送信
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes }がエントリ{ $index }はコミット済みと回答
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes }はエントリ{ $index }を適用済み
@@ -344,3 +344,21 @@ timed-out = { $nodes }のタイマーが最初に切れる
 
 # deletion = Deleting { $key }
 deletion = { $key }の削除
+
+# unanswered = The client gets no answer
+unanswered = クライアントは応答なしで終了
+
+# end = This is the end of the story.
+end = 経過はここで終わりです。
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = 経過はここで終わりです。スペースキーで再生を続けます。
+
+# play-on = Play on
+play-on = 再生を続ける
+
+# rafts-rule = Raft's rule
+rafts-rule = Raftのルール
+
+# details = Details
+details = 詳細

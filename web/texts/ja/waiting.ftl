@@ -39,3 +39,9 @@ run-until-done = 完了まで実行
 
 # run-until-done-hint = Run until all commands have finished, then pause
 run-until-done-hint = すべてのコマンドが終わるまで実行して一時停止
+
+# paused = The run is paused.
+paused = 一時停止中です。
+
+# paused-on-projector = The run is paused. The space bar plays on, and → takes a step.
+paused-on-projector = 一時停止中です。スペースキーで再生、→で1ステップ進みます。

@@ -7,8 +7,8 @@ number = Pergunta { $number } de { $questions }
 # before = The story so far
 before = O que aconteceu até aqui
 
-# comes-back = question saved under Learn
-comes-back = pergunta salva em Aprender
+# comes-back = This question will come back on a later day.
+comes-back = Esta pergunta voltará em outro dia.
 
 # to-question = Back to question
 to-question = Voltar à pergunta

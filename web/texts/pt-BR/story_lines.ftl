@@ -18,8 +18,8 @@ recovery = A recuperação de { $node }
 # members = The membership change
 members = A mudança de membros
 
-# others = Other stories
-others = Outras histórias
+# others = Recent stories:
+others = Histórias recentes:
 
 # no-story = The next write or election will appear here, step by step.
 no-story = A próxima escrita ou eleição será contada aqui, passo a passo.
@@ -264,8 +264,8 @@ read-locally = { $nodes } responde com a própria cópia
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes } anexa a leitura como entrada { $index }
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes } pede a { $leader } o índice de leitura
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes } pergunta a { $leader } quanto está efetivado
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes } precisa antes de um commit no seu mandato
@@ -279,8 +279,8 @@ confirmed = O líder é confirmado por { $nodes }
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = A confirmação de { $nodes } completa a maioria
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes } envia o índice de leitura, { $index }
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes } responde que a entrada { $index } está efetivada
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes } já aplicou a entrada { $index }
@@ -389,3 +389,21 @@ timed-out = O temporizador de { $nodes } expira primeiro
 
 # deletion = Deleting { $key }
 deletion = Exclusão de { $key }
+
+# unanswered = The client gets no answer
+unanswered = O cliente fica sem resposta
+
+# end = This is the end of the story.
+end = Aqui termina a história.
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = Aqui termina a história. A barra de espaço continua.
+
+# play-on = Play on
+play-on = Continuar
+
+# rafts-rule = Raft's rule
+rafts-rule = A regra do Raft
+
+# details = Details
+details = Detalhes

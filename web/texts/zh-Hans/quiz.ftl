@@ -7,8 +7,8 @@ number = 第 { $number }/{ $questions } 题
 # before = The story so far
 before = 前情提要
 
-# comes-back = question saved under Learn
-comes-back = 题目已存入“学习”
+# comes-back = This question will come back on a later day.
+comes-back = 这道题改天会再次出现。
 
 # to-question = Back to question
 to-question = 返回题目

@@ -18,8 +18,8 @@ recovery = { $node } 的恢复
 # members = The membership change
 members = 成员变更
 
-# others = Other stories
-others = 其他过程
+# others = Recent stories:
+others = 最近的过程：
 
 # no-story = The next write or election will appear here, step by step.
 no-story = 下一次写入或选举会在这里逐步讲解。
@@ -219,8 +219,8 @@ read-locally = { $nodes } 用自己的副本响应
 # read-appended = { $nodes } appends the read as entry { $index }
 read-appended = { $nodes } 将读取追加为条目 { $index }
 
-# asked-for-index = { $nodes } asks { $leader } for the read index
-asked-for-index = { $nodes } 向 { $leader } 请求读索引
+# asked-for-index = { $nodes } asks { $leader } how much is committed
+asked-for-index = { $nodes } 向 { $leader } 询问已提交到哪里
 
 # awaited-commit = { $nodes } must first commit in its own term
 awaited-commit = { $nodes } 须先在自己的任期内提交
@@ -234,8 +234,8 @@ confirmed = 领导者得到 { $nodes } 的确认
 # convinced = { $nodes }'s confirmation completes a majority
 convinced = 加上 { $nodes } 的确认构成多数派
 
-# granted-index = { $nodes } sends the read index, { $index }
-granted-index = { $nodes } 发送读索引 { $index }
+# granted-index = { $nodes } replies that entry { $index } is committed
+granted-index = { $nodes } 答复条目 { $index } 已提交
 
 # had-index = { $nodes } has applied entry { $index }
 had-index = { $nodes } 已应用条目 { $index }
@@ -344,3 +344,21 @@ timed-out = { $nodes } 的计时器最先到期
 
 # deletion = Deleting { $key }
 deletion = 删除 { $key }
+
+# unanswered = The client gets no answer
+unanswered = 客户端没有得到答复
+
+# end = This is the end of the story.
+end = 这个过程到此结束。
+
+# end-on-projector = This is the end of the story. The space bar plays on.
+end-on-projector = 这个过程到此结束。按空格键继续播放。
+
+# play-on = Play on
+play-on = 继续播放
+
+# rafts-rule = Raft's rule
+rafts-rule = Raft 的规则
+
+# details = Details
+details = 详情

@@ -254,8 +254,8 @@ impl Item {
         title.expect("what comes with the page is valid")
     }
 
-    pub fn is_in_first_chapter(self) -> bool {
-        Topic::Basics.lessons().contains(&self.name())
+    pub fn ends_first_chapter(self) -> bool {
+        Topic::Basics.items().last() == Some(self)
     }
 
     pub fn is_task(self) -> bool {

@@ -47,23 +47,6 @@ impl Phrase {
         self
     }
 
-    /// The phrase up to the end of its first sentence.
-    #[must_use]
-    pub fn first_sentence(mut self) -> Self {
-        for (index, piece) in self.0.iter_mut().enumerate() {
-            let Piece::Text(text) = piece else { continue };
-            let ends = [". ", "。"]
-                .into_iter()
-                .filter_map(|stop| Some(text.find(stop)? + stop.trim_end().len()));
-            if let Some(end) = ends.min() {
-                text.truncate(end);
-                self.0.truncate(index + 1);
-                break;
-            }
-        }
-        self
-    }
-
     /// The plain text.
     pub fn text(&self) -> String {
         let texts = self.0.iter().map(|piece| match piece {

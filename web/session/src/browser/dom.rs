@@ -51,6 +51,11 @@ pub fn focus_named_in_place(test_id: &str) {
     }
 }
 
+/// Like [`focus_named_in_place`], after the components have drawn what the current event has changed.
+pub fn focus_named_once_drawn(test_id: &'static str) {
+    Timeout::new(0, move || focus_named_in_place(test_id)).forget();
+}
+
 /// Scrolls to the element with this name, after the components have drawn what the current event has changed.
 pub fn scroll_to_named_once_drawn(test_id: &'static str) {
     let scroll = move || drop(named(test_id).as_ref().and_then(bring_into_view));

@@ -342,9 +342,11 @@ impl Session {
         if let Some(entry) = self.console.time_advancing_entry() {
             return command(entry, !wait.holds_commands());
         }
-        let waiting = self.console.waiting_entry();
-        waiting.map_or(WaitStatus::Idle, |entry| {
-            command(entry, wait.is_for_commands())
-        })
+        match self.console.waiting_entry() {
+            Some(entry) if wait.is_for_commands() => command(entry, true),
+            _ if wait.has_acted() => WaitStatus::Acted,
+            Some(entry) => command(entry, false),
+            None => WaitStatus::Idle,
+        }
     }
 }

@@ -10,7 +10,7 @@ use glassraft_explanation::knowledge::Knowledge;
 use glassraft_explanation::narration::{Sentence, Situation};
 use glassraft_explanation::outcome::Standing;
 use glassraft_lessons::questions::WhatIf;
-use glassraft_lessons::scene::Picture;
+use glassraft_lessons::scene::{Invitation, Picture};
 use glassraft_run::check::Explanation;
 use glassraft_run::{
     Branch, BranchId, ChainEnd, ClusterReport, EventClass, EventField, Frame, NodeState, RaftStep,
@@ -322,6 +322,22 @@ impl View {
             || self.outcome().is_some_and(|outcome| {
                 outcome.is_provisional() || self.throttled.running_question.is_some()
             })
+    }
+
+    /// Whether the run is paused at the outcome of a story, so that there is nothing left to step through.
+    pub fn is_at_end_of_story(&self) -> bool {
+        !self.playing && self.outcome().is_some() && !self.can_skip()
+    }
+
+    /// What a learner who reads a lesson alone may now do in the picture, instead of pressing *Next*.
+    pub fn invitation(&self) -> Option<Invitation> {
+        let lesson = self.throttled.lesson.as_ref()?;
+        let reads_alone = self.page == PageView::Full && self.question().is_none();
+        if reads_alone && lesson.arrived && !lesson.left {
+            lesson.invitation
+        } else {
+            None
+        }
     }
 
     /// Whether the user has neither acted nor moved through the run, so that the app still introduces it.

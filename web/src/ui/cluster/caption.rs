@@ -24,17 +24,26 @@ pub(crate) fn step_heading(view: &View) -> Option<Phrase> {
 /// narrator speaks instead, unless it would use terms that the lesson has yet to introduce.
 pub(crate) fn step_point(view: &View) -> Option<Phrase> {
     let scene = view.throttled.lesson.as_ref()?;
-    let has_panel = view.page != PageView::Presenting && view.screen == Screen::Run;
-    let is_wanted =
-        has_panel && (scene.arrived || scene.is_for_beginners()) && view.lesson_chart().is_none();
+    let is_wanted = has_panel(view) && (scene.arrived || scene.is_for_beginners());
     let heading = step_heading(view).filter(|_| is_wanted)?;
+    Some(answers_point(view).map_or(heading, |point| words::video::phrase(&point)))
+}
+
+/// The first sentence that explains the answer to a lesson's question, while it is the caption. The panel goes on after it.
+pub(crate) fn answers_point(view: &View) -> Option<Text> {
+    let scene = view.throttled.lesson.as_ref()?;
     let pause = scene.pauses[scene.current];
-    let answered = scene.played.steps[pause.step]
-        .question
-        .as_ref()
-        .filter(|_| pause.answered && scene.arrived);
-    let explanation = answered.and_then(|question| question.reveal.text.first());
-    Some(explanation.map_or(heading, |text| words::video::phrase(text).first_sentence()))
+    let is_caption = has_panel(view) && step_heading(view).is_some() && view.why.answer().is_none();
+    if !(is_caption && pause.answered && scene.arrived) {
+        return None;
+    }
+    let question = scene.played.steps[pause.step].question.as_ref()?;
+    Some(question.reveal.text.first()?.split_first_sentence().0)
+}
+
+/// Whether a lesson's panel stands beside a picture of its run.
+fn has_panel(view: &View) -> bool {
+    view.page != PageView::Presenting && view.screen == Screen::Run && view.lesson_chart().is_none()
 }
 
 /// What the lesson says at the pause that is shown. The projector has no panel, so this replaces the latest event.

@@ -11,7 +11,7 @@ use crate::ui::cluster::futures::FuturesCount;
 use crate::ui::cluster::playback::ThinTimeline;
 use crate::ui::cluster::prompt::Prompted;
 use crate::ui::cluster::rules::RuleLine;
-use crate::ui::cluster::tools::console::NothingFollows;
+use crate::ui::cluster::tools::console::WhyNothingMoves;
 use crate::ui::cluster::undo::{OtherEnding, UndoButtons};
 use crate::ui::cluster::views::{DisplayKind, Views};
 use crate::ui::cluster::what_happens_if::AskElsewhere;
@@ -70,7 +70,7 @@ pub(crate) fn Presenting() -> Html {
                     <RuleLine />
                     <OtherEnding />
                     <AskElsewhere />
-                    <NothingFollows />
+                    <WhyNothingMoves />
                     if is_fresh { <p class="run-before">{ key_button("z", "Z", texts::lecture::run_before()) }</p> }
                 </Views>
                 if let Some(scene) = scene { <LessonQuestion {scene} /> }

@@ -69,6 +69,9 @@ impl Session {
             .into_iter()
             .try_for_each(|action| run.act(action).map(drop));
         self.catch_up();
+        if result.is_ok() {
+            self.playback.wait_mut().report_action();
+        }
         result.map_err(CommandError::Action)
     }
 
@@ -107,8 +110,12 @@ impl Session {
 
     pub(crate) fn submit_now(&mut self, node: NodeId, text: &str) {
         self.playback.wait_mut().hold_commands(false);
+        let earlier_actions = self.run().action_count();
         self.console
             .submit_text(self.branches.run_mut(), node, text);
+        if self.run().action_count() > earlier_actions {
+            self.playback.wait_mut().report_action();
+        }
         self.catch_up();
         self.console.poll(self.branches.run_mut());
     }

@@ -1,4 +1,4 @@
-//! The first run of a visitor. Its catalogs already contain a book, which gives the first screen something to show.
+//! The first run of a visitor. Its catalogs already contain books, which gives the first screen something to show.
 
 use glassraft_base::{Micros, NodeId};
 use glassraft_console::Console;
@@ -13,19 +13,46 @@ const LIMIT_US: Micros = 30_000_000;
 
 /// The seeds of a visitor's first screen. Whenever its leader is crashed, a single candidate stands and gets every vote, as in a
 /// textbook. Among other seeds, one in three has a rival candidate or an ignored request.
-pub(crate) const TEXTBOOK_SEEDS: [u64; 7] = [13, 32, 33, 37, 38, 39, 57];
+pub(crate) const TEXTBOOK_SEEDS: [u64; 7] = [3, 13, 33, 37, 38, 39, 57];
 
 impl Session {
-    /// A run at the moment at which its first commands have ended.
+    /// The run of a visitor's first screen. It has three books, so that a catalog looks like one.
+    pub(crate) fn first_screen(seed: u64) -> Self {
+        let start = RunStart {
+            seed,
+            ..RunStart::default()
+        };
+        let books = [
+            ("/shelf/2", "heidi"),
+            ("/shelf/3", "momo"),
+            ("/shelf/4", "dune"),
+        ];
+        Self::with_books(start, Setup::default(), &books).expect("the default setup is valid")
+    }
+
+    /// A new run with a single book, which leaves the logs short for what the user does next.
     pub(crate) fn fresh(start: RunStart, setup: Setup) -> Result<Self, SetupError> {
+        let key = words::systems::first_key(setup.system_kind());
+        Self::with_books(start, setup, &[(key, "dune")])
+    }
+
+    /// A run that has come to rest after writing these keys and values.
+    fn with_books(
+        start: RunStart,
+        setup: Setup,
+        books: &[(&str, &str)],
+    ) -> Result<Self, SetupError> {
         let mut session = Self::new(start, setup)?;
         let system = session.setup().system_kind();
         // The user's own console stays empty.
         let mut console = Console::new();
         let run = session.branches.run_mut();
-        let key = words::systems::first_key(system);
-        let write = words::systems::write_line(system, key, "dune", true);
-        for line in ["until leader", &write, "until quiet", "sleep 1"] {
+        let mut lines = vec!["until leader".to_owned()];
+        for (key, title) in books {
+            lines.push(words::systems::write_line(system, key, title, true));
+        }
+        lines.extend(["until quiet", "sleep 1"].map(str::to_owned));
+        for line in &lines {
             let leader = run.frame().leader().map(|node| node.node);
             let Some(node) = leader.or(NodeId::new(1)) else {
                 continue;
@@ -77,15 +104,7 @@ mod tests {
 
     /// The first time at which a click would not give the textbook case. It tries every point between two heartbeats, for a minute.
     fn first_exception(seed: u64) -> Option<Micros> {
-        let start = RunStart {
-            seed,
-            ..RunStart::default()
-        };
-        let mut run = Session::fresh(start, Setup::default())
-            .unwrap()
-            .run()
-            .fork()
-            .unwrap();
+        let mut run = Session::first_screen(seed).run().fork().unwrap();
         (0..600).find_map(|_| {
             run.advance(run.now() + 100_500);
             (!is_textbook_failover(&run)).then(|| run.now())

@@ -54,6 +54,7 @@ impl Session {
     ) -> Result<Self, CommandError> {
         let pictures = scene.pictures();
         let charts = scene.charts().map(|it| it.cloned().map(Rc::new)).collect();
+        let is_for_beginners = scene.is_for_beginners();
         let player = ScenePlayer::new(scene).map_err(CommandError::Scene)?;
         let recording = player.run().recording();
         let start = RunStart::new(&recording.setup, recording.seed);
@@ -63,6 +64,7 @@ impl Session {
             player,
             pictures,
             charts,
+            is_for_beginners,
             opening,
         })))?;
         Ok(session)
@@ -80,6 +82,7 @@ impl Session {
         }
         let (source, opening) = (work.source, work.opening);
         let focus = work.player.focus().map(Rc::from);
+        let invitations = work.player.invitations().clone();
         let (mut runs, mut played) = work.player.into_runs();
         played.translate(&words::lessons::translation(Item::of_lesson(&source)));
         if let Err(error) = progress {
@@ -116,6 +119,8 @@ impl Session {
             played: Rc::new(played),
             pauses,
             focus,
+            invitations,
+            is_for_beginners: work.is_for_beginners,
             pictures: work.pictures,
             charts: work.charts,
             run: 0,
@@ -315,6 +320,8 @@ impl Session {
             pauses: Rc::clone(&scene.pauses),
             focus: scene.focus.clone(),
             charts: Rc::clone(&scene.charts),
+            invitation: scene.invitations.get(&scene.current).copied(),
+            declares_beginners: scene.is_for_beginners,
             current: scene.current,
             arrived: scene.arrived,
             left: self.has_left_script(),

@@ -5,7 +5,9 @@ use std::rc::Rc;
 
 use glassraft_base::Micros;
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::{BuiltInScene, Named, Pause, Picture, PlayedScene, SceneSource};
+use glassraft_lessons::scene::{
+    BuiltInScene, Invitation, Named, Pause, Picture, PlayedScene, SceneSource,
+};
 use glassraft_run::{BranchId, Branches};
 use glassraft_share::Position;
 
@@ -23,6 +25,9 @@ pub(crate) struct LessonProgress {
     pub(crate) pauses: Rc<[Pause]>,
     /// What the views keep in sight at each pause, if the lesson declares it.
     pub(crate) focus: Option<Rc<[Named]>>,
+    /// What the learner may do instead of pressing *Next*, by the number of the pause.
+    pub(crate) invitations: BTreeMap<usize, Invitation>,
+    pub(crate) is_for_beginners: bool,
     /// For each pause, the experiment whose chart takes the place of the view.
     pub(crate) charts: Rc<[Option<Rc<Experiment>>]>,
     /// The view that the lesson chooses for each pause.

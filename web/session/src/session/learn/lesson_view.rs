@@ -4,9 +4,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 use glassraft_experiments::Experiment;
-use glassraft_lessons::scene::{BuiltInScene, Named, Pause, PlayedScene};
-
-use crate::model::Item;
+use glassraft_lessons::scene::{BuiltInScene, Invitation, Named, Pause, PlayedScene};
 
 use crate::model::PageView;
 
@@ -21,6 +19,10 @@ pub struct LessonView {
     pub focus: Option<Rc<[Named]>>,
     /// For each pause, the experiment whose chart takes the place of the view.
     pub charts: Rc<[Option<Rc<Experiment>>]>,
+    /// What the learner may do at the current pause instead of pressing *Next*.
+    pub(crate) invitation: Option<Invitation>,
+    /// Whether the lesson has the setting `audience: beginners`.
+    pub(crate) declares_beginners: bool,
     /// The pause that is shown, or that the run plays to.
     pub current: usize,
     /// Whether the run has come to the current pause.
@@ -51,8 +53,7 @@ impl LessonView {
     /// Whether the reader knows only the terms that the course has introduced so far. Such a lesson shows no commands, no rules and
     /// no captions between its pauses, because these would use other terms.
     pub fn is_for_beginners(&self) -> bool {
-        let is_in_first_chapter = |lesson| Item::Lesson(lesson).is_in_first_chapter();
-        self.is_plain() || self.lesson.is_some_and(is_in_first_chapter)
+        self.declares_beginners || self.is_plain()
     }
 
     /// The first event whose reply to a client is drawn. Students do not see the preparation, and a beginner would take the reply of an
@@ -76,6 +77,11 @@ impl LessonView {
         let pause = self.pauses[self.current];
         let has_question = self.played.steps[pause.step].question.is_some();
         self.arrived && !self.left && !pause.answered && has_question
+    }
+
+    /// Whether the lesson has asked a question to which the learner has yet to choose an answer.
+    pub fn needs_guess(&self) -> bool {
+        self.waits_for_answer() && !self.guesses.contains_key(&self.pauses[self.current].step)
     }
 
     /// Whether the lesson waits at its last pause.

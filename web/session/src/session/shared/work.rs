@@ -63,6 +63,7 @@ pub(crate) struct LessonWork {
     pub(crate) player: ScenePlayer,
     pub(crate) pictures: Vec<Option<Picture>>,
     pub(crate) charts: Rc<[Option<Rc<Experiment>>]>,
+    pub(crate) is_for_beginners: bool,
     pub(crate) opening: LessonOpening,
 }
 

@@ -25,6 +25,7 @@ impl Store {
     /// Executes a command. If it fails, a notice says why.
     pub fn send(&self, command: SessionCommand) {
         let mut view = (*self.view()).clone();
+        let command = as_invited(command, &view);
         let (before, notice) = ((self.visit(&view), view.page), view.notice.clone());
         let properties = Properties::of(&command);
         view.notice.take_if(|shown| properties.outdates(shown));
@@ -216,6 +217,16 @@ impl Store {
     }
 }
 
+/// A click that does what a lesson invites to goes on with the lesson, instead of leaving it.
+fn as_invited(command: SessionCommand, view: &View) -> SessionCommand {
+    match (&command, view.invitation()) {
+        (SessionCommand::ToggleNode(node), Some(invitation)) if invitation.is_click_on(*node) => {
+            SessionCommand::NextPause
+        }
+        _ => command,
+    }
+}
+
 fn toggle_play(session: &mut Session, view: &mut View) -> Result<(), CommandError> {
     view.steps_through = false;
     if view.playing {
@@ -265,6 +276,8 @@ fn write(
 ) -> Result<(), CommandError> {
     view.lecture.close_prompt();
     begin_stepping(view);
+    // Otherwise the next Enter would press the same button, and start another write.
+    browser::focus_named_once_drawn("next-step");
     session.begin_undo_step(None)?;
     session.step_through(node, line)
 }

@@ -96,11 +96,8 @@ pub(super) fn served_file() -> Option<String> {
 /// The first screen: a new run with the default setup, whatever the address says.
 pub(super) fn new_session(notice: Option<Notice>) -> Opened {
     let place = browser::random() % TEXTBOOK_SEEDS.len() as u64;
-    let start = RunStart {
-        seed: TEXTBOOK_SEEDS[usize::try_from(place).unwrap_or(0)],
-        ..RunStart::default()
-    };
-    Opened::new(session_of(start), true, notice)
+    let seed = TEXTBOOK_SEEDS[usize::try_from(place).unwrap_or(0)];
+    Opened::new(Session::first_screen(seed), true, notice)
 }
 
 /// Why the app's address cannot be opened.
@@ -189,10 +186,7 @@ fn open_run(fragment: &str, task: Option<TaskToOpen>) -> Result<Opened, AddressE
 }
 
 pub(super) fn fresh_session() -> Session {
-    session_of(default_start())
-}
-
-fn session_of(start: RunStart) -> Session {
+    let start = default_start();
     Session::fresh(start, setup_of(start)).expect("the default setup is valid")
 }
 

@@ -1,49 +1,42 @@
-//! The panel beside the cluster: the story so far, the rule that has decided, and where things stand. On request, it also shows the
-//! message and the variables.
+//! The panel beside the cluster. It shows one thing at a time: a story while it runs, and then where things stand.
 
 mod coming;
+mod details;
+mod insights;
 mod node_observations;
+mod onwards;
+mod scrolling;
 mod standing;
 mod story;
 
 pub(crate) use node_observations::Noticed;
 
-use std::rc::Rc;
-
+use glassraft_explanation::narration::writes_need_keys;
+use glassraft_world::EventId;
 use yew::prelude::*;
 
-use crate::session::{ChangeCommand, Insight, READING_MS, SessionCommand, use_store, use_view};
-use crate::texts::{self, Voice, story_lines};
+use crate::session::{View, use_store, use_view};
+use crate::texts::{self, story_lines};
 use crate::ui::cluster::futures::FuturesCount;
-use crate::ui::cluster::menu::message_card;
-use crate::ui::cluster::rules::{Explained, InForce, deciding_rule, plain_rule};
+use crate::ui::cluster::rules::InForce;
 use crate::ui::cluster::what_happens_if::{AllQuestions, AskElsewhere, FirstQuestions};
 use crate::ui::cluster::why::WhyQuestions;
 use crate::ui::learn::StartHere;
 use crate::ui::shared::widgets::{PtrEq, terms_html};
-use crate::{browser, words};
+use crate::words;
 
+use details::WithDetails;
+use insights::use_insights;
+use onwards::Onwards;
 use standing::WhereThingsStand;
-use story::StorySoFar;
-
-/// The key in local storage that says whether the message and the variables are shown.
-const VARIABLES_KEY: &str = "glassraft.variables";
+use story::{StorySoFar, short_name};
 
 #[component]
 pub(crate) fn Explain() -> Html {
-    let store = use_store();
-    let (is_new, system, nodes, _) = use_view(|view| {
-        (
-            view.is_untouched(),
-            view.setup.system_kind(),
-            view.nodes(),
-            view.language,
-        )
-    });
-    let (has_outcomes, can_skip) = use_view(|view| (view.has_outcomes(), view.can_skip()));
-    let (is_beginner, has_terms) =
-        use_view(|view| (view.progress.is_empty(), view.explains_terms()));
-    let welcome = words::story_lines::welcome(system, nodes).text();
+    let is_new = use_view(View::is_untouched);
+    let welcome =
+        use_view(|view| words::story_lines::welcome(view.setup.system_kind(), view.nodes()).text());
+    let has_terms = use_view(View::explains_terms);
     let forecast = use_view(|view| view.throttled.forecast.clone());
     html! {
         <div class="explain" data-testid="explain">
@@ -57,118 +50,89 @@ pub(crate) fn Explain() -> Html {
                     <FirstQuestions />
                 </div>
             } else {
-                if let Some(forecast) = forecast {
-                    <FuturesCount {forecast} />
-                } else {
-                    <Parts />
-                    <div class="rules"><InForce /></div>
-                    <WhereThingsStand />
-                    <AskElsewhere />
-                    <WhyQuestions />
-                    <AllQuestions />
-                }
-                <div class="onwards">
-                    <button type="button" class="primary" data-testid="next-step" onclick={store.on_click(SessionCommand::Step)}>
-                        { texts::panel::next_step() }<span aria-hidden="true">{ " →" }</span>
-                    </button>
-                    if has_outcomes {
-                        <button type="button" data-testid="skip-to-outcome" aria-disabled={(!can_skip).to_string()}
-                            onclick={store.on_click(SessionCommand::SkipToOutcome)}>{ texts::outcomes::skip() }</button>
-                    }
+                <div class="sheet-place">
+                    if let Some(forecast) = forecast { <FuturesCount {forecast} /> } else { <StoryOrStanding /> }
                 </div>
-                if is_beginner { <StartHere is_primary=false /> }
+                <Onwards />
             }
         </div>
     }
 }
 
-/// The newest insight, and one that stays for its reading time while the run plays.
-#[hook]
-fn use_insights() -> [Rc<Insight>; 2] {
-    let view = use_store().view();
-    let newest = Rc::clone(&view.throttled.insight);
-    let held = use_mut_ref(|| (Rc::clone(&newest), 0.0));
-    let (mut calm, mut until_ms) = held.borrow().clone();
-    // A caption has a reading time of its own, and the rule has to change with it.
-    let subject = |of: &Insight| of.subject.clone().map(PtrEq);
-    if !view.playing || browser::now_ms() >= until_ms || subject(&calm) != subject(&newest) {
-        (calm, until_ms) = (Rc::clone(&newest), browser::now_ms() + READING_MS);
-    }
-    held.replace((Rc::clone(&calm), until_ms));
-    // Heartbeats change none of these, so they do not render the panel.
-    let _inputs = use_view(move |later| {
-        let insight = &later.throttled.insight;
-        let stop = (!later.playing).then(|| PtrEq(Rc::clone(insight)));
-        let period = (browser::now_ms() / READING_MS).floor();
-        (
-            insight.story.clone(),
-            stop,
-            subject(insight),
-            period,
-            later.language,
-            later.voice,
-        )
-    });
-    [newest, calm]
+/// What the panel can show.
+#[derive(Clone, Copy, PartialEq)]
+enum Sheet {
+    /// The story that begins with this event, if there is any story yet.
+    Story(Option<EventId>),
+    Standing,
 }
 
 #[component]
-fn Parts() -> Html {
-    let (store, [newest, calm]) = (use_store(), use_insights());
+fn StoryOrStanding() -> Html {
+    let store = use_store();
+    let [newest, calm] = use_insights();
+    let has_outcome = use_view(|view| view.outcome().is_some());
+    let has_standing = use_view(|view| view.throttled.standing.is_some());
+    let is_beginner = use_view(|view| view.progress.is_empty());
+    let names_keys = use_view(|view| writes_need_keys(&view.throttled.frame));
+    let choice = use_state_eq(|| None);
     let view = store.view();
     // Stories may follow each other faster than they can be read, unless only the user begins them.
-    let is_busy = view.frame.workload.clients > 0 || view.throttled.cluster.is_some();
-    let held = calm.story.as_ref().filter(|_| is_busy && view.playing);
-    let story = held
+    let is_busy =
+        view.playing && (view.frame.workload.clients > 0 || view.throttled.cluster.is_some());
+    let held = if is_busy { calm.story.as_ref() } else { None };
+    let current = held
         .and_then(|earlier| store.query(|session| session.continued(earlier)))
         .or_else(|| newest.story.clone());
-    let (message, arrival) = match Explained::of(&view, &calm) {
-        Some(Explained::Stop(stop)) => stop.message.unzip(),
-        Some(Explained::Step(step)) => (step.received().copied(), None),
-        None => (None, None),
-    };
-    let own_type = arrival.and_then(|id| store.query(|session| session.event_row(id))?.own_type);
-    let others = if is_busy && view.playing {
-        Vec::new()
+    let others = if is_busy { &[][..] } else { &newest.others };
+    let stories = || current.iter().chain(others);
+
+    let of_current = Sheet::Story(current.as_ref().map(|story| story.start));
+    let usual = if has_standing && (has_outcome || current.is_none()) {
+        Sheet::Standing
     } else {
-        newest.others.clone()
+        of_current
     };
-    let show_all = store.on_click(ChangeCommand::ShowAll);
-    let is_open =
-        use_state_eq(|| browser::stored(VARIABLES_KEY).is_some_and(|kept| kept == "true"));
-    let (set, opens) = (is_open.setter(), !*is_open);
-    let onclick = move |_| {
-        browser::store(VARIABLES_KEY, &opens.to_string());
-        set.set(opens);
+    // The user's choice holds until the run turns to another story, or comes to its outcome.
+    let moment = (of_current, has_outcome);
+    let sheet = match *choice {
+        Some((made_at, chosen)) if made_at == moment => chosen,
+        _ => usual,
     };
-    let has_rules = view.setup.system_kind().has_raft_log();
+    let link = |to: Sheet, test_id: &'static str, label: String| {
+        let set = choice.setter();
+        let onclick = move |_| set.set(Some((moment, to)));
+        html! { <button type="button" class="plain" data-testid={test_id} {onclick}>{ label }</button> }
+    };
+    let links = Vec::from_iter(stories().filter_map(|story| {
+        let to = Sheet::Story(Some(story.start));
+        (to != sheet).then(|| link(to, "to-story", short_name(&story.topic, names_keys)))
+    }));
+    let to_standing = has_standing.then(|| {
+        link(
+            Sheet::Standing,
+            "to-standing",
+            texts::standing::title().to_owned(),
+        )
+    });
+    let has_more = sheet == Sheet::Standing || !has_standing;
     html! {
         <>
-            <div class="parts">
-                <StorySoFar {story} {others} />
-                if *is_open {
-                    <div class="arrival" data-testid="arrival">
-                        if let Some(message) = message {
-                            { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
-                        }
-                    </div>
-                }
-                if has_rules && (*is_open || calm.outcome.is_none() && view.voice == Voice::Technical) {
-                    <div class="rules" data-testid="rules">
-                        if *is_open {
-                            { deciding_rule(&view, &calm, false) }
-                            <button type="button" class="plain" data-testid="to-all-rules" onclick={show_all}>
-                                { texts::exam::all_rules() }
-                            </button>
-                        } else {
-                            { plain_rule(&view, &calm) }
-                        }
-                    </div>
-                }
-            </div>
-            <button type="button" class="variables" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}>
-                { if has_rules { story_lines::variables() } else { story_lines::only_message() } }
-            </button>
+            <div class="rules"><InForce /></div>
+            if let Sheet::Story(start) = sheet {
+                <WithDetails insight={(sheet == of_current).then(|| PtrEq(calm.clone()))} link={to_standing}>
+                    <StorySoFar story={stories().find(|story| Some(story.start) == start).cloned()} is_current={sheet == of_current} />
+                </WithDetails>
+            } else {
+                <WhereThingsStand />
+                <AskElsewhere />
+                <WhyQuestions />
+            }
+            <p class="others" data-testid="other-stories" hidden={!has_more || links.is_empty()}>
+                <span>{ story_lines::others() }</span><>{ for links }</>
+            </p>
+            <AllQuestions />
+            if has_more && is_beginner { <StartHere is_primary=false /> }
         </>
     }
 }

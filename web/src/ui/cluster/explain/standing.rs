@@ -4,21 +4,22 @@ use glassraft_explanation::outcome::{RequestFate, RequestRow};
 use glassraft_reasons::Question;
 use glassraft_run::Told;
 use glassraft_world::SystemKind;
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::browser::use_size;
 use crate::session::{View, WhyCommand, use_store, use_view};
 use crate::texts::{standing, why};
 use crate::ui::shared::widgets::phrase_html;
 use crate::words::{self, KnownKeys};
+
+use super::scrolling::show_latest;
 
 #[component]
 pub(super) fn WhereThingsStand() -> Html {
     let state = use_view(|view| view.throttled.standing.clone());
     let system = use_view(|view| view.setup.system_kind());
     let nodes = use_view(|view| view.throttled.frame.nodes.len());
-    let is_outcome = use_view(|view| view.outcome().is_some());
+    let outcome = use_view(View::outcome_beyond_caption);
     let known = use_view(known_keys);
     let _language = use_view(|view| view.language);
     let may_ask = use_view(View::may_ask_why);
@@ -26,7 +27,8 @@ pub(super) fn WhereThingsStand() -> Html {
     let list = use_node_ref();
     let rows = state.as_ref().map_or(&[][..], |own| &own.requests);
     let latest = rows.iter().map(|row| row.exchange.asked_in).max();
-    use_effect_with((list.clone(), state.clone(), is_outcome), |(list, ..)| {
+    let height = use_size(&list).height;
+    use_effect_with((list.clone(), state.clone(), height), |(list, ..)| {
         show_latest(list);
     });
     let Some(state) = &state else {
@@ -42,9 +44,10 @@ pub(super) fn WhereThingsStand() -> Html {
             .then(|| store.on_click(WhyCommand::Ask(Question::Request(own.client))))
     };
     html! {
-        <section class={classes!("standing", is_outcome.then_some("at-rest"))} data-testid="standing">
+        <section class="standing" data-testid="standing">
             <h2>{ standing::title() }</h2>
             <p data-testid="standing-cluster">{ phrase_html(&words::standing::cluster(system, nodes, state)) }</p>
+            if let Some(told) = outcome { <p class="outcome" data-testid="outcome">{ phrase_html(&told) }</p> }
             if rows.is_empty() {
                 <p class="no-requests">{ standing::no_requests() }</p>
             } else {
@@ -99,12 +102,4 @@ fn request_line(
             }
         </li>
     }
-}
-
-/// Scrolls a long list, but not the page, so that the latest request is in sight.
-fn show_latest(list: &NodeRef) -> Option<()> {
-    let all = list.cast::<HtmlElement>()?;
-    let latest: HtmlElement = all.query_selector(".latest").ok()??.dyn_into().ok()?;
-    all.set_scroll_top(latest.offset_top() + latest.offset_height() - all.client_height());
-    Some(())
 }

@@ -1,23 +1,49 @@
-//! A story, with one line for each phase, whose parts lead to their moments, and the way to the other recent ones.
+//! A story, with one line for each phase, whose parts lead to their moments.
 
 use glassraft_explanation::narration::{Subject, writes_need_keys};
 use glassraft_explanation::stop::stop_of;
 use glassraft_explanation::story::{Line, OutlineItem, Story, Topic};
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 
+use crate::browser::use_size;
 use crate::session::{SessionCommand, View, use_store, use_view};
-use crate::texts::{Voice, outcomes, story_lines};
+use crate::texts::{Phrase, Voice, outcomes, story_lines};
 use crate::ui::shared::widgets::{phrase_html, terms_html, words_html};
 use crate::words::{self, kubernetes::why_condition};
 
 use super::coming::ComingPhases;
+use super::scrolling::show_latest;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct StoryProps {
     pub(super) story: Option<Story>,
-    pub(super) others: Vec<Story>,
+    /// Whether this is the story of the shown moment, rather than an earlier one.
+    pub(super) is_current: bool,
+}
+
+/// The name of a story in a link.
+pub(super) fn short_name(topic: &Topic, names_keys: bool) -> String {
+    keyed(words::story_lines::heading(topic), topic, names_keys)
+}
+
+fn heading(topic: &Topic, names_keys: bool) -> String {
+    let plain = words::story_lines::heading(topic);
+    match topic {
+        Topic::Write(subject, _) if names_keys => {
+            words::keyed_writes::introduced(plain, subject).text()
+        }
+        _ => plain.text(),
+    }
+}
+
+/// A text about a story, in which the value of its write has its key if that is needed.
+fn keyed(phrase: Phrase, topic: &Topic, names_keys: bool) -> String {
+    match topic {
+        Topic::Write(subject, _) if names_keys => {
+            words::keyed_writes::writes(phrase, std::slice::from_ref(subject)).text()
+        }
+        _ => phrase.text(),
+    }
 }
 
 #[component]
@@ -45,32 +71,12 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         )
     });
     let knows_future = use_view(|view| view.throttled.insight.coming.is_some());
-    // The user's choice holds until the run turns to another story.
-    let (choice, told) = (
-        use_state_eq(|| None),
-        props.story.as_ref().map(|story| story.start),
-    );
-    let all = || props.story.iter().chain(&props.others);
-    let shown = all()
-        .find(|story| *choice == Some((told, story.start)))
-        .or(props.story.as_ref());
-    let text = |phrase, topic: &Topic| match topic {
-        Topic::Write(subject, _) if names_keys => {
-            words::keyed_writes::writes(phrase, std::slice::from_ref(subject)).text()
-        }
-        _ => phrase.text(),
+    let shown = props.story.as_ref();
+    let ending = if props.is_current {
+        outcome.map(|told| told.text())
+    } else {
+        None
     };
-    let heading = |topic| text(words::story_lines::heading(topic), topic);
-    let links = all().filter(|story| Some(*story) != shown).map(|story| {
-        let (set, start) = (choice.setter(), story.start);
-        html! { <button type="button" class="plain" onclick={move |_| set.set(Some((told, start)))}>{ heading(&story.topic) }</button> }
-    });
-    let others = html! {
-        <div class="others" role="group" aria-label={story_lines::others()} data-testid="other-stories">{ for links }</div>
-    };
-    let ending = outcome
-        .filter(|_| shown == props.story.as_ref())
-        .map(|told| told.text());
     let last_line = ending.as_ref().map(|told| {
         html! {
             <li class="outcome latest" aria-current="step" data-testid="outcome">{ explained(told) }</li>
@@ -81,10 +87,12 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         .flat_map(|story| &story.lines)
         .max_by_key(|line| line.event)
         .filter(|_| ending.is_none());
+    // The list has to scroll again whenever its room changes, which the rule below it often does.
+    let height = use_size(&list).height;
     use_effect_with(
-        (list.clone(), latest.cloned(), ending.clone()),
+        (list.clone(), latest.cloned(), ending.clone(), height),
         |(list, ..)| {
-            show_present(list);
+            show_latest(list);
         },
     );
     let Some(whole @ Story { topic, .. }) = shown else {
@@ -96,7 +104,6 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
                     <p class="part">{ story_lines::no_story() }</p>
                 }
                 <ComingPhases />
-                { others }
             </div>
         };
     };
@@ -113,7 +120,7 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
         html! {
             <button type="button" aria-current={is_present.then_some("step")} class={(Some(line) == latest).then_some("latest")}
                 data-step={format!("{:?}", line.story_event)} {onclick}>
-                { explained(&text(words::story_lines::line(voice, system, topic, line), topic)) }
+                { explained(&keyed(words::story_lines::line(voice, system, topic, line), topic, names_keys)) }
             </button>
         }
     };
@@ -143,14 +150,13 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
     });
     html! {
         <div class="story" data-testid="story-so-far">
-            <h2>{ heading(topic) }</h2>
+            <h2>{ heading(topic, names_keys) }</h2>
             if let Topic::Write(_, Some(command)) = topic {
                 <code class="kubectl">{ words_html(command) }</code>
             }
             <ol ref={list}><>{ for phases }</>{ last_line }</ol>
-            <ComingPhases />
+            if props.is_current { <ComingPhases /> }
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
-            { others }
         </div>
     }
 }
@@ -168,14 +174,4 @@ fn phase_line(voice: Voice, item: &OutlineItem<'_>, is_present: bool, past: Html
             <b>{ words::phases::title(item.stage) }</b><div>{ past }<>{ for future }</></div>
         </li>
     }
-}
-
-/// Scrolls a long story, but not the page, so that its present line is in sight.
-fn show_present(list: &NodeRef) -> Option<()> {
-    let all = list.cast::<HtmlElement>()?;
-    let present: HtmlElement = all.query_selector(".latest").ok()??.dyn_into().ok()?;
-    all.set_scroll_top(
-        present.offset_top() + present.offset_height() - all.client_height() * 9 / 10,
-    );
-    Some(())
 }

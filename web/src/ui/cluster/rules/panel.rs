@@ -37,11 +37,8 @@ pub(crate) fn plain_rule(view: &View, insight: &Insight) -> Html {
         <section class="rules-step" data-testid="rules-step" data-rule={deciding.map(Rule::id)}>
             if let Some(rule) = deciding {
                 <p class="decides plain-rule">
-                    if is_changed {
-                        <s>{ rule.plain_text() }</s>
-                    } else {
-                        <span class="unseen">{ raft_rules::deciding() }{ " " }</span>{ rule.plain_text() }
-                    }
+                    <b>{ story_lines::rafts_rule() }</b>{ " " }
+                    if is_changed { <s>{ rule.plain_text() }</s> } else { { rule.plain_text() } }
                 </p>
             }
             if let Some(Note::Broken(text)) = &note {

@@ -139,7 +139,8 @@ pub(crate) fn Views(props: &ViewsProps) -> Html {
     let asking = catalog_controls::use_asking(on_history);
     let (voted, chart) = (use_view(Voted::of), use_view(View::lesson_chart));
     let named = lesson_focus::use_named();
-    let is_plain = named.hides_logs && shown == Picture::Cluster;
+    // The other views show terms, so they wait until a lesson has explained those.
+    let is_plain = (named.hides_logs || named.hides_terms) && shown == Picture::Cluster;
     let seen_by = use_view(View::seen_by);
     let has_switch = seen_by.is_none() && !inert && voted.is_none() && !is_plain;
     // The course's first steps name all that they show, and have as few controls as possible.

@@ -3,7 +3,8 @@
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
-use crate::ui::shared::widgets::{fits_height, shrink_until, use_fit};
+use crate::browser;
+use crate::ui::shared::widgets::{fits_height, set_fit, shrink_until, use_fit};
 
 /// The factors for the letters in a panel of the usual height, best first.
 const USUAL: [&str; 4] = ["1", "0.96", "0.92", "0.88"];
@@ -20,6 +21,10 @@ pub(crate) fn use_fitted_text() -> NodeRef {
 /// Chooses the largest letters with which everything is in sight. If there are none, the explanation scrolls, and only
 /// the question and the sentence to remember have to fit.
 fn fit(body: &HtmlElement) {
+    // A beginner's text scrolls beneath the picture, which it never takes room from.
+    if browser::is_single_column() && body.matches(".for-beginners > *") == Ok(true) {
+        return set_fit(body, USUAL[0]);
+    }
     let attempt = |is_tall: bool, factors: &[&str], fits: fn(&HtmlElement) -> bool| {
         let _never_fails = body.toggle_attribute_with_force("data-tall", is_tall);
         shrink_until(body, factors, fits)

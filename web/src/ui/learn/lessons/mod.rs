@@ -1,5 +1,6 @@
 //! The panel of the lesson that plays.
 
+mod chapter_end;
 mod fit;
 mod question;
 mod step;

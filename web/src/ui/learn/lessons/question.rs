@@ -81,7 +81,7 @@ pub(crate) fn question_html(
         <section class={classes!("question", answered.then_some("answered"))} data-testid="question"
             data-answered={answered.to_string()}>
             <h3>{ text_html(&question.text) }</h3>
-            <ol>{ for question.answers.iter().enumerate().map(answer) }</ol>
+            <ol data-testid="lesson-answers">{ for question.answers.iter().enumerate().map(answer) }</ol>
         </section>
     }
 }

@@ -6,15 +6,19 @@ use std::rc::Rc;
 
 use glassraft_console::ConsoleEntry;
 use glassraft_lessons::scene::PlayedPart;
+use web_sys::Element;
 use yew::prelude::*;
 
+use crate::browser;
 use crate::model::{Destination, Item, QuizQuestion, Screen};
 use crate::session::{LearnCommand, LessonView, SessionCommand, Store, use_store, use_view};
 use crate::texts::{self, phrase};
+use crate::ui::cluster::caption::answers_point;
 use crate::ui::learn::rules_on_request::use_rules_on_request;
 use crate::ui::shared::widgets::{Button, use_lost_focus};
 use crate::words::{self, clipped};
 
+use super::chapter_end::ChapterEnd;
 use super::fit::use_fitted_text;
 use super::question::question_html;
 use super::text::{command_html, paragraphs, paragraphs_with_terms, remember_html, text_html};
@@ -52,7 +56,14 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     };
     let shown_question = question.filter(|_| pause.answered || scene.arrived);
     let guess = scene.guesses.get(&pause.step).copied();
-    let explanation = &if answered { part } else { &step.part }.text;
+    let point = use_view(answers_point);
+    let mut explanation = if answered { part } else { &step.part }.text.clone();
+    if point.is_some()
+        && let Some(first) = explanation.first_mut()
+    {
+        *first = first.split_first_sentence().1;
+    }
+    explanation.retain(|paragraph| !paragraph.to_string().is_empty());
     let is_first = pause.step == 0 && !pause.answered;
     // With a question, there is no room for the heading beside the topic of the lesson.
     let has_topic = is_first && !scene.played.intro.is_empty();
@@ -81,14 +92,34 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
     let panel = use_lost_focus();
     let body = use_fitted_text();
     let rules = use_rules_on_request();
+    // On a phone, the whole body of a beginner's step scrolls, and each pause begins at its top.
+    use_effect_with((body.clone(), scene.current, answered), |(scrolled, ..)| {
+        scrolled
+            .cast::<Element>()
+            .inspect(|element| element.set_scroll_top(0));
+    });
+    let is_summing_up = use_state_eq(|| false);
+    let ends_chapter =
+        lesson.is_some_and(Item::ends_first_chapter) && !scene.left && !props.embedded;
+    if !ends_chapter {
+        is_summing_up.set(false);
+    }
+    let sum_up = |is_on: bool| {
+        let set = is_summing_up.setter();
+        Callback::from(move |_| set.set(is_on))
+    };
+    if ends_chapter && *is_summing_up {
+        return html! { <ChapterEnd {next} on_back={sum_up(false)} /> };
+    }
     html! {
-        <section class="scene" ref={panel} aria-label={scene.played.title.to_string()} data-testid="scene"
+        <section class={classes!("scene", scene.is_for_beginners().then_some("for-beginners"))} ref={panel}
+            aria-label={scene.played.title.to_string()} data-testid="scene"
             data-step={(pause.step + 1).to_string()}
             data-pause={(scene.current + 1).to_string()} data-pauses={scene.pauses.len().to_string()}
             data-arrived={scene.arrived.to_string()} data-left={scene.left.to_string()}>
             <header class="steps">
                 <p>{ phrase!(texts::scenes::Step, step = pause.step + 1, steps = scene.played.steps.len()).text() }</p>
-                if comes_back { <span data-testid="comes-back">{ texts::quiz::comes_back() }</span> } else { { step_marks(scene) } }
+                { step_marks(scene) }
             </header>
             // One region for screen readers, which always exists.
             <div class="scene-body" ref={body} aria-live="polite">
@@ -98,8 +129,11 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
                     if !answered { <h2 class={classes!((!has_heading).then_some("unseen"))}>{ text_html(&step.heading) }</h2> }
                     if has_topic { <div class="topic">{ paragraphs(&scene.played.intro) }</div> }
                     <div class="explanation" data-testid="explanation">
-                        { if has_terms { paragraphs_with_terms(explanation) } else { paragraphs(explanation) } }
+                        // The caption shows this sentence, but only the panel is read out.
+                        if let Some(point) = point { <p class="unseen">{ text_html(&point) }</p> }
+                        <>{ if has_terms { paragraphs_with_terms(&explanation) } else { paragraphs(&explanation) } }</>
                     </div>
+                    if comes_back { <p class="comes-back" data-testid="comes-back">{ texts::quiz::comes_back() }</p> }
                     if sees_all && !scene.is_for_beginners() {
                         { commands(part, &step.part, answered || !pause.answered && scene.arrived) }{ rules }
                     }
@@ -107,7 +141,7 @@ pub(crate) fn LessonPanel(props: &LessonPanelProps) -> Html {
                 if let Some(open) = open { { open } }
                 { remember.map(remember_html) }
             </div>
-            if !props.embedded { { buttons(&store, scene, playing, next) } }
+            if !props.embedded { { buttons(&store, scene, playing, next, ends_chapter.then(|| sum_up(true))) } }
         </section>
     }
 }
@@ -169,11 +203,20 @@ fn way_out(screen: &Screen) -> (String, SessionCommand) {
     (label.to_owned(), SessionCommand::LeaveLesson)
 }
 
-/// The buttons below a step. `next` is what follows on the path, once the lesson has ended.
-fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>) -> Html {
+/// The buttons below a step. `next` is what follows on the path, once the lesson has ended. If the chapter ends with it, `sum_up` comes
+/// first.
+fn buttons(
+    store: &Store,
+    scene: &LessonView,
+    playing: bool,
+    next: Option<Item>,
+    sum_up: Option<Callback<MouseEvent>>,
+) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
-    let title = next.filter(|_| !scene.left).map(words::lessons::title);
+    let title = next
+        .filter(|_| !scene.left && sum_up.is_none())
+        .map(words::lessons::title);
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),
@@ -196,11 +239,15 @@ fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>)
     };
     let is_skipping = !scene.arrived && playing;
     // One more click on the large button must not give the answer away.
-    let needs_guess = scene.waits_for_answer() && !scene.guesses.contains_key(&pause.step);
-    let label = if needs_guess {
-        texts::scenes::choose_answer().to_owned()
-    } else {
-        label
+    let needs_guess = scene.needs_guess();
+    let (label, onclick) = match sum_up {
+        Some(sum_up) => (texts::scenes::finish_chapter().to_owned(), sum_up),
+        // On a phone, the answers may be out of sight.
+        None if needs_guess => (
+            texts::scenes::choose_answer().to_owned(),
+            Callback::from(|_| browser::scroll_to_named_once_drawn("lesson-answers")),
+        ),
+        None => (label, store.on_click(command)),
     };
     let is_at_start = scene.current == 0 && !scene.left;
     // A beginner's first screen has no button that cannot be used yet.
@@ -217,8 +264,7 @@ fn buttons(store: &Store, scene: &LessonView, playing: bool, next: Option<Item>)
                     onclick={store.on_click(SessionCommand::NextPause)} />
             }
             if !(needs_guess && is_bare) {
-                <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()}
-                    onclick={(!needs_guess).then(|| store.on_click(command))}>
+                <button type="button" class="primary" data-testid="scene-next" aria-disabled={needs_guess.to_string()} {onclick}>
                     { label }
                     if let Some(title) = title { { " " }<small>{ title }</small> }
                     if has_key { <kbd>{ if is_skipping { "→" } else { texts::scenes::space_key() } }</kbd> }

@@ -1,10 +1,14 @@
 //! Menus that open below or above a button.
 
+use gloo::timers::callback::Timeout;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, Node};
+use web_sys::{Element, HtmlElement, Node};
 use yew::prelude::*;
 
 use crate::browser;
+
+/// What the arrow keys go through. Fields and sliders need these keys themselves.
+const BUTTONS: &str = "button:enabled, a[href]";
 
 #[derive(PartialEq, Properties)]
 pub(crate) struct DropdownProps {
@@ -18,7 +22,7 @@ pub(crate) struct DropdownProps {
 }
 
 /// A button with a panel. The panel closes when the focus leaves it, after a click on one of its
-/// buttons, and by Escape.
+/// buttons, and by Escape. The up and down arrows open it, and go through its buttons.
 #[component]
 pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
     let open = use_state_eq(|| false);
@@ -49,12 +53,25 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
         })
     };
     let onkeydown = {
-        let is_open = *open;
+        let open = open.clone();
+        let place = place.clone();
         Callback::from(move |event: KeyboardEvent| {
-            if is_open && event.key() == "Escape" {
-                event.stop_propagation();
-                close();
+            let is_on_button = event
+                .target_dyn_into::<Element>()
+                .is_some_and(|target| target.matches(BUTTONS) == Ok(true));
+            match event.key().as_str() {
+                "Escape" if *open => close(),
+                "ArrowDown" | "ArrowUp" if is_on_button => {
+                    event.prevent_default();
+                    open.set(true);
+                    let place = place.clone();
+                    let is_down = event.key() == "ArrowDown";
+                    // The panel has to be drawn before it can take the focus.
+                    Timeout::new(0, move || _ = focus_neighbour(&place, is_down)).forget();
+                }
+                _ => return,
             }
+            event.stop_propagation();
         })
     };
     let onfocusout = {
@@ -78,4 +95,20 @@ pub(crate) fn Dropdown(props: &DropdownProps) -> Html {
             <div class="dropdown-panel" tabindex="-1" hidden={!*open} {onclick}>{ props.children.clone() }</div>
         </div>
     }
+}
+
+/// Moves the focus to the next or the previous button of a menu, and from its last one back to the first.
+fn focus_neighbour(place: &NodeRef, is_next: bool) -> Option<()> {
+    let found = place.cast::<Element>()?.query_selector_all(BUTTONS).ok()?;
+    let mut buttons: Vec<HtmlElement> = (0..found.length())
+        .filter_map(|index| found.get(index)?.dyn_into().ok())
+        .filter(|button: &HtmlElement| button.offset_height() > 0)
+        .collect();
+    if !is_next {
+        buttons.reverse();
+    }
+    let focused = buttons
+        .iter()
+        .position(|button| button.matches(":focus") == Ok(true))?;
+    buttons[(focused + 1) % buttons.len()].focus().ok()
 }

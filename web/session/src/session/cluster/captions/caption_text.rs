@@ -43,6 +43,17 @@ impl View {
         ))
     }
 
+    /// What the outcome says beyond the caption.
+    pub fn outcome_beyond_caption(&self) -> Option<Phrase> {
+        words::outcome::beyond(
+            &self.story_caption()?,
+            self.voice,
+            self.setup.system_kind(),
+            self.outcome()?,
+            writes_need_keys(&self.throttled.frame),
+        )
+    }
+
     /// The action that the last one has replaced after an *Undo*, and its outcome.
     pub fn other_ending(&self) -> Option<Phrase> {
         let ending = self.throttled.other_ending.as_ref()?;

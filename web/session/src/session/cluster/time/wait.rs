@@ -23,6 +23,8 @@ pub enum WaitStatus {
     Ended(Rc<UntilResult>),
     /// No event of this kind follows soon.
     NothingFollows(StepKind),
+    /// The user has acted, and the run has not moved since.
+    Acted,
     /// A command of the console has not ended.
     Command {
         node: NodeId,
@@ -47,6 +49,8 @@ pub(crate) struct Wait {
     result: Option<Rc<UntilResult>>,
     /// The kind of the last step, if no such event follows.
     nothing_follows: Option<StepKind>,
+    /// Whether the user has acted since the run last moved.
+    has_acted: bool,
     /// Whether the store has to pause the run.
     pause_requested: bool,
 }
@@ -113,6 +117,16 @@ impl Wait {
         self.nothing_follows = Some(kind);
     }
 
+    /// Records an action, after which nothing that was said about the coming events holds any more.
+    pub(crate) fn report_action(&mut self) {
+        self.dismiss();
+        self.has_acted = true;
+    }
+
+    pub(crate) fn has_acted(&self) -> bool {
+        self.has_acted
+    }
+
     /// Asks the store to pause the run.
     pub(crate) fn request_pause(&mut self) {
         self.pause_requested = true;
@@ -146,10 +160,11 @@ impl Wait {
         self.condition.is_some() || self.for_commands
     }
 
-    /// Removes the results of the last condition and the last step.
+    /// Removes what is said about the last condition, step or action.
     pub(crate) fn dismiss(&mut self) {
         self.result = None;
         self.nothing_follows = None;
+        self.has_acted = false;
     }
 
     /// Stops waiting, and pauses the run if it played for a condition.

@@ -20,7 +20,7 @@ use crate::words::{self, clipped};
 use crate::{browser, texts};
 
 use prompt::Prompt;
-pub(crate) use status::{NothingFollows, Status};
+pub(crate) use status::{Status, WhyNothingMoves};
 
 /// The maximum length of an output line.
 const MAX_LINE_CHARS: usize = 2_000;

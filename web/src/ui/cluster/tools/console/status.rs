@@ -59,6 +59,12 @@ pub(crate) fn Status() -> Html {
         WaitStatus::NothingFollows(kind) if !playing => {
             ("nothing-follows", nothing_follows(*kind).text(), dismiss)
         }
+        WaitStatus::Acted if !playing => {
+            let play = html! {
+                <Button test_id="resume" label={texts::playback::play()} onclick={store.on_click(SessionCommand::TogglePlay)} />
+            };
+            ("acted", texts::waiting::paused().to_owned(), play)
+        }
         WaitStatus::Command {
             node,
             line,
@@ -97,6 +103,7 @@ pub(crate) fn Status() -> Html {
         WaitStatus::Idle
         | WaitStatus::Ended(_)
         | WaitStatus::NothingFollows(_)
+        | WaitStatus::Acted
         | WaitStatus::Command { .. } => return hint(&store),
     };
     html! {
@@ -107,11 +114,14 @@ pub(crate) fn Status() -> Html {
     }
 }
 
-/// On a projector, which has no status line, this says why a step has changed nothing.
+/// On a projector, which has neither a status line nor a panel, this says why nothing moves.
 #[component]
-pub(crate) fn NothingFollows() -> Html {
+pub(crate) fn WhyNothingMoves() -> Html {
     let told = use_view(|view| match view.throttled.wait_status {
-        WaitStatus::NothingFollows(kind) if !view.playing => Some(nothing_follows(kind).text()),
+        _ if view.playing => None,
+        WaitStatus::NothingFollows(kind) => Some(nothing_follows(kind).text()),
+        WaitStatus::Acted => Some(texts::waiting::paused_on_projector().to_owned()),
+        _ if view.is_at_end_of_story() => Some(texts::story_lines::end_on_projector().to_owned()),
         _ => None,
     });
     html! { if let Some(text) = told { <p class="last-step" role="status" data-testid="last-step">{ text }</p> } }

@@ -82,6 +82,9 @@ const CROWN_TOP_RADII: f64 = 1.5;
 const CROWN_RADII: f64 = 0.4;
 const TIMER_RADII: f64 = 1.18;
 
+/// From this height on, a phone's picture has a line for the roles, however small its nodes are.
+const PHONE_HEIGHT_FOR_ROLES_PX: f64 = 220.0;
+
 /// The font size at which small signs have a scale of 1.
 const UNSCALED_MESSAGE_FONT_PX: f64 = 11.0;
 
@@ -95,6 +98,8 @@ const MAX_INSET_PX: f64 = 7.0;
 pub(super) struct Measures {
     /// The font size of the first value in a catalog.
     pub(super) value: f64,
+    /// The largest font size that the width of a column leaves to a value.
+    pub(super) widest_value: f64,
     /// The font size of the further values in a catalog.
     pub(super) second: f64,
     /// The font size of a log entry.
@@ -174,6 +179,7 @@ impl Measures {
         let log = font(base.log, (column * MAX_LOG_SHARE).max(NARROW_LOG_FONT_PX));
         let small = font(base.small, f64::MAX);
         let is_projector = least >= LEAST_PROJECTED_PX;
+        let names_roles = is_narrow && size.height >= PHONE_HEIGHT_FOR_ROLES_PX;
         let least_message = if is_projector {
             MIN_PROJECTED_MESSAGE_PX
         } else {
@@ -181,6 +187,7 @@ impl Measures {
         };
         Self {
             value: font(base.value, column * value_share),
+            widest_value: column * value_share,
             second: font(base.second, column * MAX_SECOND_SHARE),
             log,
             title: font(base.title, f64::MAX),
@@ -192,7 +199,7 @@ impl Measures {
             details: Details::new(
                 radius / least,
                 column / least,
-                proportions.has_line_for_role() || is_projector,
+                proportions.has_line_for_role() || is_projector || names_roles,
             ),
             radius,
             meter: proportions.meter * unit,

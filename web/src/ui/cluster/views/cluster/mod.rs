@@ -15,7 +15,7 @@
 //! | wires, messages and clients | [`network`] |
 //! | partitions | [`partition`], [`drag`] |
 //! | what one node knows | [`seen_by_node`] |
-//! | notices and help | [`first_click`], [`broken_rules`], [`legend`] |
+//! | notices and help | [`first_click`], [`invitation`], [`node_hint`], [`broken_rules`], [`legend`] |
 //! | students' programs | [`mesh`], [`mesh_places`], [`program_exits`], [`stray_messages`] |
 //! | a real cluster | [`member_health`] |
 
@@ -31,6 +31,7 @@ mod content;
 mod drag;
 mod election_timer;
 mod first_click;
+mod invitation;
 mod layout;
 mod layout_needs;
 mod leases;
@@ -46,6 +47,7 @@ mod meter_drawing;
 mod meter_replicas;
 mod network;
 mod node;
+mod node_hint;
 mod node_label;
 mod partition;
 mod picture;

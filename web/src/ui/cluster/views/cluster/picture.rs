@@ -27,6 +27,7 @@ use super::column::Columns;
 use super::content::{Browsing, Content, Interest};
 use super::election_timer::ElectionTimer;
 use super::first_click::FirstClick;
+use super::invitation::InvitationLabel;
 use super::layout::Layout;
 use super::leases::Leases;
 use super::member_health::MemberHealth;
@@ -136,7 +137,7 @@ pub(in crate::ui::cluster::views) fn ClusterPicture(props: &ClusterPictureProps)
             <Band layout={Rc::clone(layout)} shows_all={*shows_all} selected={props.selected}
                 on_point={props.on_point.clone()} open_menu={open_menu.clone()} />
             <StrayMessages layout={Rc::clone(layout)} />
-            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /> }
+            if props.is_usable { <FirstClick layout={Rc::clone(layout)} /><InvitationLabel layout={Rc::clone(layout)} /> }
             <BrokenRulesLabel layout={Rc::clone(layout)} />
         </svg>
     };

@@ -77,7 +77,8 @@ pub(super) fn keys(
         keys.clear();
     }
     let slots = if layout.is_enlarged() {
-        max_rows.max(listed.len())
+        // The rows keep their height while a filter hides some of the keys.
+        listing.total.min(max_rows).max(listed.len() + keys.len())
     } else {
         listed.len() + keys.len()
     };
@@ -99,7 +100,9 @@ pub(super) fn keys(
         )
     }));
     let mut values = vec![Vec::new(); frame.nodes.len()];
-    let largest = if slots == 1 && !are_services {
+    let largest = if layout.is_enlarged() {
+        measures.widest_value.min(height * LETTERS_IN_ROW)
+    } else if slots == 1 && !are_services {
         measures.value.min(height * 0.58)
     } else {
         measures.second.min(height * LETTERS_IN_ROW)

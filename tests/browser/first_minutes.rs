@@ -1,0 +1,190 @@
+//! A beginner's first ten minutes: the panel, the end of a story, and the first chapter.
+
+use anyhow::{Context as _, Result, ensure};
+use glassraft_lessons::scene::built_in_scenes;
+use glassraft_webdriver::VIEWS;
+
+use crate::keyboard::{press, wait_for_focus};
+use crate::page::{Page, with_page};
+use crate::pause;
+use crate::scenes::wait_for_pause;
+use crate::viewports::{PHONE, resize};
+
+/// The texts of the panel that the edge of a scrolling part cuts through, or that lie beyond the panel.
+const CUT_TEXTS: &str = "(() => {
+    const panel = document.querySelector('[data-testid=panel]');
+    const isCut = element => {
+        const own = element.getBoundingClientRect();
+        for (let around = element.parentElement; panel.contains(around); around = around.parentElement) {
+            const { top, bottom } = around.getBoundingClientRect();
+            const clips = around === panel || getComputedStyle(around).overflowY !== 'visible';
+            const isWhole = own.top >= top - 1 && own.bottom <= bottom + 1;
+            if (clips && !isWhole) return own.bottom > top + 1 || !around.matches('ol') || element.matches('.latest');
+        }
+        return element.scrollWidth > element.clientWidth + 1;
+    };
+    return [...panel.querySelectorAll('h2, p, button, .standing li')].filter(it => it.offsetHeight && isCut(it)).map(it => it.textContent);
+})()";
+
+fn ensure_nothing_is_cut(page: &Page) -> Result<()> {
+    page.wait_for("whole texts", &format!("{CUT_TEXTS}.length === 0"))
+        .map(drop)
+        .with_context(|| format!("{:?}", page.session().eval(CUT_TEXTS)))
+}
+
+#[test]
+fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
+    for view in VIEWS {
+        with_page("one-thing", "", |page| {
+            resize(page, view)?;
+            page.wait_for_text("catalogs", "/shelf/2heidi")?;
+            page.click("step-write")?;
+            wait_for_focus(page, "next-step")?;
+            page.wait_for_text("story-so-far", "Writing emma on shelf 5")?;
+            while page.count("story-end")? == 0 {
+                ensure!(page.count("standing")? == 0);
+                ensure_nothing_is_cut(page)?;
+                let before = page.text("sentence")?.context("the caption")?;
+                ensure!(!before.contains('←'), "{before}");
+                press(page, "Enter")?;
+                page.wait_for(
+                    "the next step",
+                    &format!("document.querySelector('.sentence').textContent !== {before:?}"),
+                )?;
+            }
+            page.wait_for_text("standing-requests", "emma on shelf 5 at n")?;
+            ensure!(page.count("story-so-far")? == 0);
+            ensure_nothing_is_cut(page)?;
+            wait_for_focus(page, "play-on")?;
+            page.click("to-story")?;
+            page.wait_for_text("story-so-far", "is committed")?;
+            page.click("to-standing")?;
+            page.click("play-on")?;
+            page.wait_for_attribute("play", "data-playing", "true")
+        })
+        .context(view.name)?;
+    }
+    Ok(())
+}
+
+#[test]
+fn a_crash_in_a_paused_run_replaces_the_notice_that_nothing_changes() -> Result<()> {
+    with_page("paused-action", "", |page| {
+        let leader = page.leader_after(0)?.id;
+        page.set_pace(2)?;
+        for button in ["step-write", "skip-to-outcome", "step"] {
+            page.click(button)?;
+        }
+        page.wait_for_attribute("wait-status", "data-state", "nothing-follows")?;
+        page.click(&format!("node-{leader}"))?;
+        page.wait_for_text("wait-status", "The run is paused")?;
+        page.click("resume")?;
+        page.wait_for_text("coming-phases", "Votes")?;
+        pause(page)?;
+        ensure!(page.count("wait-status")? == 0);
+        Ok(())
+    })
+}
+
+#[test]
+fn the_panel_and_a_key_go_to_the_next_phase() -> Result<()> {
+    with_page("next-phase", "", |page| {
+        let leader = page.leader_after(0)?.id;
+        page.set_pace(2)?;
+        pause(page)?;
+        page.click(&format!("node-{leader}"))?;
+        page.click("next-phase")?;
+        page.wait_for_text("sentence", "heartbeats have stopped")?;
+        page.click("present")?;
+        press(page, "j")?;
+        page.wait_for_text("sentence", "election timeout")?;
+        press(page, "j")?;
+        page.wait_for_text("sentence", "collects votes").map(drop)
+    })
+}
+
+#[test]
+fn the_down_arrow_enters_the_menu_of_reads() -> Result<()> {
+    with_page("read-menu", "", |page| {
+        page.leader_after(0)?;
+        page.click("ask-reads")?;
+        for choice in ["ask-read", "ask-own", "ask-reads"] {
+            press(page, "ArrowDown")?;
+            wait_for_focus(page, choice)?;
+        }
+        Ok(())
+    })
+}
+
+#[test]
+fn a_learner_crashes_the_node_after_a_guess_and_the_lesson_goes_on() -> Result<()> {
+    with_page("invited", "#scene=one-value-then-five-copies", |page| {
+        wait_for_pause(page, 1)?;
+        ensure!(page.count("invitation")? == 0);
+        page.click("answer-1")?;
+        page.wait_for_text("invitation", "Click n1 to crash it.")?;
+        page.click("node-1")?;
+        wait_for_pause(page, 2)?;
+        page.wait_for_attribute("scene", "data-left", "false")?;
+        page.wait_for_text("sentence", "nobody can read it")?;
+        let shown = page
+            .session()
+            .eval("document.querySelector('.explanation p:not(.unseen)').textContent")?;
+        ensure!(
+            shown == "A single computer is a single point of failure.",
+            "{shown}"
+        );
+
+        page.open("#scene=parts-of-a-cluster&pause=1")?;
+        page.wait_for_text("invitation", "Send the write")?;
+        page.click("invitation")?;
+        wait_for_pause(page, 2)
+    })
+}
+
+#[test]
+fn the_first_chapter_ends_with_what_was_learned_and_where_to_go() -> Result<()> {
+    with_page("chapter-end", "#scene=the-leader-dies&pause=6", |page| {
+        page.wait_for_text("scene-next", "Finish the chapter")?;
+        page.click("scene-next")?;
+        page.wait_for_text("chapter-end", "a majority elects a new one")?;
+        page.wait_for_text("scene-next", "Next lesson")?;
+        page.check_accessibility()?;
+        page.click("try-yourself")?;
+        page.wait_for_attribute("app", "data-scene", "false")
+    })
+}
+
+#[test]
+fn on_a_phone_the_picture_keeps_two_fifths_of_the_height_throughout_the_first_chapter() -> Result<()>
+{
+    let has_room = "(() => {
+        const box = name => document.querySelector(`[data-testid=${name}]`).getBoundingClientRect();
+        const roles = [...document.querySelectorAll('svg:not(.without-roles) .node')];
+        return box('picture').height >= 0.4 * innerHeight && box('scene-back').bottom <= innerHeight
+            && roles.every(node => node.querySelector('.detail:not(.of-term)'));
+    })()";
+    with_page("phone-chapter", "", |page| {
+        resize(page, PHONE)?;
+        for lesson in built_in_scenes().take(6) {
+            page.open(&format!("#scene={}&pause=1", lesson.name))?;
+            wait_for_pause(page, 1)?;
+            for number in 2..=page.attribute("scene", "data-pauses")?.parse()? {
+                // A wrong answer needs the most room.
+                if page.count("scene-reveal")? > 0 {
+                    page.session()
+                        .eval("document.querySelector('[data-testid=answer-2]').click()")?;
+                }
+                page.click("scene-next")?;
+                page.wait_for_attribute("scene", "data-pause", &number.to_string())?;
+                page.session().eval("document.querySelector('[data-arrived=false] [data-testid=scene-next]')?.click()")?;
+                wait_for_pause(page, number)?;
+                page.wait_for(
+                    &format!("room in {} at pause {number}", lesson.name),
+                    has_room,
+                )?;
+            }
+        }
+        Ok(())
+    })
+}

@@ -1,0 +1,87 @@
+//! What stands below a story: the rule that has decided and, on request, the message and the variables.
+
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{ChangeCommand, Insight, use_store, use_view};
+use crate::texts::{self, Voice, story_lines};
+use crate::ui::cluster::menu::message_card;
+use crate::ui::cluster::rules::{Explained, deciding_rule, plain_rule};
+use crate::ui::shared::widgets::PtrEq;
+
+/// The key in local storage that says whether the message and the variables are shown.
+const VARIABLES_KEY: &str = "glassraft.variables";
+
+#[derive(PartialEq, Properties)]
+pub(super) struct WithDetailsProps {
+    /// The step whose details are shown; `None` if the story is an earlier one.
+    pub(super) insight: Option<PtrEq<Insight>>,
+    /// A link that shares its line with the button for the details.
+    pub(super) link: Option<Html>,
+    /// The story.
+    pub(super) children: Html,
+}
+
+#[component]
+pub(super) fn WithDetails(props: &WithDetailsProps) -> Html {
+    let store = use_store();
+    let _inputs = use_view(|view| (view.voice, view.language, view.playing));
+    let view = store.view();
+    let is_open =
+        use_state_eq(|| browser::stored(VARIABLES_KEY).is_some_and(|kept| kept == "true"));
+    let onclick = {
+        let set = is_open.setter();
+        let opens = !*is_open;
+        move |_| {
+            browser::store(VARIABLES_KEY, &opens.to_string());
+            set.set(opens);
+        }
+    };
+    let has_rules = view.setup.system_kind().has_raft_log();
+    let details = props.insight.as_ref().map(|insight| {
+        let (message, arrival) = match Explained::of(&view, insight) {
+            Some(Explained::Stop(stop)) => stop.message.unzip(),
+            Some(Explained::Step(step)) => (step.received().copied(), None),
+            None => (None, None),
+        };
+        let own_type = arrival.and_then(|id| store.query(|session| session.event_row(id))?.own_type);
+        let has_plain_rule = insight.outcome.is_none() && view.voice == Voice::Technical;
+        html! {
+            <>
+                if *is_open {
+                    <div class="arrival" data-testid="arrival">
+                        if let Some(message) = message {
+                            { message_card(&view, &message.packet, Some(message), own_type.as_deref()) }
+                        }
+                    </div>
+                }
+                if has_rules && (*is_open || has_plain_rule) {
+                    <div class="rules" data-testid="rules">
+                        if *is_open {
+                            { deciding_rule(&view, insight, false) }
+                            <button type="button" class="plain" data-testid="to-all-rules" onclick={store.on_click(ChangeCommand::ShowAll)}>
+                                { texts::exam::all_rules() }
+                            </button>
+                        } else {
+                            { plain_rule(&view, insight) }
+                        }
+                    </div>
+                }
+            </>
+        }
+    });
+    html! {
+        <>
+            <div class="parts">{ props.children.clone() }{ details }</div>
+            <div class="panel-links">
+                if props.insight.is_some() {
+                    <button type="button" class="variables" data-testid="variables" aria-expanded={is_open.to_string()} {onclick}
+                        title={if has_rules { story_lines::variables() } else { story_lines::only_message() }}>
+                        { story_lines::details() }
+                    </button>
+                }
+                { props.link.clone() }
+            </div>
+        </>
+    }
+}

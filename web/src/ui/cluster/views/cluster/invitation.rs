@@ -1,0 +1,69 @@
+//! The label with which a lesson lets the learner make its next step happen.
+
+use std::rc::Rc;
+
+use glassraft_lessons::scene::{Deed, Invitation};
+use yew::prelude::*;
+
+use crate::browser;
+use crate::session::{SessionCommand, use_store, use_view};
+use crate::texts::{scenes, systems};
+
+use super::layout::Layout;
+use super::meter::has_meter;
+use super::node_hint::{FreePlaces, node_hint};
+
+#[derive(PartialEq, Properties)]
+pub(super) struct InvitationLabelProps {
+    pub(super) layout: Rc<Layout>,
+}
+
+#[component]
+pub(super) fn InvitationLabel(props: &InvitationLabelProps) -> Html {
+    let store = use_store();
+    let offered = use_view(|view| {
+        let invitation = view.invitation()?;
+        let node = view.frame.node(invitation.node)?;
+        let free = FreePlaces {
+            below: !has_meter(view, node),
+            above: true,
+        };
+        let needs_guess = view.throttled.lesson.as_ref()?.needs_guess();
+        (!needs_guess).then(|| (invitation.node, lines(invitation), free))
+    });
+    let label = offered.and_then(|(node, [what, why], free)| {
+        node_hint(&props.layout, node.index(), [&what, &why], free)
+    });
+    let onclick = store.on_click(SessionCommand::NextPause);
+    let onkeydown = move |event: KeyboardEvent| {
+        if matches!(event.key().as_str(), "Enter" | " ") {
+            event.prevent_default();
+            event.stop_propagation();
+            store.send(SessionCommand::NextPause);
+        }
+    };
+    html! {
+        <g>
+            if let Some(label) = label {
+                <g class="invitation" role="button" tabindex="0" data-testid="invitation" {onclick} {onkeydown}>{ label }</g>
+            }
+        </g>
+    }
+}
+
+fn lines(Invitation { deed, node }: Invitation) -> [String; 2] {
+    let click = if browser::is_touch_screen() {
+        scenes::tap_node(node).text()
+    } else {
+        scenes::click_node(node).text()
+    };
+    let to_node = scenes::to_node(node).text();
+    match deed {
+        Deed::Crash => [click, systems::it_crashes().to_owned()],
+        Deed::Restart => [click, scenes::it_restarts().to_owned()],
+        Deed::PowerFailure => [scenes::cut_power().to_owned(), scenes::to_all().to_owned()],
+        Deed::Write => [scenes::send_write().to_owned(), to_node],
+        Deed::Read => [scenes::send_read().to_owned(), to_node],
+        Deed::HandOver => [scenes::hand_over().to_owned(), to_node],
+    }
+}

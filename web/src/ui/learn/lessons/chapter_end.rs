@@ -1,0 +1,49 @@
+//! The end of the first chapter: what the learner now knows, and where to go next.
+
+use yew::prelude::*;
+
+use crate::browser;
+use crate::model::Item;
+use crate::session::{LearnCommand, SessionCommand, use_store, use_view};
+use crate::texts::scenes;
+use crate::ui::shared::widgets::{Button, terms_html};
+use crate::words;
+
+#[derive(PartialEq, Properties)]
+pub(super) struct ChapterEndProps {
+    /// What follows in the course.
+    pub(super) next: Option<Item>,
+    pub(super) on_back: Callback<MouseEvent>,
+}
+
+#[component]
+pub(super) fn ChapterEnd(props: &ChapterEndProps) -> Html {
+    let store = use_store();
+    let _language = use_view(|view| view.language);
+    use_effect_with((), |()| browser::focus_named_in_place("chapter-end"));
+    let learned = [
+        scenes::learned_order(),
+        scenes::learned_commit(),
+        scenes::learned_election(),
+        scenes::learned_read(),
+    ];
+    html! {
+        <section class="scene for-beginners chapter-end">
+            <div class="scene-body">
+                <div class="scene-text scroller" tabindex="0" data-testid="chapter-end">
+                    <h2>{ scenes::chapter_done() }</h2>
+                    <ul>for point in learned { <li><p>{ terms_html(point) }</p></li> }</ul>
+                    <Button test_id="try-yourself" label={scenes::try_yourself()} onclick={store.on_click(SessionCommand::StartFresh)} />
+                </div>
+            </div>
+            <div class="scene-buttons">
+                <Button test_id="scene-back" label={scenes::back()} onclick={props.on_back.clone()} />
+                if let Some(next) = props.next {
+                    <button type="button" class="primary" data-testid="scene-next" onclick={store.on_click(LearnCommand::Open(next))}>
+                        { words::course::next(next) }{ " " }<small>{ words::lessons::title(next) }</small>
+                    </button>
+                }
+            </div>
+        </section>
+    }
+}

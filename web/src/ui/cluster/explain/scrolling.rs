@@ -4,6 +4,9 @@ use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::NodeRef;
 
+/// A row that exceeds the list by less than this is not worth scrolling for.
+const ROUNDING_PX: f64 = 0.5;
+
 /// Scrolls a long list, but not the page, so that its `.latest` row is in sight and the top edge cuts through no other row.
 pub(super) fn show_latest(list: &NodeRef) -> Option<()> {
     let all = list.cast::<HtmlElement>()?;
@@ -15,7 +18,7 @@ pub(super) fn show_latest(list: &NodeRef) -> Option<()> {
         .get_bounding_client_rect();
     let frame = all.get_bounding_client_rect();
     let origin = frame.top() - f64::from(all.scroll_top());
-    let least = latest.bottom() - origin - frame.height();
+    let least = latest.bottom() - origin - frame.height() - ROUNDING_PX;
     let rows = all.query_selector_all("li, li > div > button").ok()?;
     let top = (0..rows.length())
         .filter_map(|index| rows.get(index)?.dyn_into::<HtmlElement>().ok())

@@ -9,6 +9,18 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
+        says: &["stops/crashed-candidate(votes, needed)"],
+        holds: |moment, args| {
+            let crash = moment.run.trace().trigger(moment.id);
+            let before = moment.run.frame_after(crash.0).expect("it is recorded");
+            let was = &before.nodes[moment.event.node().index()];
+            let needed = was.configuration.voters.len() / 2 + 1;
+            was.role() == Some(Role::Candidate)
+                && was.votes.len() as u64 == args.number(0)
+                && needed as u64 == args.number(1)
+        },
+    },
+    Claim {
         says: &[
             "sentences/crashed(node) led=no",
             "sentences/crashed-with-loss(node) led=no",

@@ -139,7 +139,10 @@ fn the_page_tells_what_kubectl_says() -> Result<()> {
     let timed_out = "etcdserver: request timed out, possibly due to previous leader failure";
     for (after_us, end) in [
         (3_000_000, count(".story [data-step=Response]")),
-        (6_000_000, showing(".story [data-step^=Failed]", timed_out)),
+        (
+            6_000_000,
+            showing(".story [data-step^=Unanswered]", timed_out),
+        ),
     ] {
         lab.run_for(after_us);
         let link = link::encode(lab.run.recording()).expect("the run fits a link");

@@ -233,6 +233,7 @@ impl Session {
             dropped: record.dropped(),
             recorded: record.len(),
             wait_status: self.wait_status(),
+            has_just_acted: self.playback.wait().has_acted(),
             findings: Rc::clone(self.findings.of_branches()),
             lesson: self.lesson_view(),
             task: self.coursework.task_view(self.playback.shown()),
@@ -342,11 +343,9 @@ impl Session {
         if let Some(entry) = self.console.time_advancing_entry() {
             return command(entry, !wait.holds_commands());
         }
-        match self.console.waiting_entry() {
-            Some(entry) if wait.is_for_commands() => command(entry, true),
-            _ if wait.has_acted() => WaitStatus::Acted,
-            Some(entry) => command(entry, false),
-            None => WaitStatus::Idle,
-        }
+        let waiting = self.console.waiting_entry();
+        waiting.map_or(WaitStatus::Idle, |entry| {
+            command(entry, wait.is_for_commands())
+        })
     }
 }

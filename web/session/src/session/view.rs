@@ -175,6 +175,8 @@ pub struct ThrottledView {
     /// The active branch.
     pub branch: BranchId,
     pub wait_status: WaitStatus,
+    /// Whether the user has acted, and the run has not moved since.
+    pub has_just_acted: bool,
     pub findings: Rc<BranchFindings>,
     /// The lesson that is open.
     pub lesson: Option<LessonView>,
@@ -327,6 +329,11 @@ impl View {
     /// Whether the run is paused at the outcome of a story, so that there is nothing left to step through.
     pub fn is_at_end_of_story(&self) -> bool {
         !self.playing && self.outcome().is_some() && !self.can_skip()
+    }
+
+    /// Whether the user has acted in a paused run, in which nothing follows by itself.
+    pub fn has_acted_in_pause(&self) -> bool {
+        !self.playing && self.throttled.has_just_acted
     }
 
     /// What a learner who reads a lesson alone may now do in the picture, instead of pressing *Next*.

@@ -88,7 +88,7 @@ fn StoryOrStanding() -> Html {
     let stories = || current.iter().chain(others);
 
     let of_current = Sheet::Story(current.as_ref().map(|story| story.start));
-    let usual = if has_standing && (has_outcome || current.is_none()) {
+    let usual = if has_standing && has_outcome {
         Sheet::Standing
     } else {
         of_current

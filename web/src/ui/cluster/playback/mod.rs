@@ -61,7 +61,7 @@ pub(crate) fn Playback() -> Html {
         | WaitStatus::Command {
             advances_time: false,
             ..
-        } => false,
+        } => view.has_acted_in_pause(),
         _ => !view.playing,
     });
     html! {

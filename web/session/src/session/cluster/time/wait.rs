@@ -23,8 +23,6 @@ pub enum WaitStatus {
     Ended(Rc<UntilResult>),
     /// No event of this kind follows soon.
     NothingFollows(StepKind),
-    /// The user has acted, and the run has not moved since.
-    Acted,
     /// A command of the console has not ended.
     Command {
         node: NodeId,

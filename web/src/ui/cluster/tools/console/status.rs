@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::browser;
 use crate::model::UntilResult;
-use crate::session::{SessionCommand, Store, WaitStatus, use_store, use_view};
+use crate::session::{SessionCommand, Store, View, WaitStatus, use_store, use_view};
 use crate::texts::numbers::seconds;
 use crate::texts::{self, Phrase, phrase};
 use crate::ui::shared::widgets::Button;
@@ -21,6 +21,8 @@ const MAX_LINE_CHARS: usize = 48;
 #[component]
 pub(crate) fn Status() -> Html {
     let (waiting, playing) = use_view(|view| (view.throttled.wait_status.clone(), view.playing));
+    let has_acted = use_view(View::has_acted_in_pause);
+    let has_console = use_view(|view| view.drawer.is_some());
     let store = use_store();
     let stop = html! {
         <button type="button" data-testid="stop" onclick={store.on_click(SessionCommand::Cancel)}>
@@ -59,12 +61,6 @@ pub(crate) fn Status() -> Html {
         WaitStatus::NothingFollows(kind) if !playing => {
             ("nothing-follows", nothing_follows(*kind).text(), dismiss)
         }
-        WaitStatus::Acted if !playing => {
-            let play = html! {
-                <Button test_id="resume" label={texts::playback::play()} onclick={store.on_click(SessionCommand::TogglePlay)} />
-            };
-            ("acted", texts::waiting::paused().to_owned(), play)
-        }
         WaitStatus::Command {
             node,
             line,
@@ -79,6 +75,9 @@ pub(crate) fn Status() -> Html {
             .text(),
             stop,
         ),
+        WaitStatus::Idle if has_acted => paused(&store),
+        // Only the open console shows the command that waits.
+        WaitStatus::Command { .. } if has_acted && !has_console => paused(&store),
         WaitStatus::Command {
             node,
             line,
@@ -103,7 +102,6 @@ pub(crate) fn Status() -> Html {
         WaitStatus::Idle
         | WaitStatus::Ended(_)
         | WaitStatus::NothingFollows(_)
-        | WaitStatus::Acted
         | WaitStatus::Command { .. } => return hint(&store),
     };
     html! {
@@ -114,13 +112,25 @@ pub(crate) fn Status() -> Html {
     }
 }
 
+/// The state, the text and the button for an action in a paused run.
+fn paused(store: &Store) -> (&'static str, String, Html) {
+    let play = html! {
+        <Button test_id="resume" label={texts::playback::play()} onclick={store.on_click(SessionCommand::TogglePlay)} />
+    };
+    ("acted", texts::waiting::paused().to_owned(), play)
+}
+
 /// On a projector, which has neither a status line nor a panel, this says why nothing moves.
 #[component]
 pub(crate) fn WhyNothingMoves() -> Html {
     let told = use_view(|view| match view.throttled.wait_status {
         _ if view.playing => None,
         WaitStatus::NothingFollows(kind) => Some(nothing_follows(kind).text()),
-        WaitStatus::Acted => Some(texts::waiting::paused_on_projector().to_owned()),
+        WaitStatus::Idle
+        | WaitStatus::Command {
+            advances_time: false,
+            ..
+        } if view.has_acted_in_pause() => Some(texts::waiting::paused_on_projector().to_owned()),
         _ if view.is_at_end_of_story() => Some(texts::story_lines::end_on_projector().to_owned()),
         _ => None,
     });

@@ -9,18 +9,6 @@ use crate::claims::moment::Moment;
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
-        says: &["stops/crashed-candidate(votes, needed)"],
-        holds: |moment, args| {
-            let crash = moment.run.trace().trigger(moment.id);
-            let before = moment.run.frame_after(crash.0).expect("it is recorded");
-            let was = &before.nodes[moment.event.node().index()];
-            let needed = was.configuration.voters.len() / 2 + 1;
-            was.role() == Some(Role::Candidate)
-                && was.votes.len() as u64 == args.number(0)
-                && needed as u64 == args.number(1)
-        },
-    },
-    Claim {
         says: &[
             "sentences/crashed(node) led=no",
             "sentences/crashed-with-loss(node) led=no",
@@ -35,21 +23,6 @@ pub(super) const CLAIMS: &[Claim] = &[
             "systems/leader-crashed(node) system!=redis",
         ],
         holds: |moment, args| has_crashed(moment, args.node(0)) && was_leader(moment, args.node(0)),
-    },
-    Claim {
-        says: &["stops/crashed-candidate(votes, needed)"],
-        holds: |moment, args| {
-            let candidate = moment.before.node(moment.event.node()).unwrap();
-            let voters = candidate.configuration.voters.len() as u64;
-            let is_kept = |voter: &NodeId| {
-                *voter == candidate.node
-                    || moment.node(*voter).vote == moment.before.node(*voter).unwrap().vote
-            };
-            candidate.role() == Some(Role::Candidate)
-                && (args.number(0), args.number(1))
-                    == (candidate.votes.len() as u64, voters / 2 + 1)
-                && candidate.votes.iter().all(is_kept)
-        },
     },
     Claim {
         says: &["sentences/crashed-with-loss() entries=1"],

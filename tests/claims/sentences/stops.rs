@@ -10,6 +10,21 @@ use crate::claims::moment::{Moment, is_majority, named_entry};
 
 pub(super) const CLAIMS: &[Claim] = &[
     Claim {
+        says: &["stops/crashed-candidate(votes, needed)"],
+        holds: |moment, args| {
+            let candidate = moment.before.node(moment.event.node()).unwrap();
+            let voters = candidate.configuration.voters.len() as u64;
+            let is_kept = |voter: &NodeId| {
+                *voter == candidate.node
+                    || moment.node(*voter).vote == moment.before.node(*voter).unwrap().vote
+            };
+            candidate.role() == Some(Role::Candidate)
+                && (args.number(0), args.number(1))
+                    == (candidate.votes.len() as u64, voters / 2 + 1)
+                && candidate.votes.iter().all(is_kept)
+        },
+    },
+    Claim {
         says: &["stops/stored(node, entry, leader)"],
         holds: |moment, args| {
             let is = moment.node(args.node(0));

@@ -59,8 +59,10 @@ fn record(
     findings: &mut Findings,
     transcript: &mut Transcript,
 ) -> (String, u32) {
-    let (mut told, mut last) = (String::new(), String::new());
-    let (mut total_ms, mut since_ms) = (0, 0);
+    let mut told = String::new();
+    let mut last = String::new();
+    let mut total_ms = 0;
+    let mut since_ms = 0;
     store.play_still(0.0);
     loop {
         let text = caption(store);

@@ -107,7 +107,8 @@ fn parts(mut marked: &str) -> Vec<Message> {
 /// Reads the message that has just been opened, and returns what follows it.
 fn read_message(inside: &str) -> (Message, &str) {
     let mut fields = Vec::new();
-    let (mut start, mut depth) = (0, 0);
+    let mut start = 0;
+    let mut depth = 0;
     for (place, sign) in inside.char_indices() {
         match sign {
             OPEN => depth += 1,

@@ -388,7 +388,8 @@ fn failed_elections_are_one_phase_and_their_outcome_goes_before_a_leader_wins() 
 
 #[test]
 fn a_rival_without_a_vote_and_an_ignored_request_are_only_lines_in_the_panel() {
-    let (mut rivals, mut ignored) = (0, 0);
+    let mut rivals = 0;
+    let mut ignored = 0;
     for seed in 0..40 {
         let store = at_rest(SystemKind::Etcd, 5, seed);
         let term = store.view().frame.leader().expect("there is one").term;

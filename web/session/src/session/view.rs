@@ -326,7 +326,7 @@ impl View {
             })
     }
 
-    /// Whether the run is paused at the outcome of a story, so that there is nothing left to step through.
+    /// Whether the run is paused at the outcome of a story, which is its last step.
     pub fn is_at_end_of_story(&self) -> bool {
         !self.playing && self.outcome().is_some() && !self.can_skip()
     }

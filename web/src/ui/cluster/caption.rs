@@ -29,7 +29,7 @@ pub(crate) fn step_point(view: &View) -> Option<Phrase> {
     Some(answers_point(view).map_or(heading, |point| words::video::phrase(&point)))
 }
 
-/// The first sentence that explains the answer to a lesson's question, while it is the caption. The panel goes on after it.
+/// The first sentence that explains the answer to a lesson's question, while it is the caption. The panel shows the rest.
 pub(crate) fn answers_point(view: &View) -> Option<Text> {
     let scene = view.throttled.lesson.as_ref()?;
     let pause = scene.pauses[scene.current];

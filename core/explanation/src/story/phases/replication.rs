@@ -27,7 +27,7 @@ pub(super) struct Replication {
 }
 
 impl Replication {
-    /// Whether no phase of this round is left: the leader is gone or paused, or the entry is committed (in Redis, its copies have been told).
+    /// Whether this round has ended, because its leader no longer runs or has committed the entry. In Redis, it ends with the copies.
     pub(super) fn is_over(&self, frame: &Frame) -> bool {
         let leader = &frame.nodes[self.leader.index()];
         leader.state != NodeState::Up(Role::Leader)

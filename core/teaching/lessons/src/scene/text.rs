@@ -81,9 +81,12 @@ impl Text {
     #[must_use]
     pub fn split_first_sentence(&self) -> (Self, Self) {
         let end_in = |span: &Span| {
+            if span.style != SpanStyle::Plain {
+                return None;
+            }
             let stops = [". ", "。"].into_iter();
             let ends = stops.filter_map(|stop| Some(span.text.find(stop)? + stop.len()));
-            ends.min().filter(|_| span.style == SpanStyle::Plain)
+            ends.min()
         };
         let of = |spans| Self {
             spans,

@@ -83,7 +83,8 @@ mod tests {
         let node = copy.frame().leader().unwrap().node;
         copy.act(Action::Crash { node }).unwrap();
         copy.advance(copy.now() + 2_500_000);
-        let (mut candidacies, mut votes) = (0, 0);
+        let mut candidacies = 0;
+        let mut votes = 0;
         for (_, event) in copy.trace().since(EventId(run.trace().len())) {
             if let EventKind::Node {
                 event: reported, ..

@@ -217,7 +217,7 @@ impl Store {
     }
 }
 
-/// A click that does what a lesson invites to goes on with the lesson, instead of leaving it.
+/// Turns a click on the node to which a lesson has invited the learner into *Next*, so that the click does not start a branch.
 fn as_invited(command: SessionCommand, view: &View) -> SessionCommand {
     match (&command, view.invitation()) {
         (SessionCommand::ToggleNode(node), Some(invitation)) if invitation.is_click_on(*node) => {

@@ -214,9 +214,11 @@ fn buttons(
 ) -> Html {
     let pause = scene.pauses[scene.current];
     let is_last = scene.current + 1 == scene.pauses.len();
-    let title = next
-        .filter(|_| !scene.left && sum_up.is_none())
-        .map(words::lessons::title);
+    let title = if scene.left || sum_up.is_some() {
+        None
+    } else {
+        next.map(words::lessons::title)
+    };
     let (label, command) = match (scene.left, scene.arrived, playing) {
         (true, ..) => (
             texts::scenes::return_to_step(pause.step + 1).text(),

@@ -149,7 +149,7 @@ pub(crate) fn after_observation(setup: &Setup, since_us: Micros, flight_ms: f64)
 }
 
 /// The pace at which a wait of `span_us` ends together with its caption, or soon after it if that has been read. Waits last from
-/// a fifth of a second in Raft to six minutes in Redis, and all that there is to see in them is the timers.
+/// a fifth of a second in Raft to six minutes in Redis, and only the timers move meanwhile.
 pub(crate) fn through_wait(span_us: Micros, unread_ms: f64, flight_ms: f64) -> f64 {
     let in_time = span_us as f64 / (unread_ms.max(END_OF_WAIT_MS) * US_PER_MS);
     in_time.max(PACE_WHILE_WAITING * LONGEST_WAIT_MS / longest_wait_ms(flight_ms))

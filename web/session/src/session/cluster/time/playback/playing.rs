@@ -209,7 +209,7 @@ impl Playback {
         }
     }
 
-    /// The time at which another caption is due. If a story goes on beyond what is known, the horizon stands in for it.
+    /// The time at which another caption is due. If looking ahead has found none yet, this is the time that it has reached.
     fn end_of_caption(&self, source: &Source<'_>, speed: Speed) -> Option<Micros> {
         let horizon = self.schedule.horizon(source.branches, self.shown())?;
         match self.next_caption_at(source.branches, source.directions, speed) {

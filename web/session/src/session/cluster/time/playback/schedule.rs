@@ -7,8 +7,8 @@ use glassraft_explanation::story::{LookAhead, Stories};
 use glassraft_run::{BranchId, Branches, Run};
 use glassraft_share::Position;
 
-/// Reads the stories of a run on demand. It notices by itself that another branch is active or that there is a new action, but another
-/// run needs a new schedule.
+/// Reads the stories of a run on demand. It follows a change of branch and each new action, but another run
+/// needs a new schedule.
 ///
 /// Queries have only a shared reference, so the state is in a cell. A caller must drop the stories before it asks for them again.
 #[derive(Default)]

@@ -121,7 +121,8 @@ fn the_run_is_never_ahead_of_the_picture_with_or_without_a_budget() {
         let mut stages = Vec::new();
         while player.playback.told().outcome.is_none() {
             player.play_frame(has_budget);
-            let (run, shown) = (player.branches.run(), player.playback.shown());
+            let run = player.branches.run();
+            let shown = player.playback.shown();
             assert_eq!((run.trace().len(), run.now()), (shown.events, shown.at));
             stages.extend(player.stage());
         }

@@ -61,6 +61,11 @@ impl<'t> Args<'t> {
         self.0.get(place).copied().unwrap_or_default()
     }
 
+    /// Whether an argument that selects a variant is `yes`.
+    pub(super) fn is_yes(&self, place: usize) -> bool {
+        self.text(place) == "yes"
+    }
+
     /// A duration in whole milliseconds or seconds.
     pub(super) fn milliseconds(&self, place: usize) -> u64 {
         let (number, unit) = self
@@ -98,7 +103,7 @@ impl<'t> Args<'t> {
 }
 
 /// Numbers as words.
-pub(super) const NUMBERS: [&str; 16] = [
+const NUMBERS: [&str; 16] = [
     "no", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten", "eleven",
     "twelve", "thirteen", "fourteen", "fifteen",
 ];

@@ -33,10 +33,18 @@ pub(super) struct Message {
 impl Message {
     /// The text of an argument, or of an argument's argument such as `message.from`.
     pub(super) fn argument(&self, path: &str) -> Option<&str> {
-        let found = path
-            .split('.')
-            .try_fold(self, |outer, name| outer.arguments.get(name))?;
-        Some(&found.text)
+        Some(&self.nested(path)?.text)
+    }
+
+    /// The argument with this name or path, as a message.
+    pub(super) fn nested(&self, path: &str) -> Option<&Self> {
+        path.split('.')
+            .try_fold(self, |outer, name| outer.arguments.get(name))
+    }
+
+    /// All arguments, as messages.
+    pub(super) fn all_nested(&self) -> impl Iterator<Item = &Self> {
+        self.arguments.values()
     }
 }
 

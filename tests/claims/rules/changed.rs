@@ -1,100 +1,90 @@
 //! What is said about a step in which a node has come to a changed rule.
 
-use std::sync::LazyLock;
-
 use glassraft_base::Role;
 use glassraft_raft::RuleChange;
 use glassraft_world::MessageKind as Kind;
 
-use crate::claims::claim::Args;
-use crate::words::paper::configuration;
+use crate::claims::message::{Message, messages, plain};
 use crate::words::rules::{Note, Reasoning, Rule};
 
 use super::facts::Facts;
-use super::pattern::Pattern;
-use super::sentences::{names, with_parts};
+use super::reading::{Claim, holds_one_of, names};
 use super::{notes, values};
 
-/// The words, with `X` for the node and `Y` for the sender, and what must hold.
-type Claim = (&'static str, fn(&Facts<'_>, &Args<'_>) -> bool);
-
-const CLAIMS: &[Claim] = &[
-    ("X gives Y its vote in term {number}.", |f, args| {
+pub(super) const CLAIMS: &[Claim] = &[
+    (&["rule_changes/votes(term, candidate)"], |f, args| {
         f.is(Kind::VoteRequest)
             && f.accepts().is_some()
             && (f.is.vote, f.is.term) == (f.from(), args.number(0))
+            && f.from() == Some(args.node(1))
     }),
-    ("X ignores the message from Y.", |f, _| {
+    (&["rule_changes/ignores()"], |f, _| {
         f.is_unmoved() && f.produced().next().is_none()
     }),
-    ("X refuses Y its vote.", |f, _| {
+    (&["raft_rules/refuses() pre=no"], |f, _| {
         f.is(Kind::VoteRequest) && f.refuses()
     }),
-    ("X accepts Y's AppendEntries.", |f, _| {
+    (&["rule_changes/answers() accepts=yes"], |f, _| {
         f.is(Kind::Append) && f.accepts().is_some()
     }),
-    ("X rejects Y's AppendEntries.", |f, _| {
+    (&["rule_changes/answers() accepts=no"], |f, _| {
         f.is(Kind::Append) && f.refuses()
     }),
-    (
-        "X halts because its log would have a gap, or is too short for its commitIndex or a nextIndex.",
-        |f, _| {
-            (f.is(Kind::Append)
-                || f.is(Kind::VoteResponse) && f.settings().breaks(RuleChange::KeepNextIndex))
-                && f.is.role().is_none()
-        },
-    ),
-    ("X leads term {number}.", |f, args| {
+    (&["rule_changes/halts()"], |f, _| {
+        (f.is(Kind::Append)
+            || f.is(Kind::VoteResponse) && f.settings().breaks(RuleChange::KeepNextIndex))
+            && f.is.role().is_none()
+    }),
+    (&["rule_changes/leads(term)"], |f, args| {
         f.has_role(Role::Leader) && f.is.term == args.number(0)
     }),
-    ("X is a candidate in term {number}.", |f, args| {
+    (&["rule_changes/stands(term)"], |f, args| {
         f.has_role(Role::Candidate) && f.is.term == args.number(0)
     }),
-    ("X commits {text}.", |f, args| {
+    (&["rule_changes/commits(entries)"], |f, args| {
         names(args.text(0), (f.was.commit + 1, f.is.commit), f.is)
     }),
-    ("X applies {text} to its state machine.", |f, args| {
+    (&["raft_rules/applies(entries)"], |f, args| {
         names(args.text(0), (f.was.applied + 1, f.is.applied), f.is)
     }),
-    ("X loses {text}.", |f, args| {
+    (&["rule_changes/deletes(entries)"], |f, args| {
         names(
             args.text(0),
             (f.is.last_index() + 1, f.was.last_index()),
             f.was,
         )
     }),
-    ("X writes {text}.", |f, args| {
+    (&["rule_changes/writes(entries)"], |f, args| {
         // A node can write an entry again that it has already.
         f.written().is_some_and(|(first, last)| {
             (first..=last).any(|from| names(args.text(0), (from, last), f.is))
         })
     }),
-    ("X saves a snapshot through index {number}.", |f, args| {
+    (&["rule_changes/saves(index)"], |f, args| {
         f.is.snapshot_index == args.number(0) && f.was.snapshot_index != f.is.snapshot_index
     }),
-    ("X crashes between the two writes of a snapshot.", |f, _| {
+    (&["rule_changes/interrupted()"], |f, _| {
         f.is.role().is_none() && f.is.snapshot_index > f.was.snapshot_index
     }),
-    ("X steps down.", |f, _| {
+    (&["rule_changes/steps-down()"], |f, _| {
         f.was.role() != Some(Role::Follower) && f.has_role(Role::Follower)
     }),
-    ("X answers a read-only query.", |f, _| {
+    (&["rule_changes/answers-query()"], |f, _| {
         f.was.role() == Some(Role::Leader)
     }),
-    ("X forgets its vote.", |f, _| {
+    (&["rule_changes/forgets()"], |f, _| {
         f.was.vote.is_some() && f.is.vote.is_none()
     }),
-    ("X restarts its election timer.", |f, _| {
+    (&["rule_changes/resets()"], |f, _| {
         f.is.election_timer.is_some() && f.is.election_timer != f.was.election_timer
     }),
+    (&["whole_paper/uses(new)"], |f, args| {
+        f.is.configuration.outgoing.is_empty() && args.nodes(0) == f.is.configuration.voters
+    }),
+    (&["whole_paper/uses-joint(old, new)"], |f, args| {
+        args.nodes(0) == f.is.configuration.outgoing && args.nodes(1) == f.is.configuration.voters
+    }),
 ];
-
-static PATTERNS: LazyLock<Vec<Pattern>> = LazyLock::new(|| {
-    CLAIMS
-        .iter()
-        .map(|(words, _)| Pattern::new(words))
-        .collect()
-});
 
 /// The changes after which a node never makes the check of their rule.
 const WITHOUT_CHECK: [(RuleChange, Rule); 9] = [
@@ -122,8 +112,7 @@ pub(super) fn judge(reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
     let mut errors = Vec::from_iter(notes::judge_title(&reasoning.title.text(), facts));
     for change in reasoning.changed.iter() {
         let does = change.description().to_string();
-        let is_told =
-            matches!(&reasoning.note, Some(Note::Broken(note)) if note.text().contains(&does));
+        let is_told = matches!(&reasoning.note, Some(Note::Broken(note)) if plain(&note.text()).contains(&does));
         if !is_told || !facts.settings().breaks(change) {
             errors.push(format!("{change} is not told, or not in force"));
         }
@@ -139,21 +128,20 @@ pub(super) fn judge(reasoning: &Reasoning, facts: &Facts<'_>) -> Vec<String> {
         let false_ones = check
             .values
             .iter()
-            .filter(|value| !values::holds(value, check.rule, facts));
+            .filter(|value| !values::holds(&plain(value), check.rule, facts));
         errors.extend(false_ones.map(|value| format!("a changed rule shows {value}")));
     }
-    let whole = reasoning.sentence.text();
-    if whole != format!("{}.", reasoning.title.text()) {
-        let uses = configuration(facts.is.node, &facts.is.configuration).text();
-        let text = with_parts(whole.replace(&uses, "").replace("  ", " ").trim(), facts);
-        let untrue = text.split_inclusive(". ").filter(|sentence| {
-            !PATTERNS.iter().zip(CLAIMS).any(|(pattern, (_, holds))| {
-                pattern
-                    .arguments(sentence)
-                    .is_some_and(|it| holds(facts, &it))
-            })
-        });
-        errors.extend(untrue.map(|sentence| format!("untrue under a change: {sentence}")));
+    if plain(&reasoning.sentence.text()) != plain(&reasoning.title.text()) + "." {
+        for sentence in messages(&reasoning.sentence.text()) {
+            if !holds_one_of(CLAIMS, without_full_stop(&sentence), facts) {
+                errors.push(format!("untrue under a change: {}", sentence.text));
+            }
+        }
     }
     errors
+}
+
+/// The message that a sentence consists of, if the sentence only adds the full stop to it.
+fn without_full_stop(sentence: &Message) -> &Message {
+    sentence.nested("title").unwrap_or(sentence)
 }

@@ -1,6 +1,6 @@
 //! The rule that is shown for a step of Raft explains what the node really did.
 //!
-//! The judge reads an explanation as a user does, as rules and texts, and holds it to the events and frames of the run.
+//! The judge reads an explanation as a user does, as rules and messages, and holds it to the events and frames of the run.
 //! It shares no code with `words::rules`.
 //!
 //! # Modules
@@ -9,6 +9,7 @@
 //! - `changed`: what is said where a rule is changed;
 //! - `values`: the comparisons and changes beside the rules;
 //! - `sentences` and `notes`: the claims of the caption, and of the line about the paper;
+//! - `reading`: how such a claim finds its message and reads its arguments;
 //! - `fields`: the fields of messages;
 //! - `held`: when the messages were made that a stalled leader holds back;
 //! - `runs`: runs that reach the rare rules.
@@ -19,7 +20,7 @@ mod facts;
 mod fields;
 mod held;
 mod notes;
-mod pattern;
+mod reading;
 mod runs;
 mod sentences;
 mod values;
@@ -41,6 +42,8 @@ use crate::ui::current_caption;
 use crate::words::keyed_writes;
 use crate::words::rules::{Group, Note, Reasoning, Rule, explain, uncommitted};
 
+use super::claim::Signature;
+use super::message::{exists, messages, plain, with_marks};
 use super::{sampled_seeds, seeds, tables, whole_paper};
 use facts::{Facts, History};
 
@@ -50,9 +53,9 @@ const MAX_SENTENCE_CHARS: usize = 120;
 #[derive(Default)]
 struct Verdicts {
     steps: usize,
-    /// The rules that were checked in some step, and the sentences that were said.
+    /// The rules that were checked in some step, and the ids of the sentences and notes that were shown.
     rules: BTreeSet<Rule>,
-    sentences: BTreeSet<&'static str>,
+    sentences: BTreeSet<String>,
     notes: BTreeSet<String>,
     /// The changes that have had a say in some step.
     changes: RuleChanges,
@@ -79,14 +82,15 @@ impl Verdicts {
                 continue;
             };
             let facts = Facts::new(run, [&start, &frame], step, &mut history);
-            let reasoning = explain(step, run.setup());
-            let waiting = uncommitted(step).map(|phrase| phrase.text());
+            let reasoning = with_marks(|| explain(step, run.setup()));
+            let waiting = with_marks(|| uncommitted(step)).map(|phrase| phrase.text());
             let mut errors = self.judge(&reasoning, &facts);
             errors.extend(notes::judge_uncommitted(waiting.as_deref(), &facts));
             for error in errors {
                 let kind = error.chars().filter(|it| !it.is_ascii_digit()).take(50);
                 self.wrong.entry(kind.collect()).or_insert_with(|| {
-                    let (sentence, checks) = (reasoning.sentence.text(), &reasoning.checks);
+                    let sentence = plain(&reasoning.sentence.text());
+                    let checks = &reasoning.checks;
                     format!(
                         "{name}, event {}: {error}\n    “{sentence}” {checks:?}\n    {facts}",
                         id.0
@@ -107,15 +111,17 @@ impl Verdicts {
         errors.extend(changed::judge_unchanged(reasoning, facts));
         for check in &reasoning.checks {
             let values = check.values.iter();
-            let false_ones = values.filter(|value| !values::holds(value, check.rule, facts));
+            let false_ones =
+                values.filter(|value| !values::holds(&plain(value), check.rule, facts));
             errors.extend(false_ones.map(|value| format!("{:?} shows {value}", check.rule)));
         }
-        let sentence = reasoning.sentence.text();
+        let marked = reasoning.sentence.text();
         let deciding = reasoning.deciding.or_else(|| checks::implied(facts));
-        match sentences::judge(&sentence, deciding, facts) {
-            Ok(words) => drop(self.sentences.insert(words)),
+        match sentences::judge(&marked, deciding, facts) {
+            Ok(id) => drop(self.sentences.insert(id)),
             Err(error) => errors.push(error),
         }
+        let sentence = plain(&marked);
         if sentence.chars().count() > MAX_SENTENCE_CHARS {
             errors.push(format!("too long: {sentence}"));
         }
@@ -124,7 +130,8 @@ impl Verdicts {
         errors.extend(fields::judge(facts));
         self.rules.extend(rules);
         if let Some(Note::Departure(note) | Note::OfCrate(note)) = &reasoning.note {
-            self.notes.insert(note.text());
+            self.notes
+                .extend(messages(&note.text()).into_iter().map(|message| message.id));
         }
         errors
     }
@@ -144,12 +151,39 @@ impl Verdicts {
         );
     }
 
+    fn assert_said(&self, ids: &[&str]) {
+        for id in ids {
+            assert!(self.sentences.contains(*id), "no step has said {id}");
+        }
+    }
+
     fn assert_met(&self, rules: impl IntoIterator<Item = Rule>) {
         let unmet: Vec<Rule> = rules
             .into_iter()
             .filter(|it| !self.rules.contains(it))
             .collect();
         assert!(unmet.is_empty(), "no step has checked {unmet:?}");
+    }
+}
+
+#[test]
+fn each_claim_about_a_step_has_messages_that_exist() {
+    let of_sentences = sentences::CLAIMS
+        .iter()
+        .copied()
+        .flatten()
+        .map(|(says, ..)| says);
+    let others = notes::CLAIMS
+        .iter()
+        .copied()
+        .flatten()
+        .chain(changed::CLAIMS);
+    for said in of_sentences
+        .chain(others.map(|(says, _)| says))
+        .copied()
+        .flatten()
+    {
+        assert!(exists(Signature::parse(said).id), "{said}");
     }
 }
 
@@ -210,12 +244,7 @@ fn each_step_of_a_leader_with_a_stalled_disk_is_explained() {
         }
     }
     verdicts.conclude("Stalls");
-    assert!(
-        verdicts
-            .sentences
-            .iter()
-            .any(|said| said.contains("holds it back"))
-    );
+    verdicts.assert_said(&["raft_rules/holds-back"]);
 }
 
 #[test]
@@ -226,12 +255,7 @@ fn each_step_of_consul_is_explained_while_its_servers_change() {
     }
     verdicts.conclude("Autopilot");
     verdicts.assert_met([Rule::Latest]);
-    for words in ["gives no vote", "starts no election"] {
-        assert!(
-            verdicts.sentences.iter().any(|said| said.contains(words)),
-            "{words}"
-        );
-    }
+    verdicts.assert_said(&["consul/stranger", "consul/does-not-stand"]);
 }
 
 #[test]
@@ -273,14 +297,11 @@ fn each_step_of_the_papers_raft_is_explained_by_figure_2() {
     }
     verdicts.conclude("Raft");
     verdicts.assert_met(checks::FIGURE_2);
-    for (words, _) in notes::ADDITIONS {
-        let mut notes = verdicts.notes.iter();
-        assert!(notes.any(|note| note.contains(words)), "{words}");
+    for (says, _) in notes::ADDITIONS {
+        let id = Signature::parse(says[0]).id;
+        assert!(verdicts.notes.contains(id), "no step has had the note {id}");
     }
-    for words in ["would delete entries", "already has {text}"] {
-        let mut said = verdicts.sentences.iter();
-        assert!(said.any(|said| said.contains(words)), "{words}");
-    }
+    verdicts.assert_said(&["paper/would-lose-committed", "raft_rules/has-entries"]);
 }
 
 #[test]
@@ -364,12 +385,10 @@ fn each_step_of_each_lesson_is_explained() {
     }
     verdicts.conclude("Lessons");
     // Figure 8 of the paper, with the rule and without it.
-    for words in ["does not commit it because", "and commits it, although"] {
-        assert!(
-            verdicts.sentences.iter().any(|said| said.contains(words)),
-            "{words}"
-        );
-    }
+    verdicts.assert_said(&[
+        "raft_rules/does-not-commit",
+        "raft_rules/commits-by-counting",
+    ]);
 }
 
 #[test]
@@ -384,12 +403,12 @@ fn the_logs_view_tells_a_step_until_something_later_happens() {
         store.show_still(events);
         let view = store.view();
         let step = view.throttled.step.clone()?;
-        let plain = explain(&step, &view.setup).sentence;
+        let sentence = explain(&step, &view.setup).sentence;
         let is_told = current_caption(&view)
             == Some(if view.names_keys() {
-                keyed_writes::step(plain, &step)
+                keyed_writes::step(sentence, &step)
             } else {
-                plain
+                sentence
             });
         Some((is_told, step))
     };

@@ -6,62 +6,62 @@ use glassraft_run::NodeFrame;
 use glassraft_world::raft_log::LogEntry;
 use glassraft_world::{MessageKind as Kind, ProgressState, SystemKind};
 
+use crate::claims::message::plain;
 use crate::words::rules::Note;
 
 use super::facts::Facts;
-use super::sentences::{names_message, with_parts};
-
-/// A part of a note, and what must hold when it appears. The condition gets the numbers in the note.
-pub(super) type Claim = (&'static str, fn(&Facts<'_>, &[u64]) -> bool);
+use super::reading::{Claim, holds_one_of, names_message, only_message};
 
 const DEPARTURES: &[Claim] = &[
-    ("gets no reply", |f, _| {
+    (&["raft_rules/note-no-reply()"], |f, _| {
         f.term() < f.was.term && f.answer().is_none()
     }),
-    ("not marked as a rejection", |f, _| {
+    (&["raft_rules/note-bare-reply()"], |f, _| {
         f.term() < f.was.term && f.accepts() == Some(0)
     }),
-    ("would check the log here", |f, _| {
+    (&["raft_rules/note-committed-prefix()"], |f, _| {
         f.is(Kind::Append) && f.index() < f.was.commit
     }),
-    ("carries a hint", |f, numbers| {
+    (&["raft_rules/note-hint(index)"], |f, a| {
         f.answer()
             .and_then(|answer| answer.reject_hint)
-            .is_some_and(|hint| numbers == [u64::from(hint)])
+            .is_some_and(|hint| a.number(0) == u64::from(hint))
     }),
-    ("not an empty AppendEntries", |f, _| f.is(Kind::Heartbeat)),
-    ("neither replies nor adopts", |f, _| {
+    (&["raft_rules/note-heartbeat()"], |f, _| {
+        f.is(Kind::Heartbeat)
+    }),
+    (&["raft_rules/note-lease()"], |f, _| {
         f.was.leader.is_some() && f.answer().is_none() && f.is.term < f.term()
     }),
-    ("trial election", |f, _| {
+    (&["raft_rules/note-pre-vote()"], |f, _| {
         f.is(Kind::PreVoteRequest) || f.is(Kind::PreVoteResponse) || f.has_role(Role::PreCandidate)
     }),
-    ("votedFor is still empty", |f, _| {
+    (&["raft_rules/note-known-leader()"], |f, _| {
         f.refuses() && f.is.vote.is_none()
     }),
-    ("restarts the election timer", |f, _| {
+    (&["raft_rules/note-timer-reset()"], |f, _| {
         f.refuses() && f.is.term > f.was.term && f.run.setup().system_kind() == SystemKind::Etcd
     }),
-    ("ignores refusals", |f, _| {
+    (&["raft_rules/note-defeat()"], |f, _| {
         f.says_no() && f.has_role(Role::Follower)
     }),
-    ("no-op entry", |f, _| {
+    (&["raft_rules/note-no-op()"], |f, _| {
         let first = f.is.entry(f.was.last_index() + 1);
         !f.led()
             && first.is_some_and(|it| {
                 it.term() == f.is.term && (it.data().is_empty() || it.as_command() == Some("noop"))
             })
     }),
-    ("as soon as it sends entries", |f, _| {
+    (&["raft_rules/note-pipelining()"], |f, _| {
         f.followers().any(|it| {
             it.next_index() > it.match_index() + 1 && f.sends(Kind::Append, it.peer()).is_some()
         })
     }),
-    ("lowers nextIndex by one", |f, numbers| {
+    (&["raft_rules/note-skip(index, term)"], |f, a| {
         let hint = f.got.and_then(|got| got.reject_hint);
-        hint.is_some_and(|hint| numbers == [hint.into(), f.log_term()])
+        hint.is_some_and(|hint| [a.number(0), a.number(1)] == [hint.into(), f.log_term()])
     }),
-    ("falls back to matchIndex + 1", |f, _| {
+    (&["raft_rules/note-fall-back()"], |f, _| {
         f.from()
             .map(|from| f.progress(from))
             .is_some_and(|[before, after]| {
@@ -69,58 +69,58 @@ const DEPARTURES: &[Claim] = &[
                     && after.is_some_and(|it| it.next_index() == it.match_index() + 1)
             })
     }),
-    ("does not retry on a timer", |f, _| {
+    (&["raft_rules/note-resend()"], |f, _| {
         f.is(Kind::HeartbeatResponse)
             && f.from()
                 .is_some_and(|from| f.matched(from) < f.was.last_index())
     }),
-    ("counts its own replica", |f, _| {
+    (&["raft_rules/note-own-disk()"], |f, _| {
         f.has_synced() && f.has_raised(f.node)
     }),
-    ("keeps its role until", |f, _| {
+    (&["raft_rules/note-check-quorum()"], |f, _| {
         f.led() && f.has_role(Role::Follower) && f.is.term == f.was.term
     }),
-    ("keeps a commit index on disk", |f, _| {
+    (&["raft_rules/note-kept-commit()"], |f, _| {
         f.was.role().is_none() && f.is.commit > 0
     }),
-    ("a single message", |f, _| {
+    (&["raft_rules/note-whole-snapshot()"], |f, _| {
         f.has_installed() || f.sends_any(Kind::Snapshot)
     }),
-    ("only treats them as committed", |f, _| {
+    (&["raft_rules/note-kept-log()"], |f, _| {
         f.is.first_index == f.was.first_index && f.is.commit == f.index()
     }),
-    ("when the node applies it", |f, _| {
+    (&["raft_rules/note-when-applied()"], |f, _| {
         f.was.configuration != f.is.configuration && f.is.applied > f.was.applied
     }),
-    ("waiting to be applied", |f, _| {
+    (&["raft_rules/note-unapplied-change()"], |f, _| {
         f.timed_out(TimerKind::Election) && f.was.applied < f.was.commit
     }),
 ];
 
 /// What the raft crate does, although etcd does not.
-const OF_CRATE: &[Claim] = &[("also carry a commit index", |f, _| {
+const OF_CRATE: &[Claim] = &[(&["raft_rules/note-commit-by-vote()"], |f, _| {
     f.is.commit == f.commit() && f.is.commit > f.was.commit
 })];
 
 /// What the paper's Raft does beyond Figure 2.
 pub(super) const ADDITIONS: &[Claim] = &[
-    ("no-op entry", |f, _| {
+    (&["raft_rules/note-no-op()"], |f, _| {
         let first = f.is.entry(f.was.last_index() + 1);
         f.settings().no_op() && !f.led() && first.and_then(LogEntry::as_command) == Some("noop")
     }),
-    ("how far to back up", |f, _| {
+    (&["paper/note-conflict()"], |f, _| {
         f.settings().fast_back_up() && f.answer().is_some_and(|it| it.reject_hint.is_some())
     }),
-    ("just past its end", |f, _| {
+    (&["paper/note-past-end()"], |f, _| {
         f.log_term() == 0 && backs_up_to(f) == hint(f).map(|length| length + 1)
     }),
-    ("just past the last of them", |f, numbers| {
-        numbers == [f.log_term()] && backs_up_to(f) == last_of_term(f).map(|last| last + 1)
+    (&["paper/note-past-term(term)"], |f, a| {
+        a.number(0) == f.log_term() && backs_up_to(f) == last_of_term(f).map(|last| last + 1)
     }),
-    ("to where that term begins", |f, numbers| {
-        numbers == [f.log_term()] && last_of_term(f).is_none() && backs_up_to(f) == hint(f)
+    (&["paper/note-before-term(term)"], |f, a| {
+        a.number(0) == f.log_term() && last_of_term(f).is_none() && backs_up_to(f) == hint(f)
     }),
-    ("does not execute it again", |f, _| {
+    (&["paper/note-duplicate()"], |f, _| {
         // A request that is executed raises the serial number of its client.
         let serials = |node: &NodeFrame| -> Vec<(String, u64)> {
             let store = node
@@ -151,23 +151,23 @@ fn last_of_term(f: &Facts<'_>) -> Option<u64> {
 }
 
 const BROKEN: &[Claim] = &[
-    ("forgets its vote", |f, _| {
+    (&["raft_rules/broken-vote()"], |f, _| {
         f.breaks(BrokenRule::ForgetVote) && forgets_vote(f)
     }),
-    ("before they are on its disk", |f, _| {
+    (&["raft_rules/broken-unsynced()"], |f, _| {
         f.breaks(BrokenRule::AcknowledgeUnsynced) && acknowledges_unsynced(f)
     }),
-    ("before they are committed", |f, _| {
+    (&["raft_rules/broken-early()"], |f, _| {
         f.breaks(BrokenRule::AnswerEarly) && f.led()
     }),
-    ("whatever its term", |f, _| {
+    (&["raft_rules/broken-counting()"], |f, _| {
         f.breaks(BrokenRule::CommitByCounting) && commits_old_entry(f)
     }),
-    ("several voters at once", |f, _| {
+    (&["raft_rules/broken-at-once()"], |f, _| {
         f.breaks(BrokenRule::ChangeAtOnce)
             && f.was.configuration.voters != f.is.configuration.voters
     }),
-    ("a second time", |f, _| {
+    (&["raft_rules/broken-twice()"], |f, _| {
         f.breaks(BrokenRule::ApplyTwice) && f.was.role().is_none()
     }),
 ];
@@ -198,10 +198,36 @@ fn uses_variant(f: &Facts<'_>) -> bool {
     appends_no_op || backs_up || f.answer().is_some_and(|it| it.reject_hint.is_some())
 }
 
-fn numbers(text: &str) -> Vec<u64> {
-    let words = text.split([' ', ',', '.']);
-    words.filter_map(|word| word.parse().ok()).collect()
-}
+const TITLES: &[Claim] = &[
+    (&["raft_rules/title-timeout()"], |f, _| {
+        f.timed_out(TimerKind::Election)
+    }),
+    (&["raft_rules/title-quorum()"], |f, _| {
+        f.timed_out(TimerKind::CheckQuorum)
+    }),
+    (&["raft_rules/title-synced()"], |f, _| f.has_synced()),
+    (&["raft_rules/title-proposal()"], |f, _| {
+        f.led() && f.written().is_some()
+    }),
+    (&["raft_rules/title-down()"], |f, _| f.is.role().is_none()),
+    (&["raft_rules/title-start()"], |f, _| f.was.role().is_none()),
+    (&["whole_paper/title-query()"], |f, _| {
+        f.got.is_none() && f.takes_queries()
+    }),
+    (&["raft_rules/title-other()"], |f, _| f.got.is_none()),
+    (&["raft_rules/title-receives(kind, name)"], |f, a| {
+        names_message(f, a.text(0), a.text(1))
+    }),
+];
+
+const UNCOMMITTED: &[Claim] = &[(
+    &["raft_rules/still-uncommitted(index, term, current)"],
+    |f, a| old_uncommitted_entry(f) == Some((a.number(0), a.number(1))) && a.number(2) == f.is.term,
+)];
+
+/// All claims of this module.
+pub(super) const CLAIMS: &[&[Claim]] =
+    &[DEPARTURES, OF_CRATE, ADDITIONS, BROKEN, TITLES, UNCOMMITTED];
 
 pub(super) fn judge(note: Option<&Note>, facts: &Facts<'_>) -> Option<String> {
     let misbehaves =
@@ -219,35 +245,30 @@ pub(super) fn judge(note: Option<&Note>, facts: &Facts<'_>) -> Option<String> {
         Some(Note::OfCrate(text)) => (OF_CRATE, text.text()),
         None => return None,
     };
-    let claim = claims.iter().find(|(words, _)| text.contains(words));
-    let is_true = claim.is_some_and(|(_, holds)| holds(facts, &numbers(&text)));
-    (!is_true).then(|| format!("the note is untrue: {text}"))
+    judge_line(claims, &text, facts)
 }
 
-pub(super) fn judge_title(title: &str, f: &Facts<'_>) -> Option<String> {
-    let is_true = match with_parts(title, f).as_str() {
-        "X's election timer expires" => f.timed_out(TimerKind::Election),
-        "X checks for a majority" => f.timed_out(TimerKind::CheckQuorum),
-        "X finishes a disk write" => f.has_synced(),
-        "X has something to replicate" => f.led() && f.written().is_some(),
-        "X goes down" => f.is.role().is_none(),
-        "X starts" => f.was.role().is_none(),
-        "X receives a query" => f.got.is_none() && f.takes_queries(),
-        "X takes a step" => f.got.is_none(),
-        other => other.strip_prefix("X receives ").is_some_and(|name| {
-            names_message(f, name.trim_start_matches("a ").trim_end_matches(" from Y"))
-        }),
-    };
-    (!is_true).then(|| format!("the title is untrue: {title}"))
+pub(super) fn judge_title(title: &str, facts: &Facts<'_>) -> Option<String> {
+    judge_line(TITLES, title, facts)
 }
 
 /// The line appears exactly when a leader knows that a majority has an uncommitted entry of an earlier term.
-pub(super) fn judge_uncommitted(line: Option<&str>, f: &Facts<'_>) -> Option<String> {
+pub(super) fn judge_uncommitted(line: Option<&str>, facts: &Facts<'_>) -> Option<String> {
+    match line {
+        Some(marked) => judge_line(UNCOMMITTED, marked, facts),
+        None => old_uncommitted_entry(facts)
+            .map(|(index, _)| format!("no line tells of the uncommitted entry {index}")),
+    }
+}
+
+fn judge_line(claims: &[Claim], marked: &str, facts: &Facts<'_>) -> Option<String> {
+    let is_true = only_message(marked).is_some_and(|message| holds_one_of(claims, &message, facts));
+    (!is_true).then(|| format!("untrue: {}", plain(marked)))
+}
+
+/// The index and the term of an uncommitted entry of an earlier term that the leader knows to be on a majority.
+fn old_uncommitted_entry(f: &Facts<'_>) -> Option<(u64, u64)> {
     let index = f.on_majority(&f.is.configuration);
-    let term = f.is.entry(index).map(LogEntry::term);
-    let old =
-        term.filter(|term| f.has_role(Role::Leader) && index > f.is.commit && *term < f.is.term);
-    let expected = old.map(|earlier| vec![index, earlier, f.is.term]);
-    (line.map(numbers) != expected)
-        .then(|| format!("{line:?} stands for the uncommitted {expected:?}"))
+    let term = f.is.entry(index)?.term();
+    (f.has_role(Role::Leader) && index > f.is.commit && term < f.is.term).then_some((index, term))
 }

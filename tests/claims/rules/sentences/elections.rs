@@ -6,24 +6,24 @@ use glassraft_world::raft_log::LogEntry;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
+use crate::claims::rules::reading::{is_named, items, names_message, node};
 use crate::words::rules::Rule;
 
-use super::reading::{Claim, is_named, items, names_message, node};
+use super::Claim;
 
 pub(super) const OF_VOTERS: &[Claim] = &[
     (
-        "X ignores Y's {text} because it still regards {text} as {text} leader.",
+        &["raft_rules/ignores-candidate(name, leader)"],
         &[Rule::Lease, Rule::Disregard],
-        |f, a| {
-            let whose = if f.led() { "the" } else { "its" };
-            names_message(f, a.text(0))
-                && is_named(f, a.text(1), f.was.leader)
-                && a.text(2) == whose
-                && f.is_unmoved()
-        },
+        |f, a| ignores(f, a) && !f.led() && is_named(a.text(1), f.was.leader),
     ),
     (
-        "X votes for Y in term {number} because Y's log is at least as up to date as its own.",
+        &["raft_rules/ignores-as-leader(name)"],
+        &[Rule::Lease, Rule::Disregard],
+        |f, a| ignores(f, a) && f.led() && f.was.leader == Some(f.node),
+    ),
+    (
+        &["raft_rules/grants(term) pre=no"],
         &[Rule::UpToDate],
         |f, a| {
             f.is(Kind::VoteRequest)
@@ -32,31 +32,32 @@ pub(super) const OF_VOTERS: &[Claim] = &[
         },
     ),
     (
-        "X would vote for Y in term {number} because Y's log is at least as up to date as its own.",
+        &["raft_rules/grants(term) pre=yes"],
         &[Rule::UpToDate],
         |f, a| f.is(Kind::PreVoteRequest) && grants(f, a) && f.is_unmoved(),
     ),
     (
-        "X refuses Y {text} because it has already voted for {text} in term {number}.",
+        &["raft_rules/refuses-voted(refuses.pre, vote, term, own)"],
         &[Rule::OneVote],
         |f, a| {
             refuses(f, a)
-                && is_named(f, a.text(1), f.was.vote)
+                && is_named(a.text(1), f.was.vote)
+                && a.is_yes(3) == (f.was.vote == Some(f.node))
                 && f.was.vote != f.from()
                 && [f.term(), f.was.term] == [a.number(2); 2]
         },
     ),
     (
-        "X refuses Y {text} because {text} already leads term {number}.",
+        &["raft_rules/refuses-led(refuses.pre, leader, term)"],
         &[Rule::KnownLeader],
         |f, a| {
             refuses(f, a)
-                && is_named(f, a.text(1), f.was.leader)
+                && is_named(a.text(1), f.was.leader)
                 && [f.term(), f.was.term] == [a.number(2); 2]
         },
     ),
     (
-        "X refuses Y {text} because its own log ends in term {number}, and Y's only in term {number}.",
+        &["raft_rules/refuses-last-term(refuses.pre, own, term)"],
         &[Rule::UpToDate],
         |f, a| {
             refuses(f, a)
@@ -66,7 +67,7 @@ pub(super) const OF_VOTERS: &[Claim] = &[
         },
     ),
     (
-        "X refuses Y {text} because both logs end in term {number}, but its own is longer: {number} entries against {number}.",
+        &["raft_rules/refuses-shorter(refuses.pre, term, own, index)"],
         &[Rule::UpToDate],
         |f, a| {
             let last = f.was.last_index();
@@ -77,12 +78,12 @@ pub(super) const OF_VOTERS: &[Claim] = &[
         },
     ),
     (
-        "X refuses Y {text} because its own snapshot is more up to date than Y's log.",
+        &["raft_rules/refuses-snapshot(refuses.pre)"],
         &[Rule::UpToDate],
         |f, a| refuses(f, a) && f.was.log.is_empty() && f.is_up_to_date() == Some(false),
     ),
     (
-        "X refuses Y a pre-vote for term {number} because it is already in term {number}.",
+        &["raft_rules/refuses-old-term(term, current)"],
         &[Rule::VoteTerm],
         |f, a| {
             f.is(Kind::PreVoteRequest)
@@ -94,33 +95,25 @@ pub(super) const OF_VOTERS: &[Claim] = &[
 ];
 
 pub(super) const OF_CANDIDATES: &[Claim] = &[
+    (&["raft_rules/asks-first(term)"], &[Rule::AskFirst], asks),
     (
-        "X asks the other voters whether they would elect it in term {number}.",
-        &[Rule::AskFirst],
-        asks,
-    ),
-    (
-        "X times out and asks the other voters whether they would elect it in term {number}.",
+        &["raft_rules/times-out-and-asks(term)"],
         &[Rule::AskFirst],
         |f, a| f.timed_out(TimerKind::Election) && asks(f, a),
     ),
+    (&["raft_rules/campaigns(term)"], &[Rule::Campaign], stands),
     (
-        "X starts an election for term {number} and votes for itself.",
-        &[Rule::Campaign],
-        stands,
-    ),
-    (
-        "X times out, so it starts an election for term {number} and votes for itself.",
+        &["raft_rules/times-out(term)"],
         &[Rule::Campaign],
         |f, a| f.timed_out(TimerKind::Election) && stands(f, a),
     ),
     (
-        "Y hands over its leadership, so X starts an election for term {number} at once.",
+        &["raft_rules/takes-over(term)"],
         &[Rule::Transfer],
         |f, a| f.is(Kind::TimeoutNow) && stands(f, a),
     ),
     (
-        "X times out, but it must apply a configuration change before it can start an election.",
+        &["raft_rules/cannot-campaign()"],
         &[Rule::Timeout, Rule::Retry],
         |f, _| {
             let mut unapplied =
@@ -129,32 +122,32 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
         },
     ),
     (
-        "Y would vote for X, but X has not counted a majority of pre-votes yet.",
+        &["raft_rules/gets-pre-vote()"],
         &[Rule::AskFirst],
         |f, _| f.is(Kind::PreVoteResponse) && !f.says_no() && waits(f),
     ),
     (
-        "Y would not vote for X, which keeps waiting for a majority of pre-votes.",
+        &["raft_rules/misses-pre-vote()"],
         &[Rule::AskFirst],
         |f, _| f.is(Kind::PreVoteResponse) && f.says_no() && waits(f),
     ),
     (
-        "A majority would vote for X, so it starts an election for term {number}.",
+        &["raft_rules/wins-pre-vote(term)"],
         &[Rule::AskFirst],
         |f, a| f.has_majority() && stands(f, a),
     ),
     (
-        "X receives Y's vote, but the votes of {text} are not yet a majority.",
+        &["raft_rules/gets-vote(voters)"],
         &[Rule::CountVotes],
         |f, a| f.is(Kind::VoteResponse) && !f.says_no() && waits(f) && names_votes(f, a.text(0)),
     ),
     (
-        "X learns that Y has refused its vote, and keeps waiting for a majority.",
+        &["raft_rules/misses-vote()"],
         &[Rule::CountVotes],
         |f, _| f.is(Kind::VoteResponse) && f.says_no() && waits(f),
     ),
     (
-        "X becomes the leader of term {number} with the votes of {text}.",
+        &["raft_rules/wins(term, voters)"],
         &[Rule::CountVotes],
         |f, a| {
             f.has_role(Role::Leader)
@@ -164,7 +157,7 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
         },
     ),
     (
-        "X becomes the leader of term {number} because its own vote is a majority.",
+        &["raft_rules/wins-alone(term)"],
         &[Rule::CountVotes],
         |f, a| {
             f.has_role(Role::Leader)
@@ -172,18 +165,16 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
                 && f.was.configuration.voters == [f.node]
         },
     ),
+    (&["raft_rules/gives-up()"], &[Rule::Defeat], |f, _| {
+        f.says_no() && f.has_role(Role::Follower) && f.is.term == f.was.term
+    }),
     (
-        "X becomes a follower again because, after Y's refusal, it can no longer win a majority.",
-        &[Rule::Defeat],
-        |f, _| f.says_no() && f.has_role(Role::Follower) && f.is.term == f.was.term,
-    ),
-    (
-        "X already leads term {number}, so Y's reply no longer matters.",
+        &["raft_rules/already-leads(term)"],
         &[Rule::Outdated],
         |f, a| f.led() && f.was.term == a.number(0) && f.kind().is_some_and(Kind::is_vote),
     ),
     (
-        "X ignores Y's reply because it is no longer waiting for it.",
+        &["raft_rules/no-longer-asks()"],
         &[Rule::Outdated],
         |f, _| {
             let role = match f.kind() {
@@ -204,7 +195,11 @@ pub(super) const OF_CANDIDATES: &[Claim] = &[
 fn names_votes(f: &Facts<'_>, list: &str) -> bool {
     let nodes = NodeId::first(MAX_NODES);
     let real = nodes.filter(|it| f.was.configuration.is_voter(*it) && f.has_vote_of(*it));
-    items(list).map(|name| node(f, name)).eq(real.map(Some))
+    items(list).map(node).eq(real.map(Some))
+}
+
+fn ignores(f: &Facts<'_>, a: &Args<'_>) -> bool {
+    names_message(f, "other", a.text(0)) && f.is_unmoved()
 }
 
 fn grants(f: &Facts<'_>, a: &Args<'_>) -> bool {
@@ -212,12 +207,7 @@ fn grants(f: &Facts<'_>, a: &Args<'_>) -> bool {
 }
 
 fn refuses(f: &Facts<'_>, a: &Args<'_>) -> bool {
-    let what = if f.is(Kind::PreVoteRequest) {
-        "a pre-vote"
-    } else {
-        "its vote"
-    };
-    f.refuses() && a.text(0) == what
+    f.refuses() && a.is_yes(0) == f.is(Kind::PreVoteRequest)
 }
 
 fn asks(f: &Facts<'_>, a: &Args<'_>) -> bool {

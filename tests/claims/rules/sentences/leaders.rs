@@ -5,18 +5,19 @@ use glassraft_world::{MessageKind as Kind, ProgressState};
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
+use crate::claims::rules::reading::names;
 use crate::words::rules::Rule;
 
-use super::reading::{Claim, names, node};
+use super::Claim;
 
 pub(super) const OF_LEADERS: &[Claim] = &[
     (
-        "Y has rejected prevLogIndex {number}, so X lowers Y's nextIndex to {number}.",
+        &["raft_rules/backs-up(index, next)"],
         &[Rule::BackUp],
         |f, a| lowers(f, a) && !f.sends_any(Kind::Append),
     ),
     (
-        "Y has rejected prevLogIndex {number}, so X lowers Y's nextIndex to {number} and tries again from there.",
+        &["raft_rules/retries(index, next)"],
         &[Rule::BackUp],
         |f, a| {
             let retry = f.from().and_then(|from| f.sends_now(Kind::Append, from));
@@ -25,7 +26,7 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         },
     ),
     (
-        "Y has rejected prevLogIndex {number} and needs entries that X has compacted, so X sends its snapshot.",
+        &["raft_rules/backs-up-to-snapshot(index)"],
         &[Rule::BackUp],
         |f, a| {
             a.number(0) == f.index()
@@ -34,53 +35,49 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         },
     ),
     (
-        "X ignores Y's rejection at index {number} because it has moved on from that request.",
+        &["raft_rules/old-rejection(index)"],
         &[Rule::Outdated],
         |f, a| f.led() && f.says_no() && a.number(0) == f.index(),
     ),
     (
-        "X already knows that Y's log matches its own up to index {number}.",
+        &["raft_rules/old-acknowledgement(index)"],
         &[Rule::Outdated],
         |f, a| {
             f.from().is_some_and(|from| f.matched(from) == a.number(0)) && f.index() <= a.number(0)
         },
     ),
     (
-        "Y acknowledges the entries up to index {number}, so X raises Y's matchIndex to {number}.",
+        &["raft_rules/records(index)"],
         &[Rule::Acknowledged],
         |f, a| {
             f.from()
-                .is_some_and(|from| [f.index(), f.matched(from)] == [a.number(0), a.number(1)])
+                .is_some_and(|from| [f.index(), f.matched(from)] == [a.number(0); 2])
                 && f.on_majority(&f.was.configuration) <= f.was.commit
         },
     ),
+    (&["raft_rules/stores(index)"], &[Rule::Majority], |f, a| {
+        f.is.synced == a.number(0)
+            && f.has_raised(f.node)
+            && f.was.configuration.is_voter(f.node)
+            && f.on_majority(&f.was.configuration) <= f.was.commit
+    }),
     (
-        "X now has the entries up to index {number} on its own disk, which counts as one replica.",
-        &[Rule::Majority],
-        |f, a| {
-            f.is.synced == a.number(0)
-                && f.has_raised(f.node)
-                && f.was.configuration.is_voter(f.node)
-                && f.on_majority(&f.was.configuration) <= f.was.commit
-        },
-    ),
-    (
-        "X commits {text} because it counts a majority for entry {number}, from the current term {number}.",
+        &["raft_rules/commits(entries, index, term)"],
         &[Rule::OwnTerm],
         |f, a| commits(f, a.text(0), a.number(1), a.number(2)),
     ),
     (
-        "X counts a majority for {text}, and commits it because it is from the current term {number}.",
+        &["raft_rules/commits-one(entries, term)"],
         &[Rule::OwnTerm],
         |f, a| commits(f, a.text(0), f.was.commit + 1, a.number(1)),
     ),
     (
-        "X counts a majority for entry {number}, but does not commit it because it is from term {number}, not term {number}.",
+        &["raft_rules/does-not-commit(index, term, current)"],
         &[Rule::OwnTerm],
         |f, a| is_old_on_majority(f, a) && f.is.commit == f.was.commit,
     ),
     (
-        "X counts a majority for entry {number} and commits it, although it is from term {number}, not term {number}.",
+        &["raft_rules/commits-by-counting(index, term, current)"],
         &[Rule::OwnTerm],
         |f, a| {
             is_old_on_majority(f, a)
@@ -89,58 +86,49 @@ pub(super) const OF_LEADERS: &[Claim] = &[
         },
     ),
     (
-        "X appends {text} to its log in term {number}.",
+        &["raft_rules/proposes(entries, term)"],
         &[Rule::Propose],
         |f, a| {
             f.written().is_some_and(|new| names(a.text(0), new, f.is)) && f.is.term == a.number(1)
         },
     ),
     (
-        "X sends {text} to {text}, with prevLogIndex {number} and prevLogTerm {number}.",
+        &["raft_rules/sends(entries, to, index, term)"],
         &[Rule::Send],
         |f, a| {
-            // “entries 6 to 10 to n3” has two places at which it could be divided.
-            let whole = format!("{} to {}", a.text(0), a.text(1));
-            let (entries, to) = whole.rsplit_once(" to ").unwrap_or_default();
-            let count = sent_entries(f, to, a.number(2), a.number(3));
+            let count = sent_entries(f, a.node(1), a.number(2), a.number(3));
             count.is_some_and(|count| {
-                count > 0 && names(entries, (a.number(2) + 1, a.number(2) + count), f.is)
+                count > 0 && names(a.text(0), (a.number(2) + 1, a.number(2) + count), f.is)
             })
         },
     ),
     (
-        "X probes {text}'s log with an empty AppendEntries, with prevLogIndex {number} and prevLogTerm {number}.",
+        &["raft_rules/probes(to, index, term)"],
         &[Rule::ProbeAgain],
-        |f, a| sent_entries(f, a.text(0), a.number(1), a.number(2)) == Some(0),
+        |f, a| sent_entries(f, a.node(0), a.number(1), a.number(2)) == Some(0),
     ),
     (
-        "X sends {text} its snapshot up to index {number} because it has compacted entries that {text} needs.",
+        &["raft_rules/sends-snapshot(to, index)"],
         &[Rule::SendSnapshot],
-        |f, a| {
-            a.text(0) == a.text(2)
-                && node(f, a.text(0)).and_then(|to| sends_snapshot(f, to)) == Some(a.number(1))
-        },
+        |f, a| sends_snapshot(f, a.node(0)) == Some(a.number(1)),
     ),
     (
-        "Messages to {node} may have been lost, so X will probe {node}'s log again from nextIndex {number}.",
+        &["raft_rules/probes-again(to, next)"],
         &[Rule::ProbeAgain],
         |f, a| {
             let [before, after] = f.progress(a.node(0));
-            a.node(0) == a.node(1)
-                && before != after
+            before != after
                 && f.got.is_none()
                 && after.is_some_and(|it| {
-                    (it.state(), it.next_index()) == (ProgressState::Probe, a.number(2))
+                    (it.state(), it.next_index()) == (ProgressState::Probe, a.number(1))
                 })
         },
     ),
+    (&["raft_rules/hands-over(to)"], &[Rule::Transfer], |f, a| {
+        f.sends_now(Kind::TimeoutNow, a.node(0)).is_some()
+    }),
     (
-        "X hands over its leadership by telling {text} to start an election at once.",
-        &[Rule::Transfer],
-        |f, a| node(f, a.text(0)).is_some_and(|to| f.sends_now(Kind::TimeoutNow, to).is_some()),
-    ),
-    (
-        "X prepares a message for {text}, but holds it back until its own disk write has finished.",
+        &["raft_rules/holds-back(to)"],
         &[
             Rule::BackUp,
             Rule::Send,
@@ -148,16 +136,10 @@ pub(super) const OF_LEADERS: &[Claim] = &[
             Rule::ProbeAgain,
             Rule::Transfer,
         ],
-        |f, a| {
-            f.led()
-                && f.sent.is_empty()
-                && f.waiting
-                    .iter()
-                    .any(|it| Some(it.packet.to) == node(f, a.text(0)))
-        },
+        |f, a| f.led() && f.sent.is_empty() && f.waiting.iter().any(|it| it.packet.to == a.node(0)),
     ),
     (
-        "X steps down because it has not heard from a majority recently.",
+        &["raft_rules/loses-quorum()"],
         &[Rule::CheckQuorum],
         |f, _| f.led() && f.has_role(Role::Follower),
     ),
@@ -183,8 +165,8 @@ fn sends_snapshot(f: &Facts<'_>, to: NodeId) -> Option<u64> {
     )
 }
 
-fn sent_entries(f: &Facts<'_>, to: &str, index: u64, term: u64) -> Option<u64> {
-    let append = f.sends_now(Kind::Append, node(f, to)?)?.packet;
+fn sent_entries(f: &Facts<'_>, to: NodeId, index: u64, term: u64) -> Option<u64> {
+    let append = f.sends_now(Kind::Append, to)?.packet;
     ([append.index, append.log_term].map(u64::from) == [index, term])
         .then_some(append.entries.into())
 }

@@ -3,53 +3,49 @@
 mod elections;
 mod leaders;
 mod nodes;
-mod reading;
 mod whole_paper;
 
-use std::sync::LazyLock;
-
+use crate::claims::message::plain;
 use crate::words::rules::Rule;
 
 use super::facts::Facts;
-use super::pattern::Pattern;
+use super::reading::{Condition, arguments, names_both_sides, only_message};
 use elections::{OF_CANDIDATES, OF_VOTERS};
 use leaders::OF_LEADERS;
 use nodes::{OF_ALL, OF_FOLLOWERS, OF_TERMS};
-use reading::Claim;
-pub(super) use reading::{names, names_message, with_parts};
 
-static CLAIMS: LazyLock<Vec<(Pattern, Claim)>> = LazyLock::new(|| {
-    let all = [
-        OF_TERMS,
-        OF_FOLLOWERS,
-        OF_VOTERS,
-        OF_CANDIDATES,
-        OF_LEADERS,
-        OF_ALL,
-        whole_paper::CLAIMS,
-    ]
-    .concat();
-    all.into_iter()
-        .map(|claim| (Pattern::new(claim.0), claim))
-        .collect()
-});
+/// The messages, the rules that may decide the step, and the condition.
+type Claim = (&'static [&'static str], &'static [Rule], Condition);
 
-/// Returns the words of the claim that the sentence makes.
+pub(super) const CLAIMS: &[&[Claim]] = &[
+    OF_TERMS,
+    OF_FOLLOWERS,
+    OF_VOTERS,
+    OF_CANDIDATES,
+    OF_LEADERS,
+    OF_ALL,
+    whole_paper::CLAIMS,
+];
+
+/// Checks a marked sentence, and returns the id of its message.
 pub(super) fn judge(
-    sentence: &str,
+    marked: &str,
     deciding: Option<Rule>,
     facts: &Facts<'_>,
-) -> Result<&'static str, String> {
-    let text = with_parts(sentence, facts);
-    let mut claims = CLAIMS.iter();
-    let found = claims.find_map(|(pattern, claim)| Some((pattern.arguments(&text)?, claim)));
-    let (args, &(words, rules, holds)) = found.ok_or_else(|| format!("no claim for {text}"))?;
+) -> Result<String, String> {
+    let no_claim = || format!("no claim for {}", plain(marked));
+    let message = only_message(marked).ok_or_else(no_claim)?;
+    let (args, rules, holds) = CLAIMS
+        .iter()
+        .copied()
+        .flatten()
+        .find_map(|(says, rules, holds)| Some((arguments(says, &message)?, rules, holds)))
+        .ok_or_else(no_claim)?;
     if !deciding.map_or(rules.is_empty(), |rule| rules.contains(&rule)) {
-        return Err(format!("{deciding:?} does not decide that {words}"));
+        return Err(format!("{deciding:?} does not decide {}", message.id));
     }
-    if holds(facts, &args) {
-        Ok(words)
-    } else {
-        Err(format!("untrue: {words}"))
+    if !names_both_sides(&message, facts) || !holds(facts, &args) {
+        return Err(format!("untrue: {}", message.id));
     }
+    Ok(message.id)
 }

@@ -6,9 +6,10 @@ use glassraft_world::MessageKind as Kind;
 
 use crate::claims::claim::Args;
 use crate::claims::rules::facts::Facts;
+use crate::claims::rules::reading::{items, names, names_message, node};
 use crate::words::rules::Rule;
 
-use super::reading::{Claim, items, names, names_message, node};
+use super::Claim;
 
 const TERM_RULES: &[Rule] = &[
     Rule::AppendTerm,
@@ -19,7 +20,7 @@ const TERM_RULES: &[Rule] = &[
 
 pub(super) const OF_TERMS: &[Claim] = &[
     (
-        "X rejects the {text} because Y's term {number} is earlier than its own term {number}.",
+        &["raft_rules/rejects-old-term(message.kind, message.name, term, current)"],
         &[Rule::AppendTerm, Rule::VoteTerm, Rule::SnapshotTerm],
         |f, a| {
             is_earlier(f, a)
@@ -28,12 +29,12 @@ pub(super) const OF_TERMS: &[Claim] = &[
         },
     ),
     (
-        "X ignores the {text} because Y's term {number} is earlier than its own term {number}.",
+        &["raft_rules/ignores-old-term(message.kind, message.name, term, current)"],
         TERM_RULES,
         |f, a| is_earlier(f, a) && f.answer().is_none(),
     ),
     (
-        "X ignores the reply because Y is not in its configuration.",
+        &["raft_rules/ignores-stranger()"],
         &[Rule::MembersOnly],
         |f, _| {
             let known = &f.was.configuration;
@@ -42,47 +43,40 @@ pub(super) const OF_TERMS: &[Claim] = &[
                     .is_some_and(|from| !known.is_voter(from) && !known.learners.contains(&from))
         },
     ),
+    (&["consul/stranger(candidate)"], &[], |f, a| {
+        let known = &f.was.configuration;
+        f.is(Kind::VoteRequest)
+            && f.from() == Some(a.node(0))
+            && f.is_unmoved()
+            && f.answer().is_none()
+            && f.from()
+                .is_some_and(|from| !known.is_voter(from) && !known.learners.contains(&from))
+    }),
+    (&["consul/does-not-stand()"], &[], |f, _| {
+        f.was.leader.is_some()
+            && f.is.leader.is_none()
+            && f.is.term == f.was.term
+            && !f.is.configuration.is_voter(f.node)
+    }),
     (
-        "X gives no vote, because Y is not in its configuration.",
-        &[],
-        |f, _| {
-            let known = &f.was.configuration;
-            f.is(Kind::VoteRequest)
-                && f.is_unmoved()
-                && f.answer().is_none()
-                && f.from()
-                    .is_some_and(|from| !known.is_voter(from) && !known.learners.contains(&from))
-        },
-    ),
-    (
-        "X gives up on its silent leader, but starts no election, because it is not a voter.",
-        &[],
-        |f, _| {
-            f.was.leader.is_some()
-                && f.is.leader.is_none()
-                && f.is.term == f.was.term
-                && !f.is.configuration.is_voter(f.node)
-        },
-    ),
-    (
-        "X receives the {text} from Y, but does not act on it.",
+        &["raft_rules/does-not-act(message.kind, message.name)"],
         &[],
         |f, a| {
             let cannot =
                 f.is(Kind::TimeoutNow) || f.is(Kind::Append) && f.led() && f.term() == f.was.term;
-            names_message(f, a.text(0))
+            names_message(f, a.text(0), a.text(1))
                 && f.is_unmoved()
                 && f.answer().is_none()
                 && (f.is_waking() || cannot)
         },
     ),
     (
-        "X steps down because Y's term {number} is later than its own term {number}.",
+        &["raft_rules/steps-down(term, current)"],
         &[Rule::NewerTerm],
         |f, a| f.led() && adopts(f, a.number(1), a.number(0)),
     ),
     (
-        "X moves from term {number} to term {number}, which it learns from Y.",
+        &["raft_rules/adopts-term(current, term)"],
         &[Rule::NewerTerm],
         |f, a| adopts(f, a.number(0), a.number(1)),
     ),
@@ -90,12 +84,12 @@ pub(super) const OF_TERMS: &[Claim] = &[
 
 pub(super) const OF_FOLLOWERS: &[Claim] = &[
     (
-        "X stops because the AppendEntries would delete entries that it has committed.",
+        &["paper/would-lose-committed()"],
         &[Rule::Conflict],
         |f, _| f.would_delete_committed(),
     ),
     (
-        "X skips the AppendEntries because prevLogIndex {number} is below its commitIndex {number}.",
+        &["raft_rules/skips-committed(index, commit)"],
         &[Rule::CommittedPrefix],
         |f, a| {
             [a.number(0), a.number(1)] == [f.index(), f.was.commit]
@@ -104,12 +98,12 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X rejects the AppendEntries because it has no entry {number}: its log ends at index {number}.",
+        &["raft_rules/rejects-missing(index, last)"],
         &[Rule::LogMatch],
         |f, a| rejects(f, a) && a.number(1) == f.was.last_index() && a.number(1) < f.index(),
     ),
     (
-        "X rejects the AppendEntries because its entry {number} is from term {number}, not term {number}.",
+        &["raft_rules/rejects-mismatch(index, own, term)"],
         &[Rule::LogMatch],
         |f, a| {
             rejects(f, a)
@@ -119,12 +113,12 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X rejects the AppendEntries because its snapshot ends with an entry {number} that is not from term {number}.",
+        &["raft_rules/rejects-compacted(index, term)"],
         &[Rule::LogMatch],
         |f, a| rejects(f, a) && f.index() + 1 == f.was.first_index && a.number(1) == f.log_term(),
     ),
     (
-        "X deletes {text} because its entry {number} is from term {number}, but Y's is from term {number}.",
+        &["raft_rules/truncates(entries, index, own, term)"],
         &[Rule::Conflict],
         |f, a| {
             let index = a.number(1);
@@ -136,7 +130,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X appends {text} because its log matches Y's up to index {number}.",
+        &["raft_rules/appends(entries, index)"],
         &[Rule::AppendNew],
         |f, a| {
             f.written().is_some_and(|new| {
@@ -147,7 +141,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X already has {text}, so it accepts the AppendEntries without changing its log.",
+        &["raft_rules/has-entries(entries)"],
         &[Rule::AppendNew],
         |f, a| {
             names(a.text(0), (f.index() + 1, f.last_new()), f.was)
@@ -156,7 +150,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X accepts the empty AppendEntries because its log matches Y's up to index {number}.",
+        &["raft_rules/accepts-empty(index)"],
         &[Rule::LogMatch, Rule::Covered],
         |f, a| {
             f.accepts() == Some(a.number(0))
@@ -165,19 +159,19 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X learns from Y that it can commit {text}.",
+        &["raft_rules/learns-commit(entries)"],
         &[Rule::FollowCommit, Rule::TakeHeartbeat, Rule::ReadIndex],
         |f, a| {
             f.is.commit > f.was.commit && names(a.text(0), (f.was.commit + 1, f.is.commit), f.is)
         },
     ),
     (
-        "X hears from Y and follows it as the leader of term {number}.",
+        &["raft_rules/follows(term)"],
         &[Rule::NewerTerm, Rule::Concede, Rule::TakeHeartbeat],
         |f, a| f.has_role(Role::Follower) && f.is.leader == f.from() && f.is.term == a.number(0),
     ),
     (
-        "X ignores the snapshot because it ends at index {number}, below its commitIndex {number}.",
+        &["raft_rules/ignores-old-snapshot(index, commit)"],
         &[Rule::OldSnapshot],
         |f, a| {
             [a.number(0), a.number(1)] == [f.index(), f.was.commit]
@@ -186,12 +180,12 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X ignores the snapshot because the configuration in it does not include X.",
+        &["raft_rules/ignores-foreign-snapshot()"],
         &[Rule::MembersOnly],
         |f, _| f.is(Kind::Snapshot) && f.index() > f.is.commit && !f.has_installed(),
     ),
     (
-        "X keeps its log because it already has the snapshot's last entry, {number} from term {number}.",
+        &["raft_rules/keeps-log(index, term)"],
         &[Rule::KeepLog],
         |f, a| {
             has_last_included(f, a) == Some(true)
@@ -200,7 +194,7 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
         },
     ),
     (
-        "X replaces its log and state with Y's snapshot because it lacks entry {number} from term {number}.",
+        &["raft_rules/installs(index, term)"],
         &[Rule::Install],
         |f, a| {
             has_last_included(f, a) == Some(false)
@@ -213,62 +207,54 @@ pub(super) const OF_FOLLOWERS: &[Claim] = &[
 
 pub(super) const OF_ALL: &[Claim] = &[
     (
-        "X enters joint consensus, in which it needs a majority of both the old and the new voters.",
+        &["raft_rules/enters-joint()"],
         &[Rule::EnterJoint],
         |f, _| !f.is.configuration.outgoing.is_empty(),
     ),
     (
-        "X leaves joint consensus, so only the votes of {text} count from now on.",
+        &["raft_rules/leaves-joint(voters)"],
         &[Rule::LeaveJoint],
         names_voters,
     ),
     (
-        "X applies a configuration change, after which only the votes of {text} count.",
+        &["raft_rules/reconfigures(voters)"],
         &[Rule::SingleChange, Rule::EnterJoint],
         names_voters,
     ),
+    (&["raft_rules/is-removed()"], &[Rule::Removed], |f, _| {
+        f.is.state == NodeState::Removed
+    }),
+    (&["raft_rules/applies(entries)"], &[Rule::Apply], |f, a| {
+        names(a.text(0), (f.was.applied + 1, f.is.applied), f.is)
+    }),
     (
-        "X shuts down because it has been removed from the cluster.",
-        &[Rule::Removed],
-        |f, _| f.is.state == NodeState::Removed,
-    ),
-    (
-        "X applies {text} to its state machine.",
-        &[Rule::Apply],
-        |f, a| names(a.text(0), (f.was.applied + 1, f.is.applied), f.is),
-    ),
-    (
-        "X has saved a snapshot up to index {number}, and keeps its log from index {number} on.",
+        &["raft_rules/compacts(index, first)"],
         &[Rule::Compact],
         |f, a| [a.number(0), a.number(1)] == [f.is.snapshot_index, f.is.first_index],
     ),
+    (&["raft_rules/releases()"], &[Rule::Persist], |f, _| {
+        f.has_synced() && !f.sent.is_empty() && f.is_unmoved() && !f.has_compacted()
+    }),
     (
-        "X finishes a disk write and sends the messages that waited for it.",
-        &[Rule::Persist],
-        |f, _| f.has_synced() && !f.sent.is_empty() && f.is_unmoved() && !f.has_compacted(),
-    ),
-    (
-        "X goes down and keeps only what is on its disk: term {number}, its vote, and its log up to index {number}.",
+        &["raft_rules/goes-down(term, last)"],
         &[Rule::Persist],
         |f, a| {
             f.is.state == NodeState::Down && [a.number(0), a.number(1)] == [f.is.term, f.is.synced]
         },
     ),
     (
-        "X starts as a follower in term {number}, and its log ends at index {number}.",
+        &["raft_rules/starts(term, last)"],
         &[Rule::Start],
         |f, a| [a.number(0), a.number(1)] == [f.is.term, f.is.last_index()],
     ),
-    (
-        "X works through the messages that arrived while it could not run.",
-        &[],
-        |f, _| f.is_waking() && f.got.is_none(),
-    ),
+    (&["raft_rules/resumes()"], &[], |f, _| {
+        f.is_waking() && f.got.is_none()
+    }),
 ];
 
 fn is_earlier(f: &Facts<'_>, a: &Args<'_>) -> bool {
-    names_message(f, a.text(0))
-        && [a.number(1), a.number(2)] == [f.term(), f.was.term]
+    names_message(f, a.text(0), a.text(1))
+        && [a.number(2), a.number(3)] == [f.term(), f.was.term]
         && f.term() < f.was.term
         && f.is_unmoved()
 }
@@ -294,6 +280,6 @@ fn names_voters(f: &Facts<'_>, a: &Args<'_>) -> bool {
     let real = &f.is.configuration;
     real.outgoing.is_empty()
         && items(a.text(0))
-            .map(|name| node(f, name))
+            .map(node)
             .eq(real.voters.iter().copied().map(Some))
 }

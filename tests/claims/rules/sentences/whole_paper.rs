@@ -8,16 +8,16 @@ use crate::claims::named::is_configuration;
 use crate::claims::rules::facts::Facts;
 use crate::words::rules::Rule;
 
-use super::reading::Claim;
+use super::Claim;
 
 pub(super) const CLAIMS: &[Claim] = &[
     (
-        "X appends the configuration {text} and uses it at once.",
+        &["whole_paper/switches(members)"],
         &[Rule::EnterJoint, Rule::SingleChange, Rule::Latest],
         |f, a| f.written().is_some() && is_configuration(a.text(0), &f.is.configuration),
     ),
     (
-        "The joint configuration is committed, so X appends the new configuration {text}.",
+        &["whole_paper/completes(members)"],
         &[Rule::LeaveJoint],
         |f, a| {
             f.led()
@@ -26,18 +26,16 @@ pub(super) const CLAIMS: &[Claim] = &[
                 && is_configuration(a.text(0), &f.is.configuration)
         },
     ),
+    (&["whole_paper/resigns()"], &[Rule::Removed], |f, _| {
+        f.has_resigned() && !f.is.configuration.is_voter(f.node)
+    }),
     (
-        "X steps down because the new configuration, which leaves it out, is committed.",
-        &[Rule::Removed],
-        |f, _| f.has_resigned() && !f.is.configuration.is_voter(f.node),
-    ),
-    (
-        "X has stored the entries up to index {number}, but does not count itself because it is no longer a member.",
+        &["whole_paper/stores-uncounted(index)"],
         &[Rule::Majority],
         |f, a| f.is.synced == a.number(0) && !f.is.configuration.is_voter(f.node),
     ),
     (
-        "X saves a snapshot up to index {number}, but crashes before it can shorten its log.",
+        &["whole_paper/interrupted(index)"],
         &[Rule::SaveSnapshot],
         |f, a| {
             f.is.role().is_none()
@@ -45,13 +43,11 @@ pub(super) const CLAIMS: &[Claim] = &[
                 && f.is.first_index == f.was.first_index
         },
     ),
+    (&["whole_paper/starts(index)"], &[Rule::Recover], |f, a| {
+        [f.is.snapshot_index, f.is.applied] == [a.number(0); 2]
+    }),
     (
-        "X starts from its snapshot up to index {number}.",
-        &[Rule::Recover],
-        |f, a| [f.is.snapshot_index, f.is.applied] == [a.number(0); 2],
-    ),
-    (
-        "X starts from its snapshot up to index {number}, and only now shortens its log.",
+        &["whole_paper/recovers(index)"],
         &[Rule::Recover],
         |f, a| {
             f.was.first_index <= a.number(0)
@@ -59,12 +55,12 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     ),
     (
-        "X ignores the snapshot because it has already committed the entries up to index {number}.",
+        &["whole_paper/ignores(index)"],
         &[Rule::KnownSnapshot],
         |f, a| a.number(0) == f.index() && f.index() <= f.was.commit && !f.has_installed(),
     ),
     (
-        "X has the snapshot's last entry, {number} from term {number}, so it discards its log only up to there.",
+        &["whole_paper/keeps(index, term)"],
         &[Rule::KeepLog],
         |f, a| {
             [a.number(0), a.number(1)] == [f.index(), f.log_term()]
@@ -73,17 +69,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     ),
     (
-        "X rejects the AppendEntries because it contradicts the snapshot's last entry.",
+        &["whole_paper/contradicts-snapshot()"],
         &[Rule::Covered],
         |f, _| f.refuses() && f.last_new() >= f.was.snapshot_index,
     ),
     (
-        "X cannot answer the query until it has committed an entry from its own term.",
+        &["whole_paper/awaits-commit()"],
         &[Rule::KnowCommit],
         |f, _| !queries(f.is).is_empty() && !has_own_commit(f),
     ),
     (
-        "X cannot answer the query until a majority has confirmed it as the leader.",
+        &["whole_paper/awaits-majority()"],
         &[Rule::Confirm],
         |f, _| {
             queries(f.is).iter().any(|query| {
@@ -94,19 +90,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         },
     ),
     (
-        "X answers the query, because it has committed in its own term and a majority has confirmed it as the leader.",
+        &["whole_paper/answers-query()"],
         &[Rule::Confirm],
         |f, _| has_own_commit(f) && is_confirmed(f),
     ),
-    (
-        "X will crash between the two disk writes of its next snapshot.",
-        &[],
-        |f, _| f.got.is_none() && f.is_unmoved(),
-    ),
-    ("X is given a new election timeout.", &[], |f, _| {
+    (&["whole_paper/will-crash()"], &[], |f, _| {
         f.got.is_none() && f.is_unmoved()
     }),
-    ("X is asked to start an election.", &[], |f, _| {
+    (&["whole_paper/set-timeout()"], &[], |f, _| {
+        f.got.is_none() && f.is_unmoved()
+    }),
+    (&["actions/campaign()"], &[], |f, _| {
         f.got.is_none() && f.is.term == f.was.term
     }),
 ];

@@ -121,7 +121,7 @@ fn points_of_demo(system: SystemKind) -> [&'static str; 6] {
             "joins them | up to date",
         ],
         _ => [
-            "sends copies of ubik | acknowledge | receives OK | applies ubik",
+            "sends copies of ubik | acknowledge | is committed | receives Success! | applies ubik",
             "from its own copy | reads ubik",
             "heartbeats have stopped | Through gossip | becomes the leader | Autopilot removes | now leads | survived | two of two",
             "alive again | without a vote | a voter again | up to date | two of three",

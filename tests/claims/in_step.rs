@@ -268,8 +268,8 @@ fn captions_keep_in_step_in_redis_zookeeper_and_consul() {
             watch(system, seed, &mut findings);
         }
     }
-    // A latecomer stands in the winner's term, and a candidate crashes.
-    for seed in [64, 86] {
+    // A latecomer stands in the winner's term, a candidate crashes, and a commit is not answered at once.
+    for seed in [64, 86, 6] {
         watch(SystemKind::Consul, seed, &mut findings);
     }
     conclude("Phases of other systems", findings);

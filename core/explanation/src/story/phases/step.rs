@@ -147,25 +147,15 @@ impl Offer {
             {
                 Self::new(Stage::Answer, Rank::Result, news.event).saying(Content::Success(subject))
             }
-            // A client of Consul prints its leader's answer in a later step, which then tells the commit as well.
-            (Topic::Write(..), E::Decided | E::DecidedByDisk, _)
-                if system == SystemKind::Consul && is_asking_leader(frame) =>
-            {
-                return None;
-            }
-            (_, E::Responded, Some(subject))
-                if system == SystemKind::Consul
-                    && frame.nodes[news.node.index()].role() == Some(Role::Leader) =>
-            {
-                offer(Rank::Result).saying(Content::Success(subject))
-            }
             (
                 Topic::Write(..),
                 E::Decided | E::DecidedByDisk | E::Committed | E::CommittedWith(_),
                 _,
             ) if !comes_with(&E::Responded) => {
-                // Only the stop says that a leader has committed without waiting for its own disk.
+                // Only the stop says that a leader has committed without waiting for its own disk. In Consul, the answer always
+                // takes a phase of its own, which leaves no time for that longer caption.
                 let is_early = keeps_rules
+                    && system != SystemKind::Consul
                     && system.has_raft_log()
                     && frame
                         .leader()
@@ -274,11 +264,4 @@ impl Offer {
             _ => return None,
         })
     }
-}
-
-/// Whether the user's latest request has gone straight to the leader.
-fn is_asking_leader(frame: &Frame) -> bool {
-    frame
-        .current_exchange()
-        .is_some_and(|asked| frame.nodes[asked.node.index()].role() == Some(Role::Leader))
 }

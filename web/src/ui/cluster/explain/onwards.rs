@@ -5,6 +5,8 @@ use yew::prelude::*;
 use crate::session::{SessionCommand, View, use_store, use_view};
 use crate::texts::{outcomes, panel, story_lines};
 
+use super::story::CurrentStep;
+
 #[component]
 pub(super) fn Onwards() -> Html {
     let store = use_store();
@@ -32,7 +34,10 @@ pub(super) fn Onwards() -> Html {
             </button>
             if is_at_end {
                 <p role="status" data-testid="story-end">{ story_lines::end() }</p>
-            } else if has_outcomes {
+            } else {
+                <CurrentStep />
+            }
+            if has_outcomes && !is_at_end {
                 <button type="button" data-testid="skip-to-outcome" aria-disabled={(!can_skip).to_string()}
                     onclick={store.on_click(SessionCommand::SkipToOutcome)}>{ outcomes::skip() }</button>
             }

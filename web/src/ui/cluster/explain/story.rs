@@ -1,7 +1,7 @@
 //! A story, with one line for each phase, whose parts lead to their moments.
 
 use glassraft_explanation::narration::{Subject, writes_need_keys};
-use glassraft_explanation::stop::stop_of;
+use glassraft_explanation::stop::{Stop, stop_of};
 use glassraft_explanation::story::{Line, OutlineItem, Story, Topic};
 use yew::prelude::*;
 
@@ -159,6 +159,39 @@ pub(super) fn StorySoFar(props: &StoryProps) -> Html {
             if let Topic::Write(Subject::Object(object), _) = topic { <p class="part">{ phrase_html(&why_condition(object)) }</p> }
         </div>
     }
+}
+
+/// The line of the shown step alone, for a phone, on which the story itself lies below the fold.
+#[component]
+pub(super) fn CurrentStep() -> Html {
+    let step = use_view(|view| {
+        let story = view.throttled.insight.story.as_ref()?;
+        let line = current_line(story, view.stop())?;
+        let stage = story
+            .outline()
+            .iter()
+            .find(|item| item.lines.contains(&line))?
+            .stage;
+        let plain =
+            words::story_lines::line(view.voice, view.setup.system_kind(), &story.topic, line);
+        let text = keyed(plain, &story.topic, writes_need_keys(&view.throttled.frame));
+        Some((words::phases::title(stage), text))
+    });
+    let Some((title, text)) = step else {
+        return Html::default();
+    };
+    // Screen readers have the story.
+    html! { <p class="current-step" aria-hidden="true" data-testid="current-step"><b>{ title }</b>{ " " }{ text }</p> }
+}
+
+/// The latest line of a story, or of the part of it that the shown stop covers.
+fn current_line<'a>(story: &'a Story, stop: Option<&Stop>) -> Option<&'a Line> {
+    let is_shown = |line: &&Line| stop.is_none_or(|shown| shown.events.contains(&line.event.0));
+    story
+        .lines
+        .iter()
+        .filter(is_shown)
+        .max_by_key(|line| line.event)
 }
 
 /// The name of a phase, what has happened in it, and what it still lacks.

@@ -1,8 +1,11 @@
 //! One click and then only steps show a whole write.
 
+use std::collections::BTreeSet;
+
 use glassraft_base::NodeId;
 use glassraft_console::BlockingConsole;
 use glassraft_explanation::stop::next_stop;
+use glassraft_explanation::story::Story;
 use glassraft_run::soak::{SoakOptions, soak};
 use glassraft_run::{Recording, Run, StepKind};
 use glassraft_sample::sample_with;
@@ -12,6 +15,7 @@ use crate::session::Store;
 use crate::ui::cluster::views::meter_of;
 use crate::ui::current_caption;
 
+use super::alternatives::at_rest;
 use super::played::{Findings, check_shown};
 use super::{conclude, sampled_seeds};
 
@@ -183,4 +187,34 @@ fn the_captions_of_stops_are_true_when_a_node_halts_midway() {
     }
     assert!(findings.claims.iter().any(|claim| claim.contains("full")));
     conclude("Halting nodes", findings);
+}
+
+#[test]
+fn among_overlapping_writes_the_panel_has_the_story_of_the_shown_step() {
+    let store = at_rest(SystemKind::Etcd, 5, 7);
+    for (node, value) in NodeId::first(5).zip(["a", "b"]) {
+        store.type_still(node, &format!("etcdctl put {value} {value} &"));
+    }
+    let mut told = BTreeSet::new();
+    for _ in 0..25 {
+        store.step_still(true);
+        let view = store.view();
+        let insight = &view.throttled.insight;
+        let (Some(stop), Some(shown)) = (view.stop(), &insight.story) else {
+            continue;
+        };
+        let has_step = |story: &Story| {
+            story
+                .lines
+                .iter()
+                .any(|line| stop.events.contains(&line.event.0))
+        };
+        assert!(
+            has_step(shown) || !insight.others.iter().any(has_step),
+            "{:?}",
+            stop.events
+        );
+        told.insert(shown.start);
+    }
+    assert!(told.len() >= 2, "{told:?}");
 }

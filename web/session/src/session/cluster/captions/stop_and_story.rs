@@ -81,7 +81,11 @@ impl Insight {
             around(EventId(caption.events.checked_sub(1)?))
         };
         let outcome = told.outcome.as_ref().filter(|_| stop.is_none()).cloned();
-        let (story, others) = stories.around(outcome.as_ref().map_or(events, |end| end.events));
+        let (mut story, mut others) =
+            stories.around(outcome.as_ref().map_or(events, |end| end.events));
+        if let (Some(step), Some(newest)) = (&stop, &mut story) {
+            turn_to_story_of(step, newest, &mut others);
+        }
         Self {
             story,
             others,
@@ -101,5 +105,20 @@ impl Insight {
             },
             acknowledgements: stories.recent(events),
         }
+    }
+}
+
+/// Where requests overlap, a step may belong to an earlier story, which then changes places with the shown one.
+fn turn_to_story_of(step: &Stop, shown: &mut Story, others: &mut [Story]) {
+    let has_step = |story: &Story| {
+        story
+            .lines
+            .iter()
+            .any(|line| step.events.contains(&line.event.0))
+    };
+    if !has_step(shown)
+        && let Some(earlier) = others.iter_mut().find(|story| has_step(story))
+    {
+        std::mem::swap(shown, earlier);
     }
 }

@@ -100,10 +100,14 @@ pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
     };
     let font = measures.footer_font;
     let y = px(layout.footer_middle());
-    // A title that has no room beside the logs begins the line below the catalogs.
-    let beside_logs = catalog_title(content, title);
+    // Beside a row of the logs, the title would seem to name that row, so it begins the line below the catalogs instead.
+    let above_keys = if layout.needs.hides_logs {
+        catalog_title(content, title)
+    } else {
+        None
+    };
     let after_title = layout.indent() + (bold_em(title) + 0.6) * font;
-    let left = match beside_logs {
+    let left = match above_keys {
         Some(_) => layout.labels + 4.0,
         None => after_title.max(layout.labels + 4.0),
     };
@@ -134,7 +138,7 @@ pub(super) fn CatalogFooter(props: &CatalogFooterProps) -> Html {
     html! {
         <g class="catalog-footer" data-testid="catalog-footer" data-background={of_kubernetes.map(|count| count.to_string())}>
             <g>{ for frames }</g>
-            if let Some(titles) = beside_logs {
+            if let Some(titles) = above_keys {
                 { titles }
             } else {
                 <text class="title" x={px(layout.indent())} y={y.clone()} dy="0.34em" font-size={px(font)}>{ title }</text>

@@ -7,6 +7,7 @@ use glassraft_base::NodeId;
 use glassraft_world::Packet;
 use yew::prelude::*;
 
+use crate::model::LinkFault;
 use crate::session::{View, use_store, use_view};
 use crate::ui::cluster::menu::OpenMenu;
 
@@ -59,11 +60,18 @@ pub(super) fn use_wiring(
     };
     let busy = BTreeSet::from_iter(busy.into_iter().filter(is_extra));
     use_memo(
-        (Rc::clone(layout), network, busy, talkers),
-        |(own_layout, _, pairs, talking)| {
+        (Rc::clone(layout), network, busy, talkers, hides_roles),
+        |(own_layout, _, pairs, talking, is_bare)| {
             let view = store.view();
             let mut wires = wires::wires(&view.frame, &view.setup, own_layout, pairs, talking);
             wires.retain(|wire| has_columns(own_layout, wire) && is_within_cluster(&view, wire));
+            // Before a lesson has named the roles, a slow link only matters while a message is on it.
+            if *is_bare {
+                wires.retain(|wire| {
+                    pairs.contains(&wire.pair())
+                        || wire.outward.max(wire.inward) != Some(LinkFault::Slow)
+                });
+            }
             let routes = Routes::new(own_layout, &wires);
             let mut marks = Marks::new(&own_layout.measures, routes.are_crowded(own_layout));
             let placed = wires.iter().zip(&routes.all);

@@ -26,7 +26,7 @@ fn a_catalog_is_asked_by_pointer_and_by_keyboard() -> Result<()> {
         page.wait_for_attribute("try-put", "title", "etcdctl put /shelf/4 solaris")?;
         page.click("ask-own")?;
         page.click("to-standing")?;
-        page.wait_for_text("standing-requests", "read of /shelf/4 at n4")?;
+        page.wait_for_text("standing-requests", "read of /shelf/4 via n4")?;
 
         page.click("picture-cluster")?;
         tab_to(page, "node-2")?;
@@ -58,7 +58,7 @@ fn a_refused_write_keeps_its_text_and_a_new_run_offers_the_way_back() -> Result<
         page.wait_for_text("ask-status", "key is not provided")?;
         retype(page, "k")?;
         press(page, "Enter")?;
-        page.wait_for_text("standing-requests", "k = <b>Alice's</b> at n")?;
+        page.wait_for_text("standing-requests", "k = <b>Alice's</b> via n")?;
         page.wait_for_text("standing-requests", "committed OK")?;
         page.choose_in_menu("run-menu", "nodes", "7")?;
         page.wait_for_text("notice", "A new run has begun")?;
@@ -77,7 +77,7 @@ fn enlarged_catalogs_scroll_and_filter_and_fill_each_screen() -> Result<()> {
     console.run_line("sleep 1; kill n5; etcdctl put /shelf/10 emma; sleep 1; heal");
     let address = format!("#{}", link::encode(console.run().recording())?);
     with_page("enlarged", &address, |page| {
-        page.wait_for_text("catalog-footer", "of 30 keys; the nodes differ on 1")?;
+        page.wait_for_text("catalog-footer", "of 30 keys shown; the nodes differ on 1")?;
         page.click("enlarge")?;
         page.wait_for("the address", "location.hash.includes('&catalog=all')")?;
         page.check_accessibility()?;

@@ -26,6 +26,15 @@ const CUT_TEXTS: &str = "(() => {
     return [...panel.querySelectorAll('h2, p, button, .standing li')].filter(it => it.offsetHeight && isCut(it)).map(it => it.textContent);
 })()";
 
+/// Whether the line of the current step can be read without scrolling, either in the story or beside the button for the next step.
+const SHOWS_CURRENT_STEP: &str = "(() => {
+    const end = document.querySelector('.playback').getBoundingClientRect().top;
+    const lines = [...document.querySelectorAll('.story [aria-current=step]')];
+    const alone = document.querySelector('[data-testid=current-step]');
+    const shown = alone?.offsetHeight ? alone : lines.at(-1);
+    return !lines.length || lines.some(line => shown.textContent.endsWith(line.textContent)) && shown.getBoundingClientRect().bottom <= end;
+})()";
+
 fn ensure_nothing_is_cut(page: &Page) -> Result<()> {
     page.wait_for("whole texts", &format!("{CUT_TEXTS}.length === 0"))
         .map(drop)
@@ -44,6 +53,7 @@ fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
             while page.count("story-end")? == 0 {
                 ensure!(page.count("standing")? == 0);
                 ensure_nothing_is_cut(page)?;
+                page.wait_for("the current step in view", SHOWS_CURRENT_STEP)?;
                 let before = page.text("sentence")?.context("the caption")?;
                 ensure!(!before.contains('←'), "{before}");
                 press(page, "Enter")?;
@@ -52,7 +62,7 @@ fn the_panel_shows_a_whole_step_and_then_where_things_stand() -> Result<()> {
                     &format!("document.querySelector('.sentence').textContent !== {before:?}"),
                 )?;
             }
-            page.wait_for_text("standing-requests", "emma on shelf 5 at n")?;
+            page.wait_for_text("standing-requests", "emma on shelf 5 via n")?;
             ensure!(page.count("story-so-far")? == 0);
             ensure_nothing_is_cut(page)?;
             wait_for_focus(page, "play-on")?;

@@ -77,7 +77,7 @@ fn the_panel_lists_a_deletion_and_the_node_that_missed_it_does_not_light_up() ->
         page.click("skip-to-outcome")?;
         page.wait_for_text(
             "standing-requests",
-            "x = 1 at n1 committed, then deleted OK",
+            "x = 1 via n1 committed, then deleted OK",
         )?;
         page.wait_for_text("standing-requests", "deletion of x")?;
         page.wait_for(

@@ -268,7 +268,7 @@ fn check_disk(labels: &[String], node: &NodeFrame, system: SystemKind) -> Result
         let is_so = match label.as_str() {
             "nothing on disk" => !has_log && node.term == 0,
             other if system == SystemKind::Redis => other == "last save" && has_log,
-            "log kept on disk" | "log on disk" => has_log && !has_whole_catalog,
+            "log kept on disk" | "log kept" => has_log && !has_whole_catalog,
             "kept on disk" | "on disk" => has_log && has_whole_catalog,
             _ => false,
         };

@@ -116,7 +116,7 @@ pub(super) fn check_hidden_keys(rendered: &Rendered<'_>) -> Result<(), String> {
     })
 }
 
-/// “4 of 12 keys; the nodes differ on 3”, or an explanation if all keys are shown.
+/// “4 of 12 keys shown; the nodes differ on 3”, or an explanation if all keys are shown.
 fn check_footer(rendered: &Rendered<'_>) -> Result<(), String> {
     let nodes = || {
         rendered
@@ -168,7 +168,10 @@ fn check_footer(rendered: &Rendered<'_>) -> Result<(), String> {
             {
                 shown == total
             }
-            _ => count == format!("{shown} of {total} keys") || count == format!("{shown}/{total}"),
+            _ => {
+                count == format!("{shown} of {total} keys shown")
+                    || count == format!("{shown}/{total}")
+            }
         };
         ensure(is_so && comparison == compared, || {
             format!("“{summary}”, but {shown} of {total} are shown and {compared}")

@@ -4,8 +4,8 @@ about = der Wert jedes Knotens und der Eintrag, der ihn geschrieben hat
 # about-briefly = each node's values
 about-briefly = die Werte jedes Knotens
 
-# some-keys = { $shown } of { $total } keys
-some-keys = { $shown } von { $total } Schlüsseln
+# some-keys = { $shown } of { $total } keys shown
+some-keys = { $shown } von { $total } Schlüsseln sichtbar
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = mehr unter „Vergrößern“

@@ -79,13 +79,13 @@ requests = Anfragen in Log-Reihenfolge
 # told = client was told
 told = Antwort
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = { $write } bei { $node }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = { $key } bei { $node } lesen
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = { $key } bei { $node } löschen
 
 # undecided = undecided

@@ -31,7 +31,7 @@ log-kept = Log auf Platte
 # kept-short = on disk
 kept-short = Platte
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = Log: Platte
 
 # last-save = last save

@@ -3,7 +3,7 @@
 about = each node's value for each key, and the entry that wrote it
 tap = tap a value to read or change it
 about-briefly = each node's values
-some-keys = { $shown } of { $total } keys
+some-keys = { $shown } of { $total } keys shown
 out-of-sight = more keys under Enlarge
 differing = { $keys }; the nodes differ on { $differing }
 agreeing = { $keys }; all nodes agree

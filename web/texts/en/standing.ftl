@@ -42,9 +42,9 @@ differ = { $count ->
 no-requests = Your writes, reads and deletions will be listed here.
 requests = Requests, in log order
 told = client was told
-write = { $write } at { $node }
-read = read of { $key } at { $node }
-deletion = deletion of { $key } at { $node }
+write = { $write } via { $node }
+read = read of { $key } via { $node }
+deletion = deletion of { $key } via { $node }
 
 # What has become of a request. Redis commits nothing.
 undecided = undecided

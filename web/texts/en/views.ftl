@@ -24,7 +24,7 @@ log-kept = log kept on disk
 
 # The same two, in a narrow column.
 kept-short = on disk
-log-kept-short = log on disk
+log-kept-short = log kept
 
 # Below what is left of a crashed Redis server, which has lost all later writes.
 last-save = last save

@@ -4,8 +4,8 @@ about = el valor de cada nodo y la entrada que lo escribió
 # about-briefly = each node's values
 about-briefly = los valores de cada nodo
 
-# some-keys = { $shown } of { $total } keys
-some-keys = { $shown } de { $total } claves
+# some-keys = { $shown } of { $total } keys shown
+some-keys = se ven { $shown } de { $total } claves
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = más claves en Ampliar

@@ -79,13 +79,13 @@ requests = Peticiones, en el orden del log
 # told = client was told
 told = respuesta
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = { $write } vía { $node }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = leer { $key } en { $node }
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = borrar { $key } en { $node }
 
 # undecided = undecided

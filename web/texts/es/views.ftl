@@ -31,7 +31,7 @@ log-kept = el log sigue en disco
 # kept-short = on disk
 kept-short = en disco
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = log en disco
 
 # last-save = last save

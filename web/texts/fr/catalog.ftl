@@ -4,8 +4,8 @@ about = la valeur de chaque nœud et l’entrée qui l’a écrite
 # about-briefly = each node's values
 about-briefly = les valeurs de chaque nœud
 
-# some-keys = { $shown } of { $total } keys
-some-keys = clés : { $shown } sur { $total }
+# some-keys = { $shown } of { $total } keys shown
+some-keys = clés visibles : { $shown } sur { $total }
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = autres clés dans Agrandir

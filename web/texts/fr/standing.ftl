@@ -79,13 +79,13 @@ requests = Requêtes, dans l’ordre du journal
 # told = client was told
 told = réponse
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = { $write } via { $node }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = lire { $key } sur { $node }
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = supprimer { $key } sur { $node }
 
 # undecided = undecided

@@ -31,7 +31,7 @@ log-kept = journal sur disque
 # kept-short = on disk
 kept-short = sur disque
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = journal gardé
 
 # last-save = last save

@@ -4,8 +4,8 @@ about = 各ノードの値と、それを書き込んだエントリ
 # about-briefly = each node's values
 about-briefly = 各ノードの値
 
-# some-keys = { $shown } of { $total } keys
-some-keys = { $total }キー中{ $shown }件
+# some-keys = { $shown } of { $total } keys shown
+some-keys = { $total }キー中{ $shown }件を表示
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = 他のキーは「拡大」で

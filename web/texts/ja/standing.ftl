@@ -76,13 +76,13 @@ requests = 要求（ログの順）
 # told = client was told
 told = 応答
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = { $node }で{ $write }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = { $node }で{ $key }を読み取り
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = { $node }で{ $key }を削除
 
 # undecided = undecided

@@ -31,7 +31,7 @@ log-kept = ログは保存済み
 # kept-short = on disk
 kept-short = 保存済み
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = ログ保存済
 
 # last-save = last save

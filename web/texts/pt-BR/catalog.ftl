@@ -4,8 +4,8 @@ about = o valor de cada nó e a entrada que o escreveu
 # about-briefly = each node's values
 about-briefly = os valores de cada nó
 
-# some-keys = { $shown } of { $total } keys
-some-keys = { $shown } de { $total } chaves
+# some-keys = { $shown } of { $total } keys shown
+some-keys = { $shown } de { $total } chaves visíveis
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = mais chaves em Ampliar

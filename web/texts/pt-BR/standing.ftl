@@ -79,13 +79,13 @@ requests = Requisições, na ordem do log
 # told = client was told
 told = resposta
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = { $write } via { $node }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = ler { $key } em { $node }
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = excluir { $key } em { $node }
 
 # undecided = undecided

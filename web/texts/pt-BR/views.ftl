@@ -31,7 +31,7 @@ log-kept = log fica em disco
 # kept-short = on disk
 kept-short = em disco
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = log em disco
 
 # last-save = last save

@@ -4,8 +4,8 @@ about = 各节点的值，以及写入它的条目
 # about-briefly = each node's values
 about-briefly = 各节点的值
 
-# some-keys = { $shown } of { $total } keys
-some-keys = { $total } 个键中的 { $shown } 个
+# some-keys = { $shown } of { $total } keys shown
+some-keys = 显示 { $total } 个键中的 { $shown } 个
 
 # out-of-sight = more keys under Enlarge
 out-of-sight = 其余的键见“放大”

@@ -76,13 +76,13 @@ requests = 请求（按日志顺序）
 # told = client was told
 told = 答复
 
-# write = { $write } at { $node }
+# write = { $write } via { $node }
 write = 在 { $node } 写入 { $write }
 
-# read = read of { $key } at { $node }
+# read = read of { $key } via { $node }
 read = 在 { $node } 读取 { $key }
 
-# deletion = deletion of { $key } at { $node }
+# deletion = deletion of { $key } via { $node }
 deletion = 在 { $node } 删除 { $key }
 
 # undecided = undecided

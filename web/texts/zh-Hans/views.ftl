@@ -31,7 +31,7 @@ log-kept = 日志仍在磁盘上
 # kept-short = on disk
 kept-short = 已落盘
 
-# log-kept-short = log on disk
+# log-kept-short = log kept
 log-kept-short = 日志已落盘
 
 # last-save = last save
